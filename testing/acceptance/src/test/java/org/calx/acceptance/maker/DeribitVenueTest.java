@@ -76,7 +76,7 @@ class DeribitVenueTest extends VenueConformance {
         }
     }
 
-    private static HeldWire wire(int port) {
+    static HeldWire wire(int port) {
         try {
             return new HeldWire(port);
         } catch (IOException e) {

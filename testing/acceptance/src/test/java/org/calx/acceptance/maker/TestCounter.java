@@ -10,9 +10,14 @@ import org.calx.view.VenueMirror;
 
 /** An exchange in this process, at which the trader is the market maker that is tried out. What it knows comes from the exchange's own events. */
 abstract class TestCounter implements VenueConformance.Counter {
-    final GatewayVenue venue = new GatewayVenue();
+    final GatewayVenue venue;
 
     TestCounter() {
+        this(new GatewayVenue());
+    }
+
+    TestCounter(GatewayVenue venue) {
+        this.venue = venue;
         venue.listOptions();
         venue.awaitGateway();
     }

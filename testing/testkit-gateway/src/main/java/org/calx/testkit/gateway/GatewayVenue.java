@@ -3,6 +3,7 @@ package org.calx.testkit.gateway;
 import java.util.function.UnaryOperator;
 import org.calx.api.client.ExchangeClient;
 import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayExtension;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
 import org.calx.testkit.client.Endpoint;
@@ -21,7 +22,12 @@ public final class GatewayVenue extends SmallVenue implements Endpoint {
 
     /** A venue whose gateway is set up differently. */
     public GatewayVenue(UnaryOperator<GatewayConfig> change) {
-        gateway = GatewayServer.start(change.apply(GatewayConfig.local(0, keys)), gatewayClient);
+        this(change, GatewayExtension.NONE);
+    }
+
+    /** The same with another protocol beside JSON-RPC. */
+    public GatewayVenue(UnaryOperator<GatewayConfig> change, GatewayExtension extension) {
+        gateway = GatewayServer.start(change.apply(GatewayConfig.local(0, keys)), gatewayClient, 0, extension);
         awaitGateway();
     }
 

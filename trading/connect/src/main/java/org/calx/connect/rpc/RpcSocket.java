@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.calx.maker.Notices;
 import org.calx.maker.port.Link;
 import org.calx.maker.port.Protocol;
@@ -45,7 +46,7 @@ public final class RpcSocket implements AutoCloseable {
     private record Waiting(String method, CompletableFuture<JsonNode> answer) {}
 
     private final Map<Long, Waiting> waiting = new TreeMap<>();
-    private final URI url;
+    private final Supplier<URI> url;
     private final Protocol protocol;
     private final Tap tap;
     private final Reader reader;
@@ -58,6 +59,11 @@ public final class RpcSocket implements AutoCloseable {
 
     /** Connects at the first poll. @param secret kept out of recordings */
     public RpcSocket(URI url, String secret, Tap tap, Notices notices, Reader reader) {
+        this(() -> url, secret, tap, notices, reader);
+    }
+
+    /** The same with an address that may change after each loss. */
+    public RpcSocket(Supplier<URI> url, String secret, Tap tap, Notices notices, Reader reader) {
         reconnect = new Reconnect(tap, notices);
         this.url = url;
         protocol = new RpcProtocol(secret);
@@ -80,7 +86,7 @@ public final class RpcSocket implements AutoCloseable {
 
     private Link connect() {
         http = http == null ? HttpClient.newHttpClient() : http;
-        return new WebSocketLink(http, url);
+        return new WebSocketLink(http, url.get());
     }
 
     private Link.Told next() {
@@ -121,7 +127,7 @@ public final class RpcSocket implements AutoCloseable {
         try {
             message = JSON.readTree(text);
         } catch (JacksonException e) {
-            throw new IllegalStateException(url + " does not speak JSON", e);
+            throw new IllegalStateException(url.get() + " does not speak JSON", e);
         }
         if (message.has("method")) {
             reader.onNotice(message.get("method").asString(""), message.path("params"));

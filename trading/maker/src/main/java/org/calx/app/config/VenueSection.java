@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.calx.connect.internal.rpc.RpcAdapter;
+import org.calx.connect.internal.rpc.Gateway;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.fix.FixDoor;
 import org.calx.maker.port.OrderPolicy;
@@ -103,16 +104,34 @@ final class VenueSection {
 
     private PortDoor deribit() {
         refuseUnknown(DERIBIT_KEYS);
-        String url = text("url");
-        if (!url.matches("wss?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9./_-]*)?")) {
-            throw wrong("url", "must be a WebSocket's address, such as wss://HOST/ws/api/v2");
+        List<URI> urls = new ArrayList<>();
+        for (String url : isList("url") ? config.texts(key("url")) : List.of(text("url"))) {
+            if (!url.matches("wss?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9./_-]*)?")) {
+                throw wrong("url", "must be a WebSocket's address, such as wss://HOST/ws/api/v2");
+            }
+            urls.add(URI.create(url));
         }
-        URI address = URI.create(url);
-        if (config.has(key("binary"))) {
-            address = RpcAdapter.Login.withBinary(
-                    address, config.address(key("binary")).toString());
+        if (urls.isEmpty()) {
+            throw wrong("url", "must not be empty");
         }
-        return new DeribitVenue.Access(address, text("key"), text("secret"), policy());
+        return new DeribitVenue.Access(Gateway.pack(urls, binaries(urls.size())), text("key"), text("secret"), policy());
+    }
+
+    private List<String> binaries(int gateways) {
+        // Panic uses no binary port, and may have other gateways.
+        if (isEmergency || !config.has(key("binary"))) {
+            return List.of();
+        }
+        List<HostPort> ports =
+                isList("binary") ? config.addresses(key("binary")) : List.of(config.address(key("binary")));
+        if (ports.size() != gateways) {
+            throw wrong("binary", "must have one address for each url");
+        }
+        return ports.stream().map(HostPort::toString).toList();
+    }
+
+    private boolean isList(String name) {
+        return config.has(key(name)) && config.isList(key(name));
     }
 
     private PortDoor fix() {

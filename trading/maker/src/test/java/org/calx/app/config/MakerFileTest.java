@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.app.UserError;
+import org.calx.connect.internal.rpc.Gateway;
 import org.calx.maker.Limit;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Pace;
@@ -140,6 +141,24 @@ class MakerFileTest {
         assertThatExceptionOfType(UserError.class)
                 .isThrownBy(() -> MakerFile.read(path))
                 .withMessageContaining("elsewhere.conf:4: venue.url must be a WebSocket's address");
+    }
+
+    @Test
+    void eachGatewayOfAVenueNeedsItsBinaryPort() throws IOException {
+        String text = """
+                ops = "127.0.0.1:9300", recordings = seen, products = [H100]
+                venue { type = deribit, url = ["ws://127.0.0.1:1", "ws://127.0.0.1:2"], key = a, secret = b, binary = %s }
+                """;
+        Path path = Files.writeString(folder.resolve("two.conf"), text.formatted("[\"127.0.0.1:3\", \"127.0.0.1:4\"]"));
+        URI gateways = Gateway.pack(
+                List.of(URI.create("ws://127.0.0.1:1"), URI.create("ws://127.0.0.1:2")),
+                List.of("127.0.0.1:3", "127.0.0.1:4"));
+        assertThat(MakerFile.read(path).elsewhere()).contains(new DeribitVenue.Access(gateways, "a", "b"));
+
+        Files.writeString(path, text.formatted("\"127.0.0.1:3\""));
+        assertThatExceptionOfType(UserError.class)
+                .isThrownBy(() -> MakerFile.read(path))
+                .withMessageContaining("venue.binary must have one address for each url");
     }
 
     @Test

@@ -2,12 +2,14 @@ package org.calx.protocols.venue;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.broker.venue.VenueFactory;
 import org.calx.broker.venue.VenuePort;
 import org.calx.connect.internal.rpc.Contract;
+import org.calx.connect.internal.rpc.Gateway;
 import org.calx.connect.internal.rpc.Rates;
 import org.calx.connect.internal.rpc.RpcAdapter;
 import tools.jackson.databind.JsonNode;
@@ -47,24 +49,13 @@ public abstract sealed class RpcVenues implements VenueFactory {
 
     @Override
     public VenuePort create(ConfigFile config, String section, Path folder) {
-        String url = config.text(section + ".url");
-        if (!url.matches("(http|ws)s?://([\\w.-]+|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[\\w/.-]*)?")) {
-            throw config.wrong(section + ".url", "must be like https://HOST:PORT or wss://HOST/ws/api/v2");
-        }
-        URI address = URI.create(url.replaceFirst("^http", "ws"));
+        List<URI> urls = urls(config, section + ".url");
         String secret = config.text(section + ".secret");
         if (secret.isEmpty()) {
             throw config.wrong(section + ".secret", "must not be empty");
         }
         boolean isCalx = this instanceof Calx;
-        URI socket = address.getPath().length() > 1 ? address : address.resolve("/ws/api/v2");
-        if (config.has(section + ".binary")) {
-            if (!isCalx) {
-                throw config.wrong(section + ".binary", "needs a calx venue");
-            }
-            socket = RpcAdapter.Login.withBinary(
-                    socket, config.address(section + ".binary").toString());
-        }
+        URI socket = Gateway.pack(urls, binaries(config, section + ".binary", urls.size()));
         return new RpcVenue(
                 new RpcVenue.Settings(
                         section,
@@ -75,6 +66,35 @@ public abstract sealed class RpcVenues implements VenueFactory {
                 OrderNames.read(config, section),
                 new Rates(
                         VenueSettings.rateLimit(config, section, isCalx ? Rates.CALX_DEFAULT : Rates.DERIBIT_DEFAULT)));
+    }
+
+    private static List<URI> urls(ConfigFile config, String key) {
+        List<URI> urls = new ArrayList<>();
+        for (String url : config.has(key) && config.isList(key) ? config.texts(key) : List.of(config.text(key))) {
+            if (!url.matches("(http|ws)s?://([\\w.-]+|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[\\w/.-]*)?")) {
+                throw config.wrong(key, "must be like https://HOST:PORT or wss://HOST/ws/api/v2");
+            }
+            URI address = URI.create(url.replaceFirst("^http", "ws"));
+            urls.add(address.getPath().length() > 1 ? address : address.resolve("/ws/api/v2"));
+        }
+        if (urls.isEmpty()) {
+            throw config.wrong(key, "must not be empty");
+        }
+        return urls;
+    }
+
+    private List<String> binaries(ConfigFile config, String key, int gateways) {
+        if (!config.has(key)) {
+            return List.of();
+        }
+        if (!(this instanceof Calx)) {
+            throw config.wrong(key, "needs a calx venue");
+        }
+        List<?> ports = config.isList(key) ? config.addresses(key) : List.of(config.address(key));
+        if (ports.size() != gateways) {
+            throw config.wrong(key, "must have one address for each url");
+        }
+        return ports.stream().map(Object::toString).toList();
     }
 
     private CalxFollower.Settings follow(ConfigFile config, String section) {

@@ -3,6 +3,7 @@ package org.calx.protocols.venue;
 import java.nio.file.Path;
 import java.util.List;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SequencedClient;
 import org.calx.fix.FixAcceptor;
 import org.calx.fix.FixSettings;
 import org.calx.gateway.GatewayConfig;
@@ -20,6 +21,7 @@ public final class AcceptorVenue extends SmallVenue {
     final BinaryServer binary = BinaryServer.open(BinarySettings.local(0));
     final GatewayServer gateway;
     private final ExchangeClient client = exchange.client(GATEWAY, 1);
+    private GatewayServer second;
 
     public AcceptorVenue(Path folder) {
         acceptor = FixAcceptor.open(FixSettings.local(0, folder));
@@ -31,8 +33,21 @@ public final class AcceptorVenue extends SmallVenue {
         Poll.until("the acceptor is open", acceptor::isOpen);
     }
 
+    /** Starts another gateway, which knows the venue from a state image. @return its web port */
+    int startSecondGateway(BinaryServer secondBinary) {
+        ExchangeClient late = new SequencedClient(LATE_GATEWAY, 1, exchange, exchange.feed(lastEventSequence()));
+        second = GatewayServer.start(
+                GatewayConfig.local(0, new MemoryKeyStore().put(KEY, SECRET)), late, 0, secondBinary);
+        done(operator.heartbeat());
+        Poll.until("the second gateway is ready", second::isReady);
+        return second.port();
+    }
+
     @Override
     public void close() {
+        if (second != null) {
+            second.close();
+        }
         gateway.close();
         client.close();
         super.close();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /** A TCP relay to a local port that can drop one direction, or be cut. */
 public final class Cable implements AutoCloseable {
@@ -20,11 +21,16 @@ public final class Cable implements AutoCloseable {
 
     /** Forwards a free local port to this one. */
     public Cable(int target) throws IOException {
+        this(() -> target);
+    }
+
+    /** The same for a port that is known only by the first connection. */
+    Cable(IntSupplier target) throws IOException {
         Thread.ofVirtual().start(() -> {
             try {
                 while (true) {
                     Socket near = server.accept();
-                    Socket far = new Socket(InetAddress.getLoopbackAddress(), target);
+                    Socket far = new Socket(InetAddress.getLoopbackAddress(), target.getAsInt());
                     sockets.addAll(List.of(near, far));
                     Thread.ofVirtual().start(() -> copy(near, far, () -> dropsRequests));
                     Thread.ofVirtual().start(() -> copy(far, near, () -> dropsAnswers));

@@ -57,6 +57,7 @@ class VenuePortsTest implements VenueListener {
     private final List<VenueNews.Reduced> cuts = new ArrayList<>();
     private AcceptorVenue venue;
     private Cable cable;
+    private Cable orderCable;
     private VenuePort port;
     private VenueBook book;
     private long tradedLots;
@@ -68,12 +69,13 @@ class VenuePortsTest implements VenueListener {
         if (venue == null) {
             venue = new AcceptorVenue(folder.resolve("gateway"));
             cable = new Cable(type.startsWith("fix") ? venue.acceptor.address().port() : venue.gateway.port());
+            orderCable = type.endsWith("binary") ? new Cable(venue.binary.address().port()) : cable;
         }
         String keys = type.startsWith("fix")
                 ? "address = \"127.0.0.1:%d\", sender = B, account = 12, target = CALX, user = %s, password = %s, heartbeat = 60s, version = \""
                         + (type.contains("50") ? "5.0SP2" : "4.4") + "\", reset-on-logon = " + type.contains("reset")
                 : "url = \"http://127.0.0.1:%d\", key = %s, secret = %s, cancel-on-disconnect = false";
-        keys += type.endsWith("binary") ? ", binary = \"" + venue.binary.address() + '"' : "";
+        keys += type.endsWith("binary") ? ", binary = \"127.0.0.1:" + orderCable.port() + '"' : "";
         Path file = Files.writeString(
                 folder.resolve("v.conf"),
                 "v { " + keys.formatted(cable.port(), SmallVenue.KEY, SmallVenue.SECRET) + " }");
@@ -93,6 +95,7 @@ class VenuePortsTest implements VenueListener {
     void close() throws IOException {
         port.close();
         cable.close();
+        orderCable.close();
         venue.close();
     }
 
@@ -165,14 +168,16 @@ class VenuePortsTest implements VenueListener {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"calx", "deribit", "fix44", "fix50-reset"})
+    @ValueSource(strings = {"calx", "calx-binary", "deribit", "fix44", "fix50-reset"})
     void aLostAnswerIsNoRejectionAndItsFillsAreFound(String type) throws IOException {
         open(type);
         cable.dropsAnswers = true;
+        orderCable.dropsAnswers = true;
         long before = venue.lastEventSequence();
         ChildOrder order = buy(7, 20, 2_520_000, ChildOrder.Type.IMMEDIATE_OR_CANCEL);
         until("the venue has the order", () -> venue.lastEventSequence() > before + 5);
         cable.cut();
+        orderCable.cut();
         until("it is connected again", () -> connections == 2);
 
         VenueState state = reconcile(order);
@@ -204,6 +209,17 @@ class VenuePortsTest implements VenueListener {
         assertThat(nowNs() - order.sentNs()).isGreaterThanOrEqualTo(OrderNames.IN_FLIGHT_NS);
         assertThat(states.get(1L).orders()).isEmpty();
         assertThat(reports).isEmpty();
+    }
+
+    @Test
+    void aBinaryOrderThatNeverArrivedIsRejectedAtTheNextLogon() throws IOException {
+        open("calx-binary");
+        orderCable.dropsRequests = true;
+        buy(8, 1, 2_510_000, ChildOrder.Type.LIMIT);
+        orderCable.cut();
+        until("it is connected again", () -> connections == 2);
+        assertThat(has(8, Status.REJECTED)).isTrue();
+        assertThat(reports.get(8L).reason()).startsWith("not executed");
     }
 
     @ParameterizedTest

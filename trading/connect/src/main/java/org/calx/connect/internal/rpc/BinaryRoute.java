@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +13,7 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.calx.connect.internal.LimitOrder;
 import org.calx.connect.rpc.RpcException;
@@ -40,15 +40,22 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Takes an {@link RpcAdapter}'s orders to a Calx gateway's binary port, and answers in the shape of JSON-RPC. It lives and ends with the
- * WebSocket, so its users recover from a lost connection as they do without it.
+ * Takes an {@link RpcAdapter}'s orders to a Calx gateway's binary port, and answers in the shape of JSON-RPC. Its connection ends with
+ * the WebSocket's, so that no order rests or is sent without market data. If requests were unanswered, the next connection resumes their
+ * session: that fences the previous gateway, and tells what became of each. None is sent again, because its price is stale by then.
  */
 final class BinaryRoute implements BinaryListener {
     private static final int MAX_LABEL = 16;
     private static final int MICROS_SCALE = 6;
 
-    /** The upper half of an account's sessions. One is drawn for each connection, so that a standby needs no number of its own. */
+    /** By these words the broker knows that it may route an order again. */
+    private static final String NOT_EXECUTED = "not executed";
+
+    /** The upper half of an account's sessions. One is drawn at random, so that a standby needs no number of its own. */
     private static final int FIRST_SESSION = 64;
+
+    /** Unanswered requests fail as lost if no gateway is there for this long. */
+    private static final long RESUME_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private record Listing(int id, String symbol, long tickMicros) {}
 
@@ -77,20 +84,28 @@ final class BinaryRoute implements BinaryListener {
     private CompletableFuture<Void> loggedOn = new CompletableFuture<>();
     private String fault;
     private boolean hasLongLabels;
+    private int session;
+    private long lostNs;
+
+    /** The report after which the next logon resumes; 0 to start a new session. */
+    private long resumeSequence;
 
     BinaryRoute(RpcAdapter.Login login) {
         this.login = login;
     }
 
-    CompletableFuture<Void> logOn(boolean cancelsOnDisconnect) {
-        BinaryEndpoint endpoint = BinaryEndpoint.of(login.url().getFragment());
+    CompletableFuture<Void> logOn(Gateway gateway, boolean cancelsOnDisconnect) {
+        BinaryEndpoint endpoint = BinaryEndpoint.of(gateway.binary());
         try {
-            endpoint = "wss".equals(login.url().getScheme()) ? endpoint.withTls(SSLContext.getDefault()) : endpoint;
+            endpoint = "wss".equals(gateway.url().getScheme()) ? endpoint.withTls(SSLContext.getDefault()) : endpoint;
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
-        int session = FIRST_SESSION + ThreadLocalRandom.current().nextInt(FIRST_SESSION);
+        if (resumeSequence == 0) {
+            session = FIRST_SESSION + ThreadLocalRandom.current().nextInt(FIRST_SESSION);
+        }
         BinaryLogon logon = BinaryLogon.of(Credentials.secret(login.key(), login.secret()), session)
+                .after(resumeSequence)
                 .withCancelOnDisconnect(
                         cancelsOnDisconnect ? CancelOnDisconnect.ON : CancelOnDisconnect.OFF, Duration.ZERO);
         client = new BinaryOrders(endpoint, logon, this);
@@ -105,13 +120,16 @@ final class BinaryRoute implements BinaryListener {
     }
 
     /** Completes futures after all reports at hand, so that they show the latest state. @return why the connection is lost, or null */
-    String poll() {
+    String poll(long nowNs) {
         try {
             if (client != null) {
                 client.poll();
+            } else if (resumeSequence != 0 && nowNs - lostNs >= RESUME_TIMEOUT_NS) {
+                abandonSession();
             }
         } catch (CalxException e) {
             fault = e.getMessage();
+            abandonSession();
         }
         while (!answers.isEmpty()) {
             answers.remove().run();
@@ -123,19 +141,30 @@ final class BinaryRoute implements BinaryListener {
         return fault;
     }
 
-    /** Ends the connection; requests without an answer fail as lost. */
-    void drop() {
+    /** Ends the connection. Requests without an answer wait for the next logon. */
+    void drop(long nowNs) {
         if (client != null) {
+            lostNs = resumeSequence == 0 ? nowNs : lostNs;
+            resumeSequence = waiting.isEmpty() ? 0 : client.sequence();
             client.abort();
         }
         client = null;
         fault = null;
-        orders.clear();
-        answers.clear();
-        List<CompletableFuture<?>> lost = new ArrayList<>(waiting.values());
-        lost.add(loggedOn);
+        if (resumeSequence == 0) {
+            abandonSession();
+        }
+        loggedOn.completeExceptionally(RpcException.lost("binary"));
+    }
+
+    private void abandonSession() {
+        endResume(RpcException.lost("binary"));
+    }
+
+    /** Fails the requests of earlier connections that still have no answer. */
+    private void endResume(RpcException error) {
+        resumeSequence = 0;
+        waiting.values().forEach(answer -> answers.add(() -> answer.completeExceptionally(error)));
         waiting.clear();
-        lost.forEach(future -> future.completeExceptionally(RpcException.lost("binary")));
     }
 
     void close() {
@@ -256,12 +285,23 @@ final class BinaryRoute implements BinaryListener {
 
     @Override
     public void onLogonAccepted(LogonAccepted message) {
+        endResume(error(BinaryOrders.NOT_APPLIED, NOT_EXECUTED, "its connection was lost"));
         answers.add(() -> loggedOn.complete(null));
     }
 
     @Override
     public void onDisconnected(String reason) {
-        fault = reason;
+        if (resumeSequence != 0 && client.sequence() == 0) {
+            // This gateway lacks the reports. The client logs on again, and gets the open orders.
+            abandonSession();
+        } else {
+            fault = reason;
+        }
+    }
+
+    @Override
+    public void onReset() {
+        orders.clear();
     }
 
     @Override
@@ -313,15 +353,18 @@ final class BinaryRoute implements BinaryListener {
 
     @Override
     public void onApplied(Applied message) {
-        long request = message.request();
         long orderId = message.orderId();
-        answers.add(() -> waiting.remove(request).complete(orderId));
+        if (waiting.remove(message.request()) instanceof CompletableFuture<Long> answer) {
+            answers.add(() -> answer.complete(orderId));
+        }
     }
 
     @Override
     public void onRejected(Rejected message) {
-        long request = message.request();
-        RpcException error = error(message.code(), "rejected", message.text());
-        answers.add(() -> waiting.remove(request).completeExceptionally(error));
+        String name = message.code() == BinaryOrders.NOT_APPLIED ? NOT_EXECUTED : "rejected";
+        RpcException error = error(message.code(), name, message.text());
+        if (waiting.remove(message.request()) instanceof CompletableFuture<Long> answer) {
+            answers.add(() -> answer.completeExceptionally(error));
+        }
     }
 }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,16 +25,17 @@ public final class RpcAdapter implements AutoCloseable {
     private static final long LOST_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int NONCE_BYTES = 8;
 
-    /** A venue and an API key. @param signs whether the login is a signature, so that the secret never travels; a recording could not repeat that */
+    /**
+     * A venue and an API key.
+     *
+     * @param url of a WebSocket, or from {@link Gateway#pack}
+     * @param signs whether the login is a signature, so that the secret never travels; a recording could not repeat that
+     */
     public record Login(URI url, String key, String secret, boolean signs) {
-        /** A gateway's address with its binary port, which then takes the orders. The port is the address's fragment. */
-        public static URI withBinary(URI url, String hostAndPort) {
-            return URI.create(url + "#" + hostAndPort);
-        }
-
-        /** The same without a binary port. */
+        /** The same without binary ports. */
         public Login withoutBinary() {
-            return new Login(URI.create(url.toString().replaceFirst("#.*", "")), key, secret, signs);
+            List<URI> urls = Gateway.unpack(url).stream().map(Gateway::url).toList();
+            return new Login(Gateway.pack(urls, List.of()), key, secret, signs);
         }
 
         @Override
@@ -47,13 +49,14 @@ public final class RpcAdapter implements AutoCloseable {
         /** A connection is there, without a login or subscriptions. */
         void onOpen();
 
-        /** It is lost; all requests without an answer have failed. */
+        /** It is lost. Requests without an answer have failed, except those to a binary port, which the next login settles. */
         void onLost();
 
         void onChannel(String channel, JsonNode data);
     }
 
     private final Login login;
+    private final List<Gateway> gateways;
     private final Listener listener;
     private final RpcSocket socket;
     private final Channels channels;
@@ -62,31 +65,37 @@ public final class RpcAdapter implements AutoCloseable {
     private final RpcQueries queries;
     private final boolean isLegacy;
     private CompletableFuture<?> ping = CompletableFuture.completedFuture(null);
+    private int gatewayIndex;
     private long nowNs;
     private long signedInNs;
     private long renewAfterNs;
 
-    /** Connects at the first poll. */
+    /** Connects at the first poll, and after each loss to the next gateway. */
     public RpcAdapter(Login login, Tap tap, Notices notices, Listener listener) {
         this.login = login;
         this.listener = listener;
         isLegacy = tap.isLegacy();
-        if (login.url().getFragment() != null && tap != Tap.NONE) {
+        gateways = Gateway.unpack(login.url());
+        if (gateway().hasBinary() && tap != Tap.NONE) {
             throw new VenueRefusal(
                     "a session that uses binary cannot be recorded or played; remove binary or wire", null);
         }
         binary = new BinaryRoute(login);
-        socket = new RpcSocket(login.withoutBinary().url(), login.secret(), tap, notices, new Messages());
+        socket = new RpcSocket(() -> gateway().url(), login.secret(), tap, notices, new Messages());
         channels = new Channels(socket, isLegacy);
         orders = new RpcOrders(socket, binary);
         queries = new RpcQueries(socket, isLegacy);
+    }
+
+    private Gateway gateway() {
+        return gateways.get(gatewayIndex);
     }
 
     /** Gives out what has come, connects if there is no connection, and gives up a silent one. @return messages */
     public int poll(long newNowNs) {
         nowNs = newNowNs;
         channels.setTime(nowNs);
-        if (binary.poll() instanceof String fault) {
+        if (binary.poll(nowNs) instanceof String fault) {
             disconnect("the binary port: " + fault);
         }
         int messages = socket.poll(nowNs);
@@ -142,9 +151,9 @@ public final class RpcAdapter implements AutoCloseable {
                 .thenCompose(_ -> cancelsOnDisconnect
                         ? enableCancelOnDisconnect()
                         : socket.call("private/disable_cancel_on_disconnect", Map.of("scope", "connection")))
-                .thenCompose(_ -> login.url().getFragment() == null
-                        ? CompletableFuture.completedFuture(null)
-                        : binary.logOn(cancelsOnDisconnect));
+                .thenCompose(_ -> gateway().hasBinary()
+                        ? binary.logOn(gateway(), cancelsOnDisconnect)
+                        : CompletableFuture.completedFuture(null));
     }
 
     /** Whether half of the token's life has passed. */
@@ -225,7 +234,8 @@ public final class RpcAdapter implements AutoCloseable {
 
         @Override
         public void onLost() {
-            binary.drop();
+            gatewayIndex = (gatewayIndex + 1) % gateways.size();
+            binary.drop(nowNs);
             channels.reset();
             listener.onLost();
         }
