@@ -19,7 +19,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.calx.api.client.AeronExchangeClient;
-import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.EncodedCommand;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.ExchangeCommands;
@@ -57,7 +56,6 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     private Service service;
     private Underlyings underlyings = Underlyings.DEFAULTS;
     private StoredStream stream;
-    private CompletableFuture<CommandOutcome> imageRequest;
     private Consumer<Transaction> nextCommit;
     private long activeFence;
     private long nowNs;
@@ -183,16 +181,12 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
 
     /** An image advances with the commands that follow it, so the request is repeated until the view is complete. */
     private int requestImage() {
-        if (imageRequest != null && !imageRequest.isDone()) {
-            return 0;
-        }
-        if (imageRequest != null && imageRequest.join().reason() == RejectReason.NOT_AUTHORISED) {
+        if (imageRequests.rejection() == RejectReason.NOT_AUTHORISED) {
             throw rejected(RejectReason.NOT_AUTHORISED);
         }
-        if (!imageRequests.isDue(nowNs)) {
+        if (imageRequests.doWork(nowNs) == 0) {
             return 0;
         }
-        imageRequest = imageRequests.send(nowNs);
         // The loop must not rest while the image waits for the next request.
         wake.run();
         return 1;

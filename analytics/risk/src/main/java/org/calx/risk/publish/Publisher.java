@@ -3,6 +3,8 @@ package org.calx.risk.publish;
 import java.util.function.LongSupplier;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.internal.ImageRequests;
+import org.calx.model.RejectReason;
 import org.calx.service.Standby;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
@@ -28,6 +30,7 @@ public final class Publisher implements AutoCloseable {
     private final PublishSettings settings;
     private final ExchangeClient client;
     private final Standby standby;
+    private final ImageRequests imageRequests;
 
     private Publication publication;
 
@@ -48,6 +51,7 @@ public final class Publisher implements AutoCloseable {
         mirror.setListener(due);
         client.addReader(mirror);
         this.client = client;
+        imageRequests = new ImageRequests(client);
         this.settings = settings;
         Standby.Timing timing = new Standby.Timing(
                 settings.beatNs(),
@@ -101,12 +105,13 @@ public final class Publisher implements AutoCloseable {
             publication = null;
             return work;
         }
+        if (!mirror.isReady() && imageRequests.rejection() != RejectReason.NOT_AUTHORISED) {
+            work += imageRequests.doWork(nowNs);
+        }
         if (publication == null) {
             publication = new Publication(due, model, settings, client);
             if (mirror.isReady()) {
                 due.touchAll();
-            } else {
-                client.requestImage();
             }
             work++;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.List;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.model.Currency;
 import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 import org.calx.model.VolatilityState;
@@ -88,6 +89,18 @@ class PublisherTest extends PublisherRig {
         fix(DAY - 30, Math.round(price * 1.1));
         run(1, publisher);
         assertThat(fullMoves()).containsExactly(342_187_500L);
+    }
+
+    /** An image of 1,000 funded accounts takes 32 commands, or five seconds of heartbeats after the takeover. */
+    @Test
+    void aLatePublisherDrivesItsImageOnAQuietVenue() {
+        for (int id = ACCOUNT + 1; id <= 1_000; id++) {
+            done(operator.openAccount(id, "account"));
+            done(operator.deposit(id, Currency.USD, 1));
+        }
+        run(4, publisher(0, operator.lastEventSequence()));
+        // The image that follows may repeat the earlier array.
+        assertThat(fullMoves()).endsWith(273_750_000L);
     }
 
     @Test

@@ -9,8 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.internal.ImageRequests;
 import org.calx.model.RejectReason;
 import org.calx.model.VenueLimits;
 import org.calx.operations.OperatorError;
@@ -24,13 +26,15 @@ public final class OperatorClient {
 
     private final ExchangeClient client;
     private final VenueMirror venue;
+    private final LongSupplier clock;
     private final Map<String, CompletableFuture<CommandOutcome>> unanswered = new LinkedHashMap<>();
     private final List<String> refused = new ArrayList<>();
     private final List<Long> proposals = new ArrayList<>();
     private int done;
 
-    private OperatorClient(ExchangeClient client, VenueMirror venue) {
+    private OperatorClient(ExchangeClient client, VenueMirror venue, LongSupplier clock) {
         this.client = client;
+        this.clock = clock;
         this.venue = venue;
     }
 
@@ -42,8 +46,13 @@ public final class OperatorClient {
      * @throws OperatorError if the exchange does not answer, or refuses a state image
      */
     public static OperatorClient open(ExchangeClient client, VenueMirror venue) {
+        return open(client, venue, System::nanoTime);
+    }
+
+    /** The same by another monotonic clock, in nanoseconds. */
+    static OperatorClient open(ExchangeClient client, VenueMirror venue, LongSupplier clock) {
         client.addReader(venue);
-        OperatorClient operator = new OperatorClient(client, venue);
+        OperatorClient operator = new OperatorClient(client, venue, clock);
         operator.readState();
         return operator;
     }
@@ -51,7 +60,7 @@ public final class OperatorClient {
     /** The same, but first opens the venue with these limits if nobody has; this client's sender is then its first operator. */
     public static OperatorClient open(ExchangeClient client, VenueMirror venue, VenueLimits limits) {
         client.addReader(venue);
-        OperatorClient operator = new OperatorClient(client, venue);
+        OperatorClient operator = new OperatorClient(client, venue, System::nanoTime);
         operator.outcome(client.openVenue(limits.atOpening()));
         operator.readState();
         return operator;
@@ -59,14 +68,12 @@ public final class OperatorClient {
 
     /** Reads events until the condition holds or the timeout has passed. @return whether it holds */
     public boolean await(BooleanSupplier condition, Duration timeout) {
-        long deadlineNs = System.nanoTime() + timeout.toNanos();
+        long deadlineNs = clock.getAsLong() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
+            if (clock.getAsLong() - deadlineNs > 0) {
                 return false;
             }
-            if (client.poll() == 0) {
-                LockSupport.parkNanos(LOOK_NS);
-            }
+            poll();
         }
         return true;
     }
@@ -91,7 +98,7 @@ public final class OperatorClient {
 
     /** Waits for what becomes of one command. */
     public CommandOutcome outcome(CompletableFuture<CommandOutcome> command) {
-        return await(command, System.nanoTime() + PATIENCE.toNanos());
+        return await(command, clock.getAsLong() + PATIENCE.toNanos());
     }
 
     /**
@@ -127,11 +134,15 @@ public final class OperatorClient {
         }
     }
 
-    /** An image goes on with the commands that follow: asked for again and again, it comes to its end. */
+    /** Each answered request advances the image, so only a missing answer times out, however large the venue is. */
     private void readState() {
-        long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+        ImageRequests requests = new ImageRequests(client);
         while (!venue.isReady()) {
-            CommandOutcome outcome = await(client.requestImage(), deadlineNs);
+            if (!requests.isDue(clock.getAsLong())) {
+                poll();
+                continue;
+            }
+            CommandOutcome outcome = outcome(requests.send(clock.getAsLong()));
             if (outcome.reason() != RejectReason.NONE) {
                 throw new OperatorError(
                         OperatorError.Kind.FAILED,
@@ -141,8 +152,7 @@ public final class OperatorClient {
     }
 
     private void awaitAnswers() {
-        long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
-        unanswered.forEach((what, command) -> note(what, await(command, deadlineNs)));
+        unanswered.forEach((what, command) -> note(what, outcome(command)));
         unanswered.clear();
     }
 
@@ -161,10 +171,8 @@ public final class OperatorClient {
             if (Thread.currentThread().isInterrupted()) {
                 throw new OperatorError(OperatorError.Kind.FAILED, "an operator's command was interrupted");
             }
-            if (client.poll() == 0) {
-                LockSupport.parkNanos(LOOK_NS);
-            }
-            if (System.nanoTime() - deadlineNs > 0) {
+            poll();
+            if (clock.getAsLong() - deadlineNs > 0) {
                 throw new OperatorError(
                         OperatorError.Kind.FAILED,
                         "no answer within " + PATIENCE.toSeconds()
@@ -172,5 +180,11 @@ public final class OperatorClient {
             }
         }
         return command.join();
+    }
+
+    private void poll() {
+        if (client.poll() == 0) {
+            LockSupport.parkNanos(LOOK_NS);
+        }
     }
 }

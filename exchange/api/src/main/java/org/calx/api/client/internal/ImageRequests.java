@@ -3,6 +3,7 @@ package org.calx.api.client.internal;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
+import org.calx.model.RejectReason;
 
 /**
  * Paces the requests of a reader that waits for a state image. An image advances by one slice with each command of any sender, so a quiet
@@ -26,6 +27,7 @@ public final class ImageRequests {
     private static final int UNPACED_REQUESTS = 64;
 
     private final ExchangeClient client;
+    private CompletableFuture<CommandOutcome> last;
     private long requests;
     private long sentNs;
     private long sentCount;
@@ -35,6 +37,25 @@ public final class ImageRequests {
     /** Sends nothing yet. */
     public ImageRequests(ExchangeClient client) {
         this.client = client;
+    }
+
+    /** Sends what is due, unless the last request is unanswered. @param nowNs a monotonic clock @return work done */
+    public int doWork(long nowNs) {
+        if (isWaiting() || !isDue(nowNs)) {
+            return 0;
+        }
+        send(nowNs);
+        return 1;
+    }
+
+    /** Whether the last request has no answer yet. */
+    public boolean isWaiting() {
+        return last != null && !last.isDone();
+    }
+
+    /** Why the exchange rejected the last request; {@code NONE} if it did not, or has not answered. */
+    public RejectReason rejection() {
+        return last == null || isWaiting() ? RejectReason.NONE : last.join().reason();
     }
 
     /** Whether the other senders' commands are too few to keep the pace. @param nowNs a monotonic clock */
@@ -59,7 +80,8 @@ public final class ImageRequests {
             client.requestImage();
         }
         requests++;
-        return client.requestImage();
+        last = client.requestImage();
+        return last;
     }
 
     private long lagEvents(long nowNs) {
