@@ -49,6 +49,7 @@ import org.calx.gateway.web.HttpRpc;
 import org.calx.gateway.web.Terminal;
 import org.calx.gateway.web.TlsFiles;
 import org.calx.gateway.web.WebSocketUpgrade;
+import org.calx.model.RejectReason;
 import org.calx.view.Changes;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
@@ -69,6 +70,7 @@ public final class GatewayServer implements AutoCloseable {
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final ConnectionCount count;
     private final Shares waiting = new Shares(Runtime.getRuntime().maxMemory() / WAITING_PART);
+    private final VenueMirror mirror = new VenueMirror(Detail.HISTORY);
     private final ExchangeLoop loop;
     private final ChannelHub hub;
     private final Guards guards;
@@ -84,18 +86,20 @@ public final class GatewayServer implements AutoCloseable {
     private final GatewayExtension extension;
     private long knockedNs = System.nanoTime();
 
+    /** Null unless the view waits for an image. Used by the loop's thread. */
+    private ImageRequests imageRequests;
+
     private GatewayServer(
             GatewayConfig config, ExchangeClient client, long recordedSequence, GatewayExtension extension) {
         this.extension = extension;
         GatewayLimits limits = config.limits();
         count = new ConnectionCount(limits.maxConnections());
-        VenueMirror mirror = new VenueMirror(Detail.HISTORY);
         loop = new ExchangeLoop(client);
         isReplaced = client::isReplaced;
         OperatorNotes notes = new OperatorNotes(config.notes());
         hub = new ChannelHub(mirror, notes, System::nanoTime, limits.maxSubscriptions());
         mirror.setListener(this::onChanges);
-        mirror.setImageRequest(() -> requestImage(new ImageRequests(client), mirror));
+        mirror.setImageRequest(() -> imageRequests = new ImageRequests(client));
         client.addReader(mirror);
         guards = new Guards(client, config.clock().instant().getEpochSecond(), System::nanoTime);
         client.addReader(guards);
@@ -134,16 +138,12 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /** An image advances only with commands, so the request is repeated until the view is complete. */
-    private void requestImage(ImageRequests requests, VenueMirror mirror) {
-        loop.post(() -> {
-            if (!mirror.isReady()) {
-                requests.send(System.nanoTime()).thenAccept(outcome -> {
-                    if (outcome.accepted()) {
-                        requestImage(requests, mirror);
-                    }
-                });
-            }
-        });
+    private void requestImage() {
+        if (mirror.isReady() || imageRequests.rejection() != RejectReason.NONE) {
+            imageRequests = null;
+        } else {
+            imageRequests.doWork(System.nanoTime());
+        }
     }
 
     private void onChanges(Changes changes) {
@@ -259,6 +259,9 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private void tick() {
+        if (imageRequests != null) {
+            requestImage();
+        }
         extension.tick();
         hub.tick();
         guards.tick();

@@ -23,6 +23,9 @@ public final class ImageRequests {
     /** An image that begins gets full slices only from the next request on. */
     private static final long MAX_EVENTS_BETWEEN_REQUESTS = 16_384;
 
+    /** More events than this in a round trip mean that the reader is behind, or that the venue is overloaded. */
+    private static final long MAX_ROUND_TRIP_EVENTS = 16_384;
+
     /** These go one by one without a pause. They complete a small image, where a surplus request would start another. */
     private static final int UNPACED_REQUESTS = 64;
 
@@ -67,8 +70,15 @@ public final class ImageRequests {
                 || client.lastEventSequence() - sentSequence > MAX_EVENTS_BETWEEN_REQUESTS;
     }
 
-    /** Sends the requests that the pace needs, and at least one. @return the outcome of the last, to await before the next call */
+    /**
+     * Sends the requests that the pace needs, and at least one. A reader that is behind sends a heartbeat instead: its image may have ended
+     * already, and a request would make all readers take the next one in full slices.
+     *
+     * @return the outcome of the last, to await before the next call
+     */
     public CompletableFuture<CommandOutcome> send(long nowNs) {
+        boolean isBehind =
+                last != null && last.isDone() && last.join().eventSequence() - sentSequence > MAX_ROUND_TRIP_EVENTS;
         long lag = requests < UNPACED_REQUESTS ? 0 : lagEvents(nowNs);
         // An overloaded venue lags too, but its round trips are full of others' commands.
         long ofOthers = Math.max(0, (client.lastEventSequence() - sentSequence) / EVENTS_PER_REQUEST - sentCount);
@@ -80,7 +90,7 @@ public final class ImageRequests {
             client.requestImage();
         }
         requests++;
-        last = client.requestImage();
+        last = isBehind ? client.heartbeat() : client.requestImage();
         return last;
     }
 
