@@ -173,9 +173,12 @@ class VenuePortsTest implements VenueListener {
         open(type);
         cable.dropsAnswers = true;
         orderCable.dropsAnswers = true;
-        long before = venue.lastEventSequence();
         ChildOrder order = buy(7, 20, 2_520_000, ChildOrder.Type.IMMEDIATE_OR_CANCEL);
-        until("the venue has the order", () -> venue.lastEventSequence() > before + 5);
+        until("the venue has the order", () -> {
+            List<ExchangeEvent> events = new ArrayList<>();
+            venue.tell((_, _, _, event) -> events.add(event));
+            return events.stream().anyMatch(ExchangeEvent.Trade.class::isInstance);
+        });
         cable.cut();
         orderCable.cut();
         until("it is connected again", () -> connections == 2);
