@@ -3,6 +3,7 @@ package org.calx.api.client.internal;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
+import org.calx.model.RejectReason;
 
 /**
  * Paces the requests of a reader that waits for a state image. An image advances by one slice with each command of any sender, so a quiet
@@ -22,10 +23,14 @@ public final class ImageRequests {
     /** An image that begins gets full slices only from the next request on. */
     private static final long MAX_EVENTS_BETWEEN_REQUESTS = 16_384;
 
+    /** More events than this in a round trip mean that the reader is behind, or that the venue is overloaded. */
+    private static final long MAX_ROUND_TRIP_EVENTS = 16_384;
+
     /** These go one by one without a pause. They complete a small image, where a surplus request would start another. */
     private static final int UNPACED_REQUESTS = 64;
 
     private final ExchangeClient client;
+    private CompletableFuture<CommandOutcome> last;
     private long requests;
     private long sentNs;
     private long sentCount;
@@ -37,6 +42,25 @@ public final class ImageRequests {
         this.client = client;
     }
 
+    /** Sends what is due, unless the last request is unanswered. @param nowNs a monotonic clock @return work done */
+    public int doWork(long nowNs) {
+        if (isWaiting() || !isDue(nowNs)) {
+            return 0;
+        }
+        send(nowNs);
+        return 1;
+    }
+
+    /** Whether the last request has no answer yet. */
+    public boolean isWaiting() {
+        return last != null && !last.isDone();
+    }
+
+    /** Why the exchange rejected the last request; {@code NONE} if it did not, or has not answered. */
+    public RejectReason rejection() {
+        return last == null || isWaiting() ? RejectReason.NONE : last.join().reason();
+    }
+
     /** Whether the other senders' commands are too few to keep the pace. @param nowNs a monotonic clock */
     public boolean isDue(long nowNs) {
         // A virtual clock may stand still while a service starts.
@@ -46,8 +70,15 @@ public final class ImageRequests {
                 || client.lastEventSequence() - sentSequence > MAX_EVENTS_BETWEEN_REQUESTS;
     }
 
-    /** Sends the requests that the pace needs, and at least one. @return the outcome of the last, to await before the next call */
+    /**
+     * Sends the requests that the pace needs, and at least one. A reader that is behind sends a heartbeat instead: its image may have ended
+     * already, and a request would make all readers take the next one in full slices.
+     *
+     * @return the outcome of the last, to await before the next call
+     */
     public CompletableFuture<CommandOutcome> send(long nowNs) {
+        boolean isBehind =
+                last != null && last.isDone() && last.join().eventSequence() - sentSequence > MAX_ROUND_TRIP_EVENTS;
         long lag = requests < UNPACED_REQUESTS ? 0 : lagEvents(nowNs);
         // An overloaded venue lags too, but its round trips are full of others' commands.
         long ofOthers = Math.max(0, (client.lastEventSequence() - sentSequence) / EVENTS_PER_REQUEST - sentCount);
@@ -59,7 +90,8 @@ public final class ImageRequests {
             client.requestImage();
         }
         requests++;
-        return client.requestImage();
+        last = isBehind ? client.heartbeat() : client.requestImage();
+        return last;
     }
 
     private long lagEvents(long nowNs) {
