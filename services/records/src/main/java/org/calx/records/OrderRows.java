@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
+import org.calx.gateway.internal.json.TreeFields;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.OrderShape;
 import org.calx.model.Decimals;
@@ -101,16 +102,17 @@ final class OrderRows {
             OrderView order = changed.removeFirst();
             boolean closed = order.state() == OrderState.FILLED || order.state() == OrderState.CANCELLED;
             long valueMicros = valueMicros(order) + missingValueMicros.getOrDefault(order.orderId, 0L);
-            ObjectNode json = OrderShape.order(order)
-                    .put("event_sequence", order.changedSequence())
+            Row row = new Row(Tables.ORDERS);
+            OrderShape.write(order, new TreeFields(row));
+            row.put("event_sequence", order.changedSequence())
                     .put("account_id", order.accountId)
                     .put("closed", closed ? 1 : 0)
                     .put("filled_value", Json.micros(valueMicros));
-            json.remove("average_price");
+            row.remove("average_price");
             if (missingFields.containsKey(order.orderId)) {
-                json.setAll(missingFields.get(order.orderId));
+                row.setAll(missingFields.get(order.orderId));
             }
-            batch.add(order.orderId > stored ? INSERT : UPSERT, Tables.ORDERS.split(json));
+            batch.add(order.orderId > stored ? INSERT : UPSERT, row.cells());
             lastStored = Math.max(lastStored, order.orderId);
             if (closed) {
                 missingValueMicros.remove(order.orderId);

@@ -33,7 +33,11 @@ record Table(
     private static final Role EXTRA = new Role(NO_COLUMN, null, null);
 
     /** How a field is stored: in the column with this index, or not at all if it has the usual value or that of the repeated field. */
-    record Role(int column, JsonNode usual, String repeated) {}
+    record Role(int column, JsonNode usual, String repeated) {
+        boolean hasColumn() {
+            return column != NO_COLUMN;
+        }
+    }
 
     /** @param usual as JSON with single quotes */
     static Table of(String name, String key, String usual, Map<String, String> repeats, Column... columns) {
@@ -67,14 +71,22 @@ record Table(
                         .collect(Collectors.joining(", "));
     }
 
+    Role role(String field) {
+        return roles.getOrDefault(field, EXTRA);
+    }
+
     /** The cells of a row. */
     Object[] split(ObjectNode json) {
-        Object[] cells = new Object[columns.size() + 1];
+        return split(json, new Object[columns.size() + 1]);
+    }
+
+    /** Adds fields to the cells of a row that has no {@code extra} yet. */
+    Object[] split(ObjectNode json, Object[] cells) {
         ObjectNode extra = null;
         for (Map.Entry<String, JsonNode> field : json.properties()) {
-            Role role = roles.getOrDefault(field.getKey(), EXTRA);
+            Role role = role(field.getKey());
             JsonNode value = field.getValue();
-            if (role.column != NO_COLUMN) {
+            if (role.hasColumn()) {
                 cells[role.column] = columns.get(role.column).cell(value);
             } else if (!value.equals(role.repeated == null ? role.usual : json.get(role.repeated))) {
                 extra = (extra == null ? Json.object() : extra).set(field.getKey(), value);

@@ -3,6 +3,7 @@ package org.calx.records;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.gateway.internal.json.TreeFields;
 import org.calx.gateway.shape.Prices;
 import org.calx.gateway.shape.TradeShape;
 import org.calx.model.LegPrices;
@@ -61,12 +62,12 @@ final class TradeRows {
             candles.add(instrument, Prices.ms(trade.timestampNs()), priceMicros, trade.quantityLots());
         }
         for (UserTrade fill : changes.userTrades()) {
-            ObjectNode json = number(
-                            TradeShape.userTrade(fill),
-                            numbered.get(fill.trade().tradeId()))
+            Row row = new Row(Tables.FILLS);
+            TradeShape.write(fill, new TreeFields(row));
+            number(row, numbered.get(fill.trade().tradeId()))
                     .put("order_instrument", fill.order().instrument.spec.symbol());
-            orders.correctType(fill.order(), json);
-            batch.add(FILL, Tables.FILLS.split(json));
+            orders.correctType(fill.order(), row);
+            batch.add(FILL, row.cells());
         }
     }
 
