@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -38,7 +40,6 @@ public final class Transaction {
         T run(PreparedStatement statement) throws SQLException;
     }
 
-    private static final int ROWS_PER_INSERT = 32;
     private static final int MAX_DEFERRED_ROWS = 4_096;
     private static final Executor WRITERS = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("calx-store-writer").daemon().factory());
@@ -46,6 +47,7 @@ public final class Transaction {
     private final Connection connection;
     private final StoreKey key;
     private final List<Runnable> afterCommit = new ArrayList<>();
+    private final Queue<Runnable> beforeStatement = new ArrayDeque<>();
     private final StatementCache statements;
     private Map<String, List<Object[]>> deferred = new LinkedHashMap<>();
     private int deferredRows;
@@ -70,7 +72,7 @@ public final class Transaction {
     /** Runs a statement that returns no rows. @return the number of rows changed */
     public int update(String sql, Object... arguments) {
         runDeferred();
-        return execute(sql, statement -> bind(statement, 0, arguments).executeUpdate());
+        return execute(sql, statement -> bind(statement, arguments).executeUpdate());
     }
 
     /**
@@ -96,7 +98,16 @@ public final class Transaction {
         startWriter(rowsBySql);
     }
 
+    /** Runs an action once, before the next statement that is not deferred, or before the commit. It can {@link #defer} rows that were held back. */
+    public void beforeNextStatement(Runnable action) {
+        requireOpen();
+        beforeStatement.add(action);
+    }
+
     void runDeferred() {
+        while (!beforeStatement.isEmpty()) {
+            beforeStatement.remove().run();
+        }
         awaitWriter();
         if (deferredRows > 0) {
             takeDeferred().forEach(this::runBatch);
@@ -136,35 +147,28 @@ public final class Transaction {
     private void runBatch(String sql, Collection<Object[]> rows) {
         if (isSqlite()) {
             Iterator<Object[]> left = rows.iterator();
-            String multiRow = rows.size() < ROWS_PER_INSERT ? null : SqliteDialect.multiRowInsert(sql, ROWS_PER_INSERT);
-            for (int inserts = multiRow == null ? 0 : rows.size() / ROWS_PER_INSERT; inserts > 0; inserts--) {
-                execute(multiRow, statement -> insert(statement, left));
-            }
-            left.forEachRemaining(arguments ->
-                    execute(sql, statement -> bind(statement, 0, arguments).executeUpdate()));
+            MultiRowInsert.of(sql, rows).ifPresent(insert -> {
+                for (int inserts = rows.size() / MultiRowInsert.ROWS; inserts > 0; inserts--) {
+                    execute(insert.sql(), statement -> insert.run(statement, left));
+                }
+            });
+            left.forEachRemaining(
+                    arguments -> execute(sql, statement -> bind(statement, arguments).executeUpdate()));
         } else if (!rows.isEmpty()) {
             execute(sql, statement -> {
                 for (Object[] arguments : rows) {
-                    bind(statement, 0, arguments).addBatch();
+                    bind(statement, arguments).addBatch();
                 }
                 return statement.executeBatch();
             });
         }
     }
 
-    private static int insert(PreparedStatement statement, Iterator<Object[]> rows) throws SQLException {
-        for (int i = 0; i < ROWS_PER_INSERT; i++) {
-            Object[] arguments = rows.next();
-            bind(statement, i * arguments.length, arguments);
-        }
-        return statement.executeUpdate();
-    }
-
     /** All rows of a query. */
     public <T> List<T> query(String sql, RowReader<T> reader, Object... arguments) {
         runDeferred();
         return execute(sql, statement -> {
-            try (ResultSet row = bind(statement, 0, arguments).executeQuery()) {
+            try (ResultSet row = bind(statement, arguments).executeQuery()) {
                 List<T> rows = new ArrayList<>();
                 while (row.next()) {
                     rows.add(reader.read(row));
@@ -282,10 +286,9 @@ public final class Transaction {
         }
     }
 
-    private static PreparedStatement bind(PreparedStatement statement, int offset, Object... arguments)
-            throws SQLException {
+    private static PreparedStatement bind(PreparedStatement statement, Object... arguments) throws SQLException {
         for (int i = 0; i < arguments.length; i++) {
-            statement.setObject(offset + i + 1, arguments[i]);
+            statement.setObject(i + 1, arguments[i]);
         }
         return statement;
     }

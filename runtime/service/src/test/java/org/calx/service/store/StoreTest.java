@@ -205,6 +205,26 @@ class StoreTest {
 
     @ParameterizedTest
     @EnumSource
+    void aLargeBatchKeepsRepeatedValuesAndTheirOneException(Engine engine) {
+        int count = MultiRowInsert.MIN_ROWS_TO_SHARE + 5;
+        List<Object[]> rows = new ArrayList<>();
+        for (int id = 1; id <= count; id++) {
+            rows.add(new Object[] {"same", id, null, id == 500 ? "odd" : "usual", 7L});
+        }
+        try (Store store = engine.open(folder)) {
+            store.migrate("wide", List.of("CREATE TABLE wide (a TEXT, id BIGINT, b TEXT, c TEXT, d BIGINT)"));
+            List<String> groups = store.transact(t -> {
+                t.batch("INSERT INTO wide VALUES (?, ?, ?, ?, ?)", rows);
+                return t.query(
+                        "SELECT c, SUM(id) FROM wide WHERE a = 'same' AND b IS NULL AND d = 7 GROUP BY c ORDER BY c",
+                        row -> row.getString(1) + " " + row.getLong(2));
+            });
+            assertThat(groups).containsExactly("odd 500", "usual " + (count * (count + 1) / 2 - 500));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void noDeferredRowOutlivesAFailure(Engine engine) {
         try (Store store = notes(engine)) {
             assertThatThrownBy(() -> store.transact(t -> deferNotes(deferNotes(t, 1, 50), 50, 4_200)))
