@@ -2,11 +2,13 @@ package org.calx.supervision.audit;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
@@ -73,16 +75,26 @@ public final class AuditLog {
     public record Logged(long leaf, String kind, Entry entry, byte[] hash) {}
 
     private final MerkleTree tree;
+    private final EntryQueue queue;
     private final EntryWriter writer = new EntryWriter();
+
+    /** The key of its salts is never stored, so that erasing them leaves no way to derive them. */
+    private final EntryWriter personalWriter = new EntryWriter();
+
+    /** Holds until the next statement, which may be an erasure. */
+    private Map<Long, Boolean> erasedByAccount = new HashMap<>();
+
+    private Transaction keyed;
 
     /** Goes on after the last stored entry. */
     public AuditLog(Transaction transaction) {
         tree = new MerkleTree(hashes(transaction), size(transaction));
+        queue = new EntryQueue(tree);
     }
 
     /** The number of entries appended, committed or not. */
     public long size() {
-        return tree.size();
+        return queue.size();
     }
 
     /** The number of stored entries. */
@@ -92,35 +104,62 @@ public final class AuditLog {
 
     /** Appends an event. @param sequence its number in the stream, or 0 for one of supervision's own @return its leaf */
     public long append(Transaction transaction, long sequence, long timeNs, Record event) {
-        long leaf = tree.size();
+        long leaf = queue.size();
+        Salts salts = writer.salts();
+        if (transaction != keyed) {
+            // So that a copy of the store says nothing about the salts of later entries.
+            keyed = transaction;
+            salts.drawKey();
+        }
+        byte[] key = salts.key();
+        int firstSalt = salts.count();
         Indexer fields = new Indexer(transaction, leaf);
         EventFields.write(sequence, timeNs, event, fields);
         Entry entry = writer.finish();
         if (event instanceof ExchangeEvent.HoldChanged hold && hold.reference() != 0) {
             index(transaction, Key.HOLD, hold.reference(), leaf);
         }
-        long account = fields.accountId;
-        byte[] body = entry.bytes();
-        if (fields.isPersonal && account > 0) {
-            // State images repeat what has been erased. What an officer writes later is new, and goes with the next
-            // erasure.
-            if (sequence != 0
-                    && transaction.number("SELECT COUNT(*) FROM audit_erased WHERE account = ?", account) > 0) {
-                body = entry.disclosing(name -> !PERSONAL.contains(name)).bytes();
-            } else {
-                index(transaction, Key.PERSON, account, leaf);
-                body = SealedEntries.seal(transaction, leaf, body);
-            }
+        if (fields.isPersonal && fields.accountId > 0) {
+            EventFields.write(sequence, timeNs, event, personalWriter);
+            Entry personal = personalWriter.finish();
+            byte[] body = personalBody(transaction, personal, fields.accountId, sequence != 0);
+            add(transaction, event, personal, () -> body);
+        } else {
+            add(transaction, event, entry, () -> PackedEntries.pack(entry, key, firstSalt));
         }
-        byte[] hash = entry.leafHash();
-        transaction.defer(
-                "INSERT INTO audit_entry VALUES (?, ?, ?, ?)",
-                leaf,
-                event.getClass().getSimpleName(),
-                body,
-                hash);
-        tree.append(hashes(transaction), hash);
         return leaf;
+    }
+
+    /** State images repeat what has been erased. What an officer writes later is new, and goes with the next erasure. */
+    private byte[] personalBody(Transaction transaction, Entry entry, long accountId, boolean isFromStream) {
+        if (isFromStream && isErased(transaction, accountId)) {
+            return entry.disclosing(name -> !PERSONAL.contains(name)).bytes();
+        }
+        index(transaction, Key.PERSON, accountId, queue.size());
+        return SealedEntries.seal(transaction, queue.size(), entry.bytes());
+    }
+
+    /** A query waits for all queued entries, which a backlog of labelled orders cannot afford for each. */
+    private boolean isErased(Transaction transaction, long accountId) {
+        Map<Long, Boolean> known = erasedByAccount;
+        if (!known.containsKey(accountId)) {
+            known.put(
+                    accountId,
+                    transaction.number("SELECT COUNT(*) FROM audit_erased WHERE account = ?", accountId) > 0);
+            // This statement has erased nothing.
+            erasedByAccount = known;
+        }
+        return known.get(accountId);
+    }
+
+    private void add(Transaction transaction, Record event, Entry entry, Supplier<byte[]> body) {
+        if (queue.isEmpty()) {
+            transaction.beforeNextStatement(() -> {
+                queue.flush(transaction);
+                erasedByAccount = new HashMap<>();
+            });
+        }
+        queue.add(transaction, event.getClass().getSimpleName(), entry, body);
     }
 
     /** Passes an entry's fields to the writer, indexes its keys, and notes whose personal data it may hold. */
@@ -160,6 +199,7 @@ public final class AuditLog {
 
     /** The checkpoint over all entries, which is signed now unless there is one. */
     public Checkpoint checkpoint(Transaction transaction, NoteKey key) {
+        // The query also brings the queued entries into the tree.
         return latest(transaction).filter(last -> last.size() == tree.size()).orElseGet(() -> {
             Checkpoint signed = Checkpoint.sign(key, tree.size(), tree.root());
             transaction.update("INSERT INTO audit_checkpoint VALUES (?, ?)", signed.size(), signed.toString());
@@ -271,7 +311,7 @@ public final class AuditLog {
 
     private static Logged logged(Transaction transaction, ResultSet row) throws SQLException {
         long leaf = row.getLong("leaf");
-        Entry entry = new Entry(SealedEntries.open(transaction, leaf, row.getBytes("body")));
+        Entry entry = new Entry(PackedEntries.unpack(SealedEntries.open(transaction, leaf, row.getBytes("body"))));
         return new Logged(leaf, row.getString("kind"), entry, row.getBytes("hash"));
     }
 }

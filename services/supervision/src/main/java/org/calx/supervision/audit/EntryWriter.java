@@ -33,10 +33,14 @@ public final class EntryWriter implements EventFields.Sink {
         return entry;
     }
 
+    Salts salts() {
+        return salts;
+    }
+
     /** @return the offset of the value */
     private int begin(String name) {
         int at = length + Integer.BYTES;
-        salts.putInto(buffer, at, Entry.SALT_BYTES);
+        salts.putNext(buffer, at);
         at += Entry.SALT_BYTES;
         at += buffer.putStringWithoutLengthAscii(at, name);
         buffer.putByte(at, (byte) '=');

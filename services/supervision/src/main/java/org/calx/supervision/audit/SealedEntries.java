@@ -6,7 +6,7 @@ import java.util.List;
 import org.calx.service.store.PersonalColumn;
 import org.calx.service.store.Transaction;
 
-/** The stored form of entries with personal fields. The others, which are most, stay plain and cost nothing to read. */
+/** The stored form of entries with personal fields. The others, which are most, are not encrypted. */
 final class SealedEntries {
     /** Precedes a ciphertext. A plain entry begins with a length, which is never negative. */
     private static final byte MARK = -1;
