@@ -31,7 +31,8 @@ final class Row extends ObjectNode {
         if (!role.hasColumn() || value == null) {
             return super.put(field, value);
         }
-        cells[role.column()] = table.columns().get(role.column()).type() == Column.Type.ID ? Long.valueOf(value) : value;
+        boolean isId = table.columns().get(role.column()).type() == Column.Type.ID;
+        cells[role.column()] = isId ? Long.valueOf(value) : value;
         return this;
     }
 
