@@ -212,7 +212,8 @@ class ExactlyOnceTest {
 
     @Test
     void otherSendersHeartbeatsWaitForALaterCommitAndNothingElseDoes() {
-        Instance instance = new Instance(Engine.SQLITE, Standby.Timing.of(Duration.ofHours(1), Duration.ofHours(3), false));
+        Instance instance =
+                new Instance(Engine.SQLITE, Standby.Timing.of(Duration.ofHours(1), Duration.ofHours(3), false));
         rest(10, instance);
         long stored = instance.number("SELECT events FROM seen");
 
@@ -221,12 +222,16 @@ class ExactlyOnceTest {
         assertThat(instance.number("SELECT events FROM seen")).isEqualTo(stored);
         nowNs += Lull.MAX_COMMIT_DELAY_NS;
         rest(1, instance);
-        assertThat(instance.number("SELECT events FROM seen")).as("after the delay").isEqualTo(stored + 1);
+        assertThat(instance.number("SELECT events FROM seen"))
+                .as("after the delay")
+                .isEqualTo(stored + 1);
 
         venue.done(venue.operator.heartbeat());
         instance.runtime.execute(() -> {});
         rest(1, instance);
-        assertThat(instance.number("SELECT events FROM seen")).as("for a caller").isEqualTo(stored + 2);
+        assertThat(instance.number("SELECT events FROM seen"))
+                .as("for a caller")
+                .isEqualTo(stored + 2);
 
         venue.done(venue.operator.heartbeat());
         venue.done(venue.operator.deposit(ACCOUNT, Currency.USD, 1));
@@ -238,7 +243,9 @@ class ExactlyOnceTest {
             return null;
         });
         rest(3, instance);
-        assertThat(instance.number("SELECT COUNT(*) FROM calx_outbox")).as("its own results").isZero();
+        assertThat(instance.number("SELECT COUNT(*) FROM calx_outbox"))
+                .as("its own results")
+                .isZero();
     }
 
     @Test

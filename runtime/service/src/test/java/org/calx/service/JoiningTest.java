@@ -39,7 +39,8 @@ class JoiningTest {
         for (int id = 1; id <= ACCOUNTS; id++) {
             venue.done(venue.operator.openAccount(id, "account"));
         }
-        client = new SequencedClient(SENDER, 1, venue.exchange, venue.exchange.feed(venue.operator.lastEventSequence()));
+        client =
+                new SequencedClient(SENDER, 1, venue.exchange, venue.exchange.feed(venue.operator.lastEventSequence()));
         client.addReader(mirror);
         requests = new ImageRequests(client);
     }
@@ -63,7 +64,9 @@ class JoiningTest {
         }
         heartbeats(1);
 
-        assertThat(client.nextSequence()).as("it sent after its image had ended").isGreaterThan(2);
+        assertThat(client.nextSequence())
+                .as("it sent after its image had ended")
+                .isGreaterThan(2);
         assertThat(begins).hasSize(1);
     }
 

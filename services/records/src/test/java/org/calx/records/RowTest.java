@@ -46,7 +46,8 @@ class RowTest {
         row.put("order_type", "limit").put("replaced", true).put("reject_post_only", false);
         row.put("amount", 5L).put("contracts", 5L).put("max_show", 2L);
 
-        row.setAll(Json.object().put("order_type", "market").put("replaced", false).put("reject_post_only", true));
+        row.setAll(
+                Json.object().put("order_type", "market").put("replaced", false).put("reject_post_only", true));
 
         Object[] cells = row.cells();
         assertThat(Tables.ORDERS.cell(cells, "order_type")).isEqualTo("market");

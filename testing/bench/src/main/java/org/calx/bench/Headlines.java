@@ -56,8 +56,7 @@ final class Headlines {
                     Figure.of("the same", "µs", "calx.p50Us", "Parity", "parity.p50Us")),
             new Run(
                     "gateway --neighbours ORDERS_OF_ONE_CONNECTION --warmup 40 --seconds 8",
-                    Figure.of(
-                            "JSON orders a second, one WebSocket", "", "ordersASecond", "bare echo", "echoesASecond"),
+                    Figure.of("JSON orders a second, one WebSocket", "", "ordersASecond", "bare echo", "echoesASecond"),
                     Figure.of(
                             "JSON round trip at 5,000 a second, p50",
                             "µs",

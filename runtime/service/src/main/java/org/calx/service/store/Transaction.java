@@ -152,8 +152,8 @@ public final class Transaction {
                     execute(insert.sql(), statement -> insert.run(statement, left));
                 }
             });
-            left.forEachRemaining(
-                    arguments -> execute(sql, statement -> bind(statement, arguments).executeUpdate()));
+            left.forEachRemaining(arguments ->
+                    execute(sql, statement -> bind(statement, arguments).executeUpdate()));
         } else if (!rows.isEmpty()) {
             execute(sql, statement -> {
                 for (Object[] arguments : rows) {

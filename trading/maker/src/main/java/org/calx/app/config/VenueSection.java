@@ -114,7 +114,8 @@ final class VenueSection {
         if (urls.isEmpty()) {
             throw wrong("url", "must not be empty");
         }
-        return new DeribitVenue.Access(Gateway.pack(urls, binaries(urls.size())), text("key"), text("secret"), policy());
+        return new DeribitVenue.Access(
+                Gateway.pack(urls, binaries(urls.size())), text("key"), text("secret"), policy());
     }
 
     private List<String> binaries(int gateways) {

@@ -69,7 +69,8 @@ class VenuePortsTest implements VenueListener {
         if (venue == null) {
             venue = new AcceptorVenue(folder.resolve("gateway"));
             cable = new Cable(type.startsWith("fix") ? venue.acceptor.address().port() : venue.gateway.port());
-            orderCable = type.endsWith("binary") ? new Cable(venue.binary.address().port()) : cable;
+            orderCable =
+                    type.endsWith("binary") ? new Cable(venue.binary.address().port()) : cable;
         }
         String keys = type.startsWith("fix")
                 ? "address = \"127.0.0.1:%d\", sender = B, account = 12, target = CALX, user = %s, password = %s, heartbeat = 60s, version = \""
