@@ -40,6 +40,9 @@ final class CommandWindow {
     /** No command is overdue before this, which spares most polls a pass over all of them. */
     private long checkAtNs;
 
+    /** Whether the oldest command has been answered since the last poll, with others still waiting. */
+    private boolean hasAdvanced;
+
     CommandWindow(long resendAfterNs) {
         this.resendAfterNs = resendAfterNs;
     }
@@ -116,8 +119,15 @@ final class CommandWindow {
         nextToSend = oldest;
     }
 
-    /** Offers again, in order, what has been without an answer for long; each time a command waits twice as long. */
+    /**
+     * Offers again, in order, what has been without an answer for long; each time a command waits twice as long. While answers keep coming
+     * in order, the others are queued rather than lost, and sending them again would add to the overload.
+     */
     int sendOverdue(CommandLog log, long nowNs) {
+        if (hasAdvanced) {
+            hasAdvanced = false;
+            checkAtNs = nowNs + resendAfterNs;
+        }
         if (nowNs - checkAtNs < 0) {
             return 0;
         }
@@ -152,9 +162,11 @@ final class CommandWindow {
         }
         CompletableFuture<CommandOutcome> future = commands[(int) sequence & MASK].future;
         commands[(int) sequence & MASK] = null;
+        hasAdvanced |= sequence == oldest;
         while (oldest < next && commands[(int) oldest & MASK] == null) {
             oldest++;
         }
+        hasAdvanced &= !isEmpty();
         nextToSend = Math.max(nextToSend, oldest);
         publishSpan();
         return future;

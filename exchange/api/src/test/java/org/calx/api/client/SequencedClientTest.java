@@ -86,6 +86,24 @@ class SequencedClientTest {
     }
 
     @Test
+    void aBacklogIsSentAgainOnlyWhenItsAnswersStop() {
+        for (int order = 1; order <= 4; order++) {
+            client.cancelOrder(1, order);
+        }
+        for (int sequence = 1; sequence <= 2; sequence++) {
+            nowNs += RESEND_AFTER_NS - 1;
+            answer(5, 3, sequence, RejectReason.NONE);
+            client.poll();
+        }
+        assertThat(offered).containsExactly(1L, 2L, 3L, 4L);
+        // An answer that passes an older command does not help that one.
+        nowNs += RESEND_AFTER_NS;
+        answer(5, 3, 4, RejectReason.NONE);
+        client.poll();
+        assertThat(offered).containsExactly(1L, 2L, 3L, 4L, 3L);
+    }
+
+    @Test
     void commandsWaitInOrderWhileTheLogTakesNone() {
         logOpen = false;
         client.cancelOrder(1, 10);
