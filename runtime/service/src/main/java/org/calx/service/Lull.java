@@ -1,6 +1,8 @@
 package org.calx.service;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.RejectReason;
@@ -13,6 +15,7 @@ final class Lull {
     static final long MAX_COMMIT_DELAY_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final int senderId;
+    private final AtomicInteger waiters = new AtomicInteger();
     private boolean isFirstOfCommand = true;
     private long lastActivitySequence;
     private long knownCursor;
@@ -36,9 +39,20 @@ final class Lull {
         }
     }
 
-    /** Whether all events that were read after this one are empty. */
+    /** Lets no lull count while a caller waits. Any thread may call it. @return what the wait returns */
+    boolean suspendDuring(Runnable wakeLoop, BooleanSupplier wait) {
+        waiters.incrementAndGet();
+        try {
+            wakeLoop.run();
+            return wait.getAsBoolean();
+        } finally {
+            waiters.decrementAndGet();
+        }
+    }
+
+    /** Whether all events that were read after this one are empty, and no caller waits for them. */
     boolean isAfter(long sequence) {
-        return lastActivitySequence <= sequence;
+        return lastActivitySequence <= sequence && waiters.get() == 0;
     }
 
     /** Whether a store's cursor has moved within the max delay. @param nowNs a monotonic clock; call in each cycle */

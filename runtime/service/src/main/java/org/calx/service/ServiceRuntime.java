@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -213,6 +214,11 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     /** Whether this process is active and has caught up, so that its service is being called. Any thread may ask. */
     public boolean isWorking() {
         return working;
+    }
+
+    /** Runs another thread's wait for an event to be stored. Meanwhile heartbeats are committed at once too. */
+    public boolean awaitStored(BooleanSupplier wait) {
+        return lull.suspendDuring(wake, wait);
     }
 
     /** Whether the exchange answers this process's heartbeats. While it does not, the view is stale. */

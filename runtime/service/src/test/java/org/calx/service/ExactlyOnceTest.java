@@ -234,6 +234,12 @@ class ExactlyOnceTest {
                 .isEqualTo(stored + 2);
 
         venue.done(venue.operator.heartbeat());
+        assertThat(instance.runtime.awaitStored(() -> rest(1, instance) > 0)).isTrue();
+        assertThat(instance.number("SELECT events FROM seen"))
+                .as("for a query that waits")
+                .isEqualTo(stored + 3);
+
+        venue.done(venue.operator.heartbeat());
         venue.done(venue.operator.deposit(ACCOUNT, Currency.USD, 1));
         assertThat(rest(1, instance)).as("work").isPositive();
         assertThat(instance.number("SELECT events FROM seen")).isEqualTo(venue.operator.lastEventSequence());

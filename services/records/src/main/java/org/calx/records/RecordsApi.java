@@ -111,7 +111,7 @@ final class RecordsApi {
     }
 
     private HistoryPage history(Caller caller, HistoryQuery query) {
-        if (!cursor.await(query.afterEvent(), CATCH_UP)) {
+        if (!runtime.awaitStored(() -> cursor.await(query.afterEvent(), CATCH_UP))) {
             throw ApiError.SERVICE_UNAVAILABLE.because(
                     "the records have not reached event " + query.afterEvent() + " yet");
         }
