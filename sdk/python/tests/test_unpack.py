@@ -35,6 +35,7 @@ class UnpackTest(unittest.TestCase):
         for _ in range(2):
             unpack(self.archive, copy)
         subprocess.run(["diff", "-r", "--no-dereference", source, copy], check=True)
+        self.assertTrue((copy / "twin").samefile(copy / "train.sh"))
         self.assertEqual(0o755, (copy / "train.sh").stat().st_mode & 0o7777)
 
     def test_nothing_leads_out_of_the_folder(self) -> None:

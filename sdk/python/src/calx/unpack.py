@@ -17,6 +17,7 @@ def unpack(archive: Path, folder: Path) -> None:
     tarfile's own filters are missing in Debian 12's Python, and can be bypassed in many later ones (CVE-2025-4517).
     Here nothing is written through a link, so no path has to be resolved.
     """
+    written: dict[tuple[str, ...], Path] = {}
     with tarfile.open(archive, "r:") as tar:
         for entry in tar:
             parts = _parts(entry.name)
@@ -29,10 +30,13 @@ def unpack(archive: Path, folder: Path) -> None:
                 _check_link(entry, depth=len(parts) - 1)
                 path.unlink(missing_ok=True)
                 path.symlink_to(entry.linkname)
-            elif entry.isfile() or entry.islnk():
+            elif entry.islnk():
+                _link(written.get(_parts(entry.linkname)), entry, path)
+            elif entry.isfile() and not entry.issparse():
                 _write(tar, entry, path)
+                written[parts] = path
             else:
-                raise CalxError(f"the archive's {entry.name!r} is not a file, a folder or a link")
+                raise CalxError(f"the archive's {entry.name!r} is not a plain file, a folder or a link")
 
 
 def _parts(name: str) -> tuple[str, ...]:
@@ -63,14 +67,18 @@ def _check_link(entry: tarfile.TarInfo, depth: int) -> None:
         raise CalxError(f"the archive's link {entry.name!r} leads out of its folder")
 
 
-def _write(tar: tarfile.TarFile, entry: tarfile.TarInfo, path: Path) -> None:
-    """A hard link becomes a copy of its entry in the archive."""
-    try:
-        content = tar.extractfile(entry)
-    except (KeyError, RecursionError):
-        content = None
-    if content is None:
+def _link(source: Path | None, entry: tarfile.TarInfo, path: Path) -> None:
+    if source is None or source.is_symlink():
         raise CalxError(f"the archive's link {entry.name!r} names no file in it")
+    if source != path:
+        path.unlink(missing_ok=True)
+        os.link(source, path)
+
+
+def _write(tar: tarfile.TarFile, entry: tarfile.TarInfo, path: Path) -> None:
+    content = tar.extractfile(entry)
+    if content is None:
+        raise CalxError(f"the archive's {entry.name!r} has no content")
     path.unlink(missing_ok=True)
     with content, path.open("xb") as out:
         shutil.copyfileobj(content, out)
