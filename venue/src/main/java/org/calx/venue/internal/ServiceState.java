@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.ServiceProvider;
 import org.calx.service.store.Store;
+import org.calx.support.internal.cold.ColdFiles;
 import org.calx.venue.internal.StateEntry.Reach;
 
 /**
@@ -32,6 +33,7 @@ public record ServiceState(ConfigFile file, String name) {
     /** What all services keep under its default name. */
     static List<StateEntry> entries() {
         List<StateEntry> entries = new ArrayList<>();
+        entries.add(StateEntry.output(ColdFiles.KEY, Reach.BACKUP_AND_STANDBY));
         PROVIDERS.forEach((name, provider) -> {
             KEY_ENDINGS.forEach(ending -> entries.add(StateEntry.keys(Pattern.quote("service-" + name + ending))));
             entries.add(StateEntry.generated("service-" + name));
@@ -79,6 +81,11 @@ public record ServiceState(ConfigFile file, String name) {
                 .toList();
     }
 
+    /** The folder of the history that has left its store. */
+    public Path coldFolder() {
+        return file.beside(ColdFiles.KEY).resolve(name);
+    }
+
     /** Its folders of customers' files, by their full keys in {@code venue.conf}. */
     Map<String, Path> folders() {
         Map<String, Path> folders = new TreeMap<>();
@@ -89,6 +96,12 @@ public record ServiceState(ConfigFile file, String name) {
     /** Lines for its configuration file, for the folders that it would not find by itself. */
     public String foldersText() {
         StringBuilder text = new StringBuilder();
+        if (provider().filter(own -> own.configKeys().contains(ColdFiles.KEY)).isPresent()) {
+            if (file.has(key(ColdFiles.KEY))) {
+                throw file.wrong(key(ColdFiles.KEY), "is filled in by the venue; remove it");
+            }
+            text.append("cold.folder = \"../cold\"\n");
+        }
         declared().forEach((key, folderName) -> {
             Path folder = folder(key, folderName);
             if (!file.has(key(key)) && !folder.equals(ownDefault(folderName))) {

@@ -40,6 +40,7 @@ final class FolderFiles {
                 .forEach(path -> pinned.add(folder.path().resolve(path).normalize()));
         for (String service : sites.pinned().services()) {
             pinned.addAll(inventory.service(service).keys());
+            pinned.add(inventory.service(service).coldFolder());
             tokensThatOpen(service).map(folder.keys()::resolve).forEach(pinned::add);
         }
     }

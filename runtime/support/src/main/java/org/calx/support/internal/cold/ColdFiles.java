@@ -1,0 +1,156 @@
+package org.calx.support.internal.cold;
+
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.calx.app.config.ConfigFile;
+import org.calx.service.PrivateFiles;
+
+/**
+ * One service's immutable, checksummed files. Any thread may use it, and its methods can take seconds.
+ *
+ * <p>To move history here: {@link #put} it, then store the {@link ColdFile} and delete the rows in one transaction. A crash in between leaves
+ * an unused file, and the same content later gets the same file. A service adds {@link #KEY} to its configuration keys, and a venue fills
+ * it in.
+ */
+public final class ColdFiles {
+    /** The section of a service's file and of {@code venue.conf}, and the folder at the top of a venue's. */
+    public static final String KEY = "cold";
+
+    private static final String DRAFT = ".draft-";
+    private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    /** Writes a file's content. It may close the stream. */
+    @FunctionalInterface
+    public interface Content {
+        /** Writes all of it. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private final Path folder;
+    private final Set<ColdFile> verified = ConcurrentHashMap.newKeySet();
+
+    private ColdFiles(Path folder) {
+        this.folder = folder.toAbsolutePath().normalize();
+    }
+
+    /** The files in a folder, which is created with the first of them. */
+    public static ColdFiles in(Path folder) {
+        return new ColdFiles(folder);
+    }
+
+    /**
+     * The files of a service, below {@code cold.folder} of its configuration, or else below {@code cold} beside that file. Touches nothing.
+     *
+     * @throws org.calx.app.UserError if a key is wrong
+     */
+    public static ColdFiles of(ConfigFile config, String service) {
+        if (config.has(KEY)) {
+            config.refuseUnknown(KEY, Set.of("folder"));
+        }
+        return new ColdFiles(config.beside(config.text(KEY + ".folder", KEY)).resolve(service));
+    }
+
+    /**
+     * Adds a file. When this returns, the file survives a power cut.
+     *
+     * @param name see {@link ColdFile#name}; files with different content may share it
+     */
+    public ColdFile put(String name, Content content) throws IOException {
+        Path draft = draft();
+        try {
+            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(draft), BUFFER_BYTES)) {
+                content.writeTo(out);
+            }
+            return put(name, draft);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** The same for a finished {@link #draft}, which it moves. */
+    public ColdFile put(String name, Path draft) throws IOException {
+        try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+            channel.force(true);
+        }
+        ColdFile file = new ColdFile(name, Files.size(draft), sha256(draft));
+        Path target = folder.resolve(file.path());
+        Files.createDirectories(target.getParent());
+        Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+        // The two folders above the service's may be new as well.
+        for (Path parent = target.getParent(); parent != null && isOwn(parent); parent = parent.getParent()) {
+            try (FileChannel entries = FileChannel.open(parent)) {
+                entries.force(true);
+            }
+        }
+        verified.add(file);
+        return file;
+    }
+
+    private boolean isOwn(Path parent) {
+        return parent.getNameCount() >= folder.getNameCount() - 2 && Files.isReadable(parent);
+    }
+
+    /** An unused, hidden path for a writer that needs a file. Drafts that a crash has left are deleted. */
+    public Path draft() throws IOException {
+        PrivateFiles.createFolder(folder);
+        long abandonedMs = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
+        try (Stream<Path> entries = Files.list(folder)) {
+            entries.map(Path::toFile)
+                    .filter(entry -> entry.getName().startsWith(DRAFT) && entry.lastModified() < abandonedMs)
+                    .forEach(File::delete);
+        }
+        return folder.resolve(DRAFT + UUID.randomUUID());
+    }
+
+    /**
+     * A local path with the file's content, to be opened at once and not to be kept. The checksum is verified at the first use.
+     *
+     * @throws IOException naming the file if it is missing or damaged
+     */
+    public Path open(ColdFile file) throws IOException {
+        Path path = folder.resolve(file.path());
+        if (!Files.exists(path)) {
+            throw new IOException(path + " is missing; copy it from a backup");
+        }
+        if (Files.size(path) != file.bytes()
+                || !verified.contains(file) && !sha256(path).equals(file.sha256())) {
+            throw new IOException(path + " is damaged; replace it from a backup");
+        }
+        verified.add(file);
+        return path;
+    }
+
+    /** Deletes a file that no committed row names any more. */
+    public void delete(ColdFile file) throws IOException {
+        verified.remove(file);
+        Files.deleteIfExists(folder.resolve(file.path()));
+    }
+
+    private static String sha256(Path path) throws IOException {
+        try (InputStream in = Files.newInputStream(path)) {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+            return HexFormat.of().formatHex(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
