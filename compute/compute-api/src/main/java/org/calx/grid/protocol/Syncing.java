@@ -37,6 +37,12 @@ public final class Syncing {
     /** The feature of running a job on a part of its lease, beside others. */
     public static final String PARTS = "parts";
 
+    /** The feature of keeping a job's working folder and writable layer on a disk that outlives its lease. */
+    public static final String DISKS = "disks";
+
+    /** The feature of connecting to a port of a running job. */
+    public static final String PORTS = "ports";
+
     /** Begins the note of a {@link ReportOutputs} if something that the job wrote will never arrive. */
     public static final String LOST = "not saved: ";
 

@@ -1,5 +1,7 @@
 package org.calx.provider.engine;
 
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,22 @@ public interface Engine {
             ENGINE
         }
     }
+
+    /**
+     * The lasting disk that a job wants.
+     *
+     * @param sizeBytes of a new disk; 0 for as much as the lease's own
+     * @param mustExist whether an earlier job has made it, so that an empty one would hide a loss
+     */
+    record DiskOrder(long diskId, long sizeBytes, boolean mustExist) {}
+
+    /**
+     * A lasting disk.
+     *
+     * @param usedBytes what it takes of the node's storage
+     * @param isAttached whether a job is running on it
+     */
+    record StoredDisk(long diskId, String tenant, String node, long sizeBytes, long usedBytes, boolean isAttached) {}
 
     /** Whether the engine is set up for renting. It changes nothing. */
     List<Check> checks();
@@ -141,5 +159,45 @@ public interface Engine {
     /** With the feature {@code ssh}: an SSH server for one connection on its standard input and output, as the tenant of a held lease. */
     default ProcessBuilder sshd(long leaseId, String publicKey) {
         throw new ToolException("this cluster offers no SSH");
+    }
+
+    /** With the feature {@code ssh}: {@link #sshd(long, String)} in a given running job. An engine without {@code parts} runs only one. */
+    default ProcessBuilder sshd(JobKey job, String publicKey) {
+        return sshd(job.leaseId(), publicKey);
+    }
+
+    /**
+     * With the feature {@code disks}: {@link #submit} with the working folder and the image's writable layer on a disk that outlives the
+     * job, its lease and a restart of the node. The first job creates the disk and pins its image, which later jobs get without a pull. It
+     * also returns false while another job runs on the disk.
+     *
+     * @param image null for none; not read if the disk exists
+     * @throws InvalidJobException if the disk is another tenant's, must exist and does not, or has no room on the node
+     */
+    default boolean submit(Assignment lease, Job job, String image, DiskOrder disk) {
+        throw new InvalidJobException("this cluster keeps no disks");
+    }
+
+    /** With the feature {@code disks}: all lasting disks. */
+    default List<StoredDisk> disks() {
+        return List.of();
+    }
+
+    /**
+     * Deletes a lasting disk, if it exists.
+     *
+     * @return false, and nothing is deleted, while a job runs on it
+     */
+    default boolean deleteDisk(long diskId) {
+        return true;
+    }
+
+    /**
+     * With the feature {@code ports}: a blocking TCP connection to a port on the loopback address of a running job. Any thread may call this.
+     *
+     * @throws IOException if the job is not running, or nothing listens there
+     */
+    default SocketChannel connect(JobKey job, int port) throws IOException {
+        throw new IOException("this cluster opens no ports of jobs");
     }
 }
