@@ -15,6 +15,7 @@ import org.calx.provider.engine.JobKey;
 import org.calx.provider.storage.S3;
 import org.calx.provider.storage.S3Login;
 import org.calx.provider.storage.StorageRules;
+import org.calx.support.internal.s3.S3Addressing;
 
 /** Fetches what a job reads before it starts: its folder, volumes, inputs and checkpoint. It goes on where an earlier try stopped. */
 record Inbox(Link link, StorageRules rules, JobOrder order, Syncing.Details details) {
@@ -53,7 +54,7 @@ record Inbox(Link link, StorageRules rules, JobOrder order, Syncing.Details deta
     }
 
     private void fillFromS3(Path inbox) throws InterruptedException {
-        try (S3 s3 = new S3(S3Login.of(order.env()), rules)) {
+        try (S3 s3 = new S3(S3Login.of(order.env()), order.env().get(S3Addressing.VARIABLE), rules)) {
             List<String> lines = new ArrayList<>();
             for (Map.Entry<String, String> input : new TreeMap<>(details.inputs()).entrySet()) {
                 if (!s3.download(input.getValue(), inbox.resolve("s3/" + lines.size()))) {

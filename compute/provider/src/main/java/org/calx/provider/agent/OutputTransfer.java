@@ -16,7 +16,6 @@ import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.storage.S3;
 import org.calx.provider.storage.StorageRules;
-import org.calx.provider.storage.TarFiles;
 
 /**
  * Delivers one attempt's outputs and volumes. After a failure it keeps them, reports the cause and retries, until the venue has them, no
@@ -189,11 +188,8 @@ final class OutputTransfer {
     /** Writes each file as an object, and returns a note for the buyer. */
     private String sendToS3(Map<String, ProcessBuilder> packers) throws IOException, InterruptedException {
         return archives.read(OutputArchives.OUTPUTS, packers, tar -> {
-                    try (S3 s3 = new S3(targets.login(), rules)) {
-                        List<String> skipped = TarFiles.read(
-                                tar,
-                                (name, content, bytes) ->
-                                        s3.upload(S3.below(targets.outputsTo(), name), content, bytes));
+                    try (S3 s3 = new S3(targets.login(), targets.addressing(), rules)) {
+                        List<String> skipped = s3.uploadArchive(targets.outputsTo(), tar);
                         return "they are in " + targets.outputsTo()
                                 + (skipped.isEmpty() ? "" : ", without the links " + String.join(", ", skipped));
                     }

@@ -18,6 +18,7 @@ import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.storage.S3Login;
 import org.calx.provider.storage.StorageRules;
+import org.calx.support.internal.s3.S3Addressing;
 
 /** Returns jobs' outputs and volumes. They are first packed into the agent's folder, so that a slow upload does not keep the machines from their next tenant. */
 final class Outputs implements AutoCloseable {
@@ -41,7 +42,8 @@ final class Outputs implements AutoCloseable {
 
     /** Where a job's results go, which the venue's plan no longer says when it has ended. @param outputsTo null if not to S3
      * @param isAtVenue whether the venue gets the outputs, as it does ever after S3 has failed once */
-    record Targets(List<Syncing.Mount> volumes, String outputsTo, S3Login login, boolean isAtVenue) {}
+    record Targets(
+            List<Syncing.Mount> volumes, String outputsTo, S3Login login, boolean isAtVenue, String addressing) {}
 
     /** Notes where a job's results will go. */
     void expect(JobOrder order, Syncing.Details details) {
@@ -56,12 +58,13 @@ final class Outputs implements AutoCloseable {
                                     .map(_ -> S3Login.of(order.env()))
                                     .orElse(null),
                             details.outputsTo().isEmpty()
-                                    || details.checkpoint().isPresent()));
+                                    || details.checkpoint().isPresent(),
+                            order.env().get(S3Addressing.VARIABLE)));
         }
     }
 
     private Targets targets(JobKey job) {
-        return Disk.load(file(job, "targets"), Targets.class).orElse(new Targets(List.of(), null, null, true));
+        return Disk.load(file(job, "targets"), Targets.class).orElse(new Targets(List.of(), null, null, true, null));
     }
 
     static String archiveOf(String volume) {

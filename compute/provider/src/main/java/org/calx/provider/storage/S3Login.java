@@ -1,102 +1,25 @@
 package org.calx.provider.storage;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.net.URI;
-import java.net.URLEncoder;
-import java.security.GeneralSecurityException;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.HexFormat;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
-import org.calx.grid.state.Digests;
+import org.calx.support.internal.s3.S3Access;
+import org.calx.support.internal.s3.S3Addressing;
 
 /** A buyer's S3 server and keys, from the variables that AWS's own tools read. Without keys, requests are anonymous. */
 public record S3Login(String endpoint, String region, String keyId, String secret, String token) {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-    private static final int DATE_CHARS = 8;
-
     /** From a job's variables. */
     public static S3Login of(Map<String, String> env) {
-        String region = env.getOrDefault("AWS_REGION", env.getOrDefault("AWS_DEFAULT_REGION", "us-east-1"));
-
-        return new S3Login(
-                env.getOrDefault("AWS_ENDPOINT_URL_S3", env.getOrDefault("AWS_ENDPOINT_URL", amazon(region))),
-                region,
-                env.getOrDefault("AWS_ACCESS_KEY_ID", ""),
-                env.getOrDefault("AWS_SECRET_ACCESS_KEY", ""),
-                env.getOrDefault("AWS_SESSION_TOKEN", ""));
+        Map<String, String> login = new HashMap<>(env);
+        login.remove(S3Addressing.VARIABLE);
+        return of(S3Access.of(login));
     }
 
-    private static String amazon(String region) {
-        return "https://s3." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : "");
+    private static S3Login of(S3Access access) {
+        return new S3Login(access.endpoint(), access.region(), access.keyId(), access.secret(), access.token());
     }
 
-    /** For a bucket in another region, which at Amazon has another server. */
-    S3Login inRegion(String other) {
-        return new S3Login(endpoint.equals(amazon(region)) ? amazon(other) : endpoint, other, keyId, secret, token);
-    }
-
-    /** The headers of AWS's Signature Version 4. @param uri with its query sorted @param payload its SHA-256, or {@code UNSIGNED-PAYLOAD} */
-    Map<String, String> sign(String verb, URI uri, String payload, Instant now) {
-        if (keyId.isEmpty()) {
-            return Map.of();
-        }
-        String time = TIME.format(now);
-        Map<String, String> headers = new TreeMap<>(
-                Map.of("host", uri.getRawAuthority(), "x-amz-content-sha256", payload, "x-amz-date", time));
-        if (!token.isEmpty()) {
-            headers.put("x-amz-security-token", token);
-        }
-        String names = String.join(";", headers.keySet());
-        String request = String.join(
-                "\n",
-                verb,
-                uri.getRawPath(),
-                Objects.requireNonNullElse(uri.getRawQuery(), ""),
-                headers.entrySet().stream()
-                        .map(header -> header.getKey() + ":" + header.getValue() + "\n")
-                        .collect(Collectors.joining()),
-                names,
-                payload);
-        List<String> scope = List.of(time.substring(0, DATE_CHARS), region, "s3", "aws4_request");
-        byte[] key = ("AWS4" + secret).getBytes(UTF_8);
-        for (String part : scope) {
-            key = mac(key, part);
-        }
-        byte[] signature =
-                mac(key, String.join("\n", "AWS4-HMAC-SHA256", time, String.join("/", scope), Digests.hex(request)));
-        headers.remove("host");
-        headers.put(
-                "authorization",
-                "AWS4-HMAC-SHA256 Credential=" + keyId + "/" + String.join("/", scope) + ",SignedHeaders=" + names
-                        + ",Signature=" + HexFormat.of().formatHex(signature));
-        return headers;
-    }
-
-    static String encode(String text) {
-        return URLEncoder.encode(text, UTF_8)
-                .replace("+", "%20")
-                .replace("*", "%2A")
-                .replace("%7E", "~");
-    }
-
-    private static byte[] mac(byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA256", e);
-        }
+    S3Access access() {
+        return new S3Access(endpoint, region, keyId, secret, token, S3Addressing.AUTO);
     }
 
     @Override

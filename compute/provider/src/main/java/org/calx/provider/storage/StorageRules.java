@@ -54,4 +54,27 @@ public record StorageRules(List<String> allowed, List<String> blocked) {
         }
         throw new InvalidJobException("this provider reaches S3 only by HTTPS at public addresses, and not at " + url);
     }
+
+    /**
+     * Admits the host that a request goes to. The buyer names the bucket, so its host must not lead past an allowed server.
+     *
+     * @param host the endpoint's own, or that of a bucket at it
+     * @throws InvalidJobException unless the agent may call it
+     */
+    void admit(String endpoint, String host) throws IOException {
+        URI server = admit(endpoint);
+        String url = endpoint.replaceFirst("/$", "");
+        boolean isAllowed = allowed.contains(url) || allowed.contains(url + "/");
+        if (host.equals(server.getHost())
+                || isAllowed
+                        && (url.startsWith("https:")
+                                || addresses(server.getHost()).containsAll(addresses(host)))) {
+            return;
+        }
+        admit(server.getScheme() + "://" + host + (server.getPort() < 0 ? "" : ":" + server.getPort()));
+    }
+
+    private static List<InetAddress> addresses(String host) throws UnknownHostException {
+        return List.of(InetAddress.getAllByName(host));
+    }
 }

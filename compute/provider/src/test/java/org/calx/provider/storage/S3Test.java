@@ -8,13 +8,22 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
+import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +43,7 @@ class S3Test {
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI());
             handler.handle(exchange);
         });
+        server.setExecutor(Thread::startVirtualThread);
         server.start();
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         return new S3(new S3Login(url, "us-east-1", "id", "secret", ""), new StorageRules(List.of(url), List.of()));
@@ -76,8 +86,94 @@ class S3Test {
         }
 
         assertThat(folder.resolve("words")).hasContent("hello");
-        assertThat(S3Login.of(Map.of()).inRegion("eu-west-1").endpoint())
+        assertThat(S3Login.of(Map.of()).access().inRegion("eu-west-1").endpoint())
                 .isEqualTo("https://s3.eu-west-1.amazonaws.com");
+    }
+
+    /** Lists and serves objects. Like Google's server, it unpacks those that end in .gz unless gzip is accepted. */
+    private static HttpHandler bucket(Map<String, byte[]> objects) {
+        return exchange -> {
+            String key = exchange.getRequestURI().getPath().replaceFirst("^/bucket/?", "");
+            if (key.isEmpty()) {
+                StringBuilder list = new StringBuilder();
+                new TreeMap<>(objects)
+                        .forEach((name, content) -> list.append(
+                                "<Contents><Key>" + name + "</Key><Size>" + content.length + "</Size></Contents>"));
+                answer(exchange, 200, list.toString());
+                return;
+            }
+            byte[] body = objects.get(key);
+            if (key.endsWith(".gz")
+                    && !"gzip".equals(exchange.getRequestHeaders().getFirst("Accept-Encoding"))) {
+                answer(
+                        exchange,
+                        200,
+                        new String(new GZIPInputStream(new ByteArrayInputStream(body)).readAllBytes(), UTF_8));
+                return;
+            }
+            if (key.endsWith(".gz")) {
+                exchange.getResponseHeaders().add("Content-Encoding", "gzip");
+            }
+            String[] range = exchange.getRequestHeaders().getFirst("Range").split("[=-]");
+            int start = Integer.parseInt(range[1]);
+            int bytes = Integer.parseInt(range[2]) + 1 - start;
+            try (exchange) {
+                exchange.sendResponseHeaders(206, bytes);
+                exchange.getResponseBody().write(body, start, bytes);
+            }
+        };
+    }
+
+    @Test
+    void markersAreSkippedAndObjectsArriveAsStoredAlsoAfterAnInterruption() throws Exception {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write("text ".repeat(100).getBytes(UTF_8));
+        }
+        byte[] large = new byte[17 << 20];
+        new Random(1).nextBytes(large);
+        byte[] none = new byte[0];
+        try (S3 s3 = client(bucket(Map.of(
+                "data/empty", none,
+                "data/train", none,
+                "data/train_$folder$", none,
+                "data/train/", none,
+                "data/train/a.gz", packed.toByteArray(),
+                "data/train/large", large)))) {
+            s3.download("s3://bucket/data", folder);
+            Files.write(folder.resolve("train/large"), Arrays.copyOf(large, 12_345));
+            s3.download("s3://bucket/data", folder);
+        }
+
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("empty", "train");
+        assertThat(folder.resolve("train/a.gz")).hasBinaryContent(packed.toByteArray());
+        assertThat(Arrays.mismatch(Files.readAllBytes(folder.resolve("train/large")), large))
+                .isEqualTo(-1);
+    }
+
+    @Test
+    void anObjectWithContentAndAFoldersNameIsNamed() throws Exception {
+        try (S3 s3 = client(bucket(Map.of("data/train", new byte[1], "data/train/a", new byte[1])))) {
+            assertThatThrownBy(() -> s3.download("s3://bucket/data", folder))
+                    .hasMessageContaining("s3://bucket/data/train/a lies below the object train");
+        }
+    }
+
+    @Test
+    void tenObjectsAreFetchedAtOnce() throws Exception {
+        Map<String, byte[]> objects = new TreeMap<>();
+        IntStream.range(0, 10).forEach(number -> objects.put("data/" + number, new byte[] {(byte) number}));
+        Phaser allAsked = new Phaser(objects.size());
+        try (S3 s3 = client(exchange -> {
+            if (exchange.getRequestURI().getQuery() == null) {
+                allAsked.arriveAndAwaitAdvance();
+            }
+            bucket(objects).handle(exchange);
+        })) {
+            s3.download("s3://bucket/data", folder);
+        }
+
+        assertThat(folder.resolve("9")).hasBinaryContent(new byte[] {9});
     }
 
     @Test

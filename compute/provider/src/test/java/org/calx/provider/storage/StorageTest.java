@@ -30,7 +30,8 @@ class StorageTest {
         S3Login login =
                 new S3Login("", "us-east-1", "AKIAIOSFODNN7EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", "");
 
-        assertThat(login.sign(
+        assertThat(login.access()
+                        .sign(
                                 "GET",
                                 URI.create("https://examplebucket.s3.amazonaws.com/?max-keys=2&prefix=J"),
                                 Digests.hex(""),
@@ -50,6 +51,10 @@ class StorageTest {
                 "https://127.0.0.1:9001", "https://10.1.2.3", "https://203.0.113.127", "http://203.0.113.128")) {
             assertThatThrownBy(() -> rules.admit(url)).hasMessageContaining("only by HTTPS at public addresses");
         }
+        assertThatThrownBy(() -> rules.admit("https://203.0.113.128", "10.1.2.3"))
+                .hasMessageContaining("only by HTTPS at public addresses");
+        assertThatThrownBy(() -> rules.admit("http://127.0.0.1:9000", "10.1.2.3"))
+                .hasMessageContaining("only by HTTPS at public addresses");
         assertThatThrownBy(() -> S3.inside(folder, "a/../../b")).isInstanceOf(InvalidJobException.class);
     }
 
