@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
         description = "Benchmark Calx and compare it with its peers.",
         subcommands = {
             AllBench.class,
+            VenueBench.class,
             MatchingBench.class,
             CoreBench.class,
             InstructionsBench.class,
@@ -53,6 +54,7 @@ public final class Bench {
     /** Runs the subcommand named by the arguments and exits with its code. */
     public static void main(String[] args) {
         CommandLine commandLine = new CommandLine(new Bench());
+        commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setExecutionExceptionHandler((exception, command, parsed) -> {
             System.err.println("bench: " + exception.getMessage());
             return command.getCommandSpec().exitCodeOnExecutionException();

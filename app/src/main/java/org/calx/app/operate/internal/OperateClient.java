@@ -35,6 +35,17 @@ public final class OperateClient {
 
     /** Runs a command line in the venue. @return its exit code; empty if nothing was done, and the caller must run it */
     public static OptionalInt run(String... arguments) {
+        return run(ownProgram(), System.out, arguments);
+    }
+
+    /**
+     * Runs a command line in a venue that another program has started.
+     *
+     * @param program the jar of that program
+     * @param out takes the command's standard output
+     * @return its exit code; empty if nothing was done
+     */
+    public static OptionalInt run(File program, PrintStream out, String... arguments) {
         if (arguments.length == 0 || !"operate".equals(arguments[0])) {
             return OptionalInt.empty();
         }
@@ -50,7 +61,7 @@ public final class OperateClient {
             return OptionalInt.empty();
         }
         try (channel) {
-            return ask(channel, sent);
+            return ask(channel, build(program), sent, out);
         } catch (IOException _) {
             System.err.println("calx: the venue stopped before it answered; check whether the command took effect");
             return OptionalInt.of(ExitCode.FAILED);
@@ -63,8 +74,15 @@ public final class OperateClient {
 
     /** Tells builds apart, so that a command means what this one's manual says. */
     static String build() {
-        File first = new File(System.getProperty("java.class.path").split(File.pathSeparator)[0]);
-        return first.getAbsolutePath().concat(" ").concat(Long.toString(first.lastModified()));
+        return build(ownProgram());
+    }
+
+    private static String build(File program) {
+        return program.getAbsolutePath().concat(" ").concat(Long.toString(program.lastModified()));
+    }
+
+    private static File ownProgram() {
+        return new File(System.getProperty("java.class.path").split(File.pathSeparator)[0]);
     }
 
     /** @return the value of {@code --dir}, null if there is none */
@@ -81,10 +99,11 @@ public final class OperateClient {
         return null;
     }
 
-    private static OptionalInt ask(SocketChannel channel, String[] arguments) throws IOException {
+    private static OptionalInt ask(SocketChannel channel, String build, String[] arguments, PrintStream out)
+            throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream request = new DataOutputStream(bytes);
-        request.writeUTF(build());
+        request.writeUTF(build);
         request.writeInt(arguments.length);
         for (String argument : arguments) {
             byte[] text = argument.getBytes(StandardCharsets.UTF_8);
@@ -99,7 +118,7 @@ public final class OperateClient {
             if (kind == EXIT || kind == DECLINED) {
                 return kind == EXIT ? OptionalInt.of(number) : OptionalInt.empty();
             }
-            PrintStream stream = kind == OUT ? System.out : System.err;
+            PrintStream stream = kind == OUT ? out : System.err;
             stream.write(reply.readNBytes(number));
             stream.flush();
         }

@@ -1,11 +1,11 @@
 package org.calx.bench.load;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.calx.bench.neighbour.Wire;
@@ -14,13 +14,14 @@ import org.calx.bench.neighbour.Wire;
  * Orders at a fixed rate, whatever became of those before, from the traders in turn. Every second order trades with the one before it. An
  * order's latency counts from when it was due.
  */
-final class OrderStream implements AutoCloseable {
+final class OrderStream implements PacedOrders {
     private static final int MAX_SECONDS = 1_800;
     private static final String ID = "\"id\":";
 
     private final List<Wire> wires;
     private final String params;
     private final long intervalNs;
+    private final int batchOrders;
 
     /** By order: 0 until it is answered, and negative for an error. */
     private final AtomicLongArray latenciesNs;
@@ -37,11 +38,17 @@ final class OrderStream implements AutoCloseable {
 
     /** Signs the traders in, and begins. */
     OrderStream(int port, int perSecond) throws IOException {
-        this(signIn(port), order(LargeVenue.TRADED_SYMBOL), perSecond);
+        this(signIn(port), order(LargeVenue.TRADED_SYMBOL), perSecond, 1);
     }
 
-    /** Begins on connections that are signed in, and closes them at its end. @param params from {@link #order} */
-    OrderStream(List<Wire> wires, String params, int perSecond) {
+    /**
+     * Begins on connections that are signed in, and closes them at its end.
+     *
+     * @param params from {@link #order}
+     * @param batchOrders how many orders a trader sends in one write
+     */
+    OrderStream(List<Wire> wires, String params, int perSecond, int batchOrders) {
+        this.batchOrders = batchOrders;
         this.wires = wires;
         this.params = params;
         intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
@@ -67,8 +74,8 @@ final class OrderStream implements AutoCloseable {
         return wires;
     }
 
-    /** The number of the next order that is due. */
-    int due() {
+    @Override
+    public int due() {
         return (int) ((System.nanoTime() - startNs) / intervalNs);
     }
 
@@ -76,8 +83,8 @@ final class OrderStream implements AutoCloseable {
         end = 0;
     }
 
-    /** Whether all orders before this one are answered. @throws IllegalStateException if a connection has failed */
-    boolean isAnswered(int order) {
+    @Override
+    public boolean isAnswered(int order) {
         if (failure != null) {
             throw new IllegalStateException("a trader's connection failed: " + failure);
         }
@@ -97,21 +104,22 @@ final class OrderStream implements AutoCloseable {
         return new Result(latencies, errors);
     }
 
-    /** Empty if there was none. */
-    String firstError() {
+    @Override
+    public String firstError() {
         return firstError;
     }
 
     private void send() {
         try {
-            for (int order = 0; order < end; order++) {
-                long dueNs = startNs + order * intervalNs;
-                for (long left = dueNs - System.nanoTime(); left > 0; left = dueNs - System.nanoTime()) {
-                    LockSupport.parkNanos(left);
+            ByteArrayOutputStream frames = new ByteArrayOutputStream();
+            for (int batch = 0; (batch + 1) * batchOrders <= end; batch++) {
+                String method = PacedOrders.buys(batch, wires.size()) ? "private/buy" : "private/sell";
+                frames.reset();
+                for (int order = batch * batchOrders; order < (batch + 1) * batchOrders; order++) {
+                    frames.writeBytes(Wire.frame(order, method, params));
                 }
-                // Each trader buys and sells by turns, so its position stays small.
-                boolean buys = (order + order / wires.size()) % 2 == 0;
-                wires.get(order % wires.size()).send(Wire.frame(order, buys ? "private/buy" : "private/sell", params));
+                PacedOrders.parkUntil(startNs + ((batch + 1L) * batchOrders - 1) * intervalNs);
+                wires.get(batch % wires.size()).send(frames.toByteArray());
             }
         } catch (IOException e) {
             fail(e);

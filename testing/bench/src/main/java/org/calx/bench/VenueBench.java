@@ -1,0 +1,128 @@
+package org.calx.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.agrona.IoUtil;
+import org.calx.bench.load.LaunchedVenue;
+import org.calx.bench.load.Traders;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code bench venue}. */
+@Command(
+        name = "venue",
+        mixinStandardHelpOptions = true,
+        showDefaultValues = true,
+        description = "The venue of calx init and calx up, with every service and a synced log. Needs Linux.")
+final class VenueBench implements Callable<Integer> {
+    /** What is measured, in this order. */
+    enum Phase {
+        /** The time of two commands. */
+        COMMANDS,
+        /** CPU, memory and disk without customers. */
+        IDLE,
+        /** CPU and latency at 1,000 orders a second. */
+        STEADY,
+        /** The same orders to a server that only appends, syncs and answers. */
+        PEER,
+        /** A restart, and 2,000 orders a second right after it. */
+        COLD,
+        /** A second restart. */
+        RESTART,
+        /** The highest rate over WebSockets. */
+        JSON,
+        /** The highest rate at the binary port. */
+        BINARY,
+        /** A start after {@code kill -9}. */
+        KILL,
+        /** The disk that the orders take, before and after their day has closed. */
+        DISK
+    }
+
+    @Option(names = "--launcher", paramLabel = "FILE", description = "The calx to measure; it must be built.")
+    Path launcher = Path.of(System.getProperty("calx.root", "."), "calx");
+
+    @Option(names = "--phases", split = ",", description = "Of ${COMPLETION-CANDIDATES}.")
+    List<Phase> phases = List.of(Phase.values());
+
+    @Option(names = "--quiet", paramLabel = "SECONDS", description = "Length of each of IDLE's two silences.")
+    int quietSeconds = 60;
+
+    @Option(names = "--warmup", paramLabel = "SECONDS", description = "Orders before STEADY is measured.")
+    int warmupSeconds = 100;
+
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Length of STEADY, PEER and COLD.")
+    int seconds = 60;
+
+    @Option(names = "--hold", paramLabel = "SECONDS", description = "How long JSON and BINARY must hold a rate.")
+    int holdSeconds = 300;
+
+    @Option(names = "--json-rate", description = "Orders a second that JSON tries first.")
+    int jsonRate = 10_000;
+
+    @Option(names = "--binary-rate", description = "Orders a second that BINARY tries first.")
+    int binaryRate = 25_000;
+
+    @Option(names = "--days", description = "Days that DISK lets pass.")
+    int days = 2;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "FOLDER",
+            description = "Keep the venue here, or go on with the one that is.")
+    Path keep;
+
+    @Parameters(paramLabel = "OPTION", description = "After --: options of calx init.")
+    List<String> initOptions = List.of();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        JsonLine result = new JsonLine().put("conditions", Conditions.now().json());
+        Path parent = keep == null ? Files.createTempDirectory("calx-venue") : Files.createDirectories(keep);
+        List<String> options = new ArrayList<>(initOptions);
+        if (phases.contains(Phase.DISK)) {
+            // Only a venue with a start time lets its clock be set.
+            options.add("--start=" + LocalDate.now(ZoneOffset.UTC) + "T01:00:00Z");
+        }
+        try (LaunchedVenue venue = new LaunchedVenue(launcher, parent.resolve("venue"), options)) {
+            VenuePhases measured = new VenuePhases(venue, result);
+            for (Phase phase : EnumSet.copyOf(phases)) {
+                run(phase, measured, venue);
+            }
+        } finally {
+            System.out.println(result);
+            if (keep == null) {
+                IoUtil.delete(parent.toFile(), true);
+            }
+        }
+        return 0;
+    }
+
+    private void run(Phase phase, VenuePhases measured, LaunchedVenue venue) throws IOException, InterruptedException {
+        Duration length = Duration.ofSeconds(seconds);
+        switch (phase) {
+            case COMMANDS -> measured.commands();
+            case IDLE -> measured.idle(Duration.ofSeconds(quietSeconds));
+            case STEADY -> measured.steady(Duration.ofSeconds(warmupSeconds), length);
+            case PEER -> measured.peer(length);
+            case COLD -> {
+                measured.restart("coldStart", venue::close);
+                measured.cold(length);
+            }
+            case RESTART -> measured.restart("restart", venue::close);
+            case JSON -> measured.hold("json", Traders::json, jsonRate, Duration.ofSeconds(holdSeconds));
+            case BINARY -> measured.hold("binary", Traders::binary, binaryRate, Duration.ofSeconds(holdSeconds));
+            case KILL -> measured.restart("startAfterKill", venue::kill);
+            case DISK -> measured.closeDays(days);
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package org.calx.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+import org.calx.bench.load.LaunchedVenue;
+import org.calx.bench.load.PacedOrders;
+import org.calx.bench.load.ResourceUse;
+import org.calx.bench.load.ServiceLag;
+import org.calx.bench.load.SyncingServer;
+import org.calx.bench.load.Traders;
+import org.calx.bench.neighbour.Program;
+
+/** The measurements of {@code bench venue}. Each adds its fields to one result, and leaves the venue running. */
+final class VenuePhases {
+    private static final int COMMAND_RUNS = 7;
+    private static final int ORDERS_PER_SECOND = 1_000;
+    private static final int COLD_ORDERS_PER_SECOND = 2_000;
+    private static final int MIN_HELD_PER_SECOND = 500;
+    private static final double NEXT_RATE_SHARE = 0.7;
+    private static final Duration SETTLE = Duration.ofSeconds(15);
+    private static final Duration RAMP = Duration.ofSeconds(5);
+    private static final Duration MAX_LAG = Duration.ofSeconds(5);
+    private static final Duration SAMPLE_PAUSE = Duration.ofSeconds(1);
+    private static final Duration YEAR = Duration.ofDays(365);
+
+    private final LaunchedVenue venue;
+    private final ResourceUse use;
+    private final Traders traders;
+    private final JsonLine result;
+    private final Map<String, Long> diskAtStart;
+    private long orders;
+
+    /** Begins orders at a rate. */
+    interface Protocol {
+        PacedOrders begin(Traders traders, int perSecond) throws IOException, InterruptedException;
+    }
+
+    private interface Step {
+        void run(int number) throws IOException, InterruptedException;
+    }
+
+    /** Starts the venue, and opens the traders' accounts. */
+    VenuePhases(LaunchedVenue venue, JsonLine result) throws IOException, InterruptedException {
+        this.venue = venue;
+        this.result = result;
+        use = new ResourceUse(venue);
+        result.put("firstStartSeconds", medianSeconds(1, _ -> venue.start()));
+        traders = new Traders(venue);
+        diskAtStart = use.diskBytesByPath();
+    }
+
+    void commands() throws IOException, InterruptedException {
+        Path options = Files.writeString(
+                venue.folder().resolveSibling("options.csv"),
+                "forward,strike,expiryYears,volatility,rate,type\n2.5,2.5,1,0.4,0,call\n");
+        Step deposit = amount -> venue.calx(
+                "operate", "deposit", "--account", traders.account(), "--amount", amount, "--dir", venue.folder());
+        result.put("depositSeconds", medianSeconds(COMMAND_RUNS, deposit));
+        result.put(
+                "fileCommandSeconds",
+                medianSeconds(COMMAND_RUNS, _ -> venue.calx("price", "--model", "black76", "--input", options)));
+    }
+
+    void idle(Duration quiet) throws IOException, InterruptedException {
+        Thread.sleep(SETTLE);
+        Map<String, Long> diskBefore = use.diskBytesByPath();
+        Duration cpuBefore = use.cpu();
+        Thread.sleep(quiet);
+        long usedMs = use.cpu().minus(cpuBefore).toMillis();
+        double gigabytesPerYear = YEAR.dividedBy(quiet) / 1e9;
+        result.put("processes", venue.processes().count())
+                .put("idleCpuPercent", Math.round(1_000.0 * usedMs / quiet.toMillis()) / 10.0)
+                .put("memoryMiB", use.memoryBytes() >> 20)
+                .put("idleWrittenGbPerYear", increases(diskBefore, use.diskBytesByPath(), gigabytesPerYear))
+                .put("orderAfterQuietMicros", traders.orderAfter(quiet) / 1_000);
+    }
+
+    void steady(Duration warmUp, Duration length) throws IOException, InterruptedException {
+        // Older builds, which --launcher may name, reject the full rate until their code is compiled.
+        offer(ORDERS_PER_SECOND / 4, warmUp.dividedBy(4));
+        offer(ORDERS_PER_SECOND, warmUp.minus(warmUp.dividedBy(4)));
+        Map<String, Long> threadsBefore = use.cpuNsByThread();
+        Duration cpuBefore = use.cpu();
+        Traders.Offered steady = offer(ORDERS_PER_SECOND, length);
+        Histogram latenciesNs = steady.latenciesNs();
+        long count = latenciesNs.getTotalCount();
+        result.put("orderCpuMicros", use.cpu().minus(cpuBefore).toNanos() / count / 1_000)
+                .put("orderCpuMicrosByThread", increases(threadsBefore, use.cpuNsByThread(), 1e-3 / count))
+                .put("orderP50Micros", latenciesNs.getValueAtPercentile(50) / 1_000)
+                .put("orderP99Micros", latenciesNs.getValueAtPercentile(99) / 1_000)
+                .put("ordersRejected", steady.rejected())
+                .put("memoryAfterLoadMiB", use.memoryBytes() >> 20);
+    }
+
+    void peer(Duration length) throws IOException, InterruptedException {
+        Path file = venue.folder().resolveSibling("peer.log");
+        try (Program server = new Program(SyncingServer.class, file.toString())) {
+            int port = Integer.parseInt(server.line());
+            traders.offer(port, ORDERS_PER_SECOND, SETTLE);
+            Histogram latenciesNs =
+                    traders.offer(port, ORDERS_PER_SECOND, length).latenciesNs();
+            result.put("peerP50Micros", latenciesNs.getValueAtPercentile(50) / 1_000)
+                    .put("peerP99Micros", latenciesNs.getValueAtPercentile(99) / 1_000);
+        }
+    }
+
+    /** Stops and starts the venue. {@code calx up} says that it listens once every service is ready. */
+    void restart(String name, Runnable stop) throws IOException, InterruptedException {
+        stop.run();
+        double seconds = medianSeconds(1, _ -> venue.start());
+        result.put(name, new JsonLine().put("afterOrders", orders).put("seconds", seconds));
+    }
+
+    void cold(Duration length) throws IOException, InterruptedException {
+        Traders.Offered cold = offer(COLD_ORDERS_PER_SECOND, length);
+        result.put("coldOrders", cold.latenciesNs().getTotalCount())
+                .put("coldRejected", cold.rejected())
+                .put("coldP99Micros", cold.latenciesNs().getValueAtPercentile(99) / 1_000)
+                .put("coldFirstError", cold.firstError());
+    }
+
+    /** Tries lower rates, beginning with this one, until one is held with no rejection and no service behind. */
+    void hold(String name, Protocol protocol, int firstRate, Duration length) throws IOException, InterruptedException {
+        JsonLine failures = new JsonLine();
+        traders.prepare(firstRate);
+        int rate = firstRate;
+        for (; rate >= MIN_HELD_PER_SECOND; rate = (int) (rate * NEXT_RATE_SHARE)) {
+            tryRate(protocol, rate / 3, RAMP);
+            awaitServices();
+            Map<String, Long> threadsBefore = use.cpuNsByThread();
+            long ordersBefore = orders;
+            String failure = tryRate(protocol, rate, length);
+            JsonLine cpuMicros = increases(threadsBefore, use.cpuNsByThread(), 1e-3 / (orders - ordersBefore));
+            if (failure.isEmpty()) {
+                result.put(name + "CpuMicrosByThread", cpuMicros);
+                break;
+            }
+            failures.put("" + rate, new JsonLine().put("cause", failure).put("cpuMicrosByThread", cpuMicros));
+            awaitServices();
+        }
+        result.put(name + "HeldPerSecond", rate < MIN_HELD_PER_SECOND ? 0 : rate)
+                .put(name + "Failures", failures);
+    }
+
+    /** Returns why the rate was not held; empty if it was. */
+    private String tryRate(Protocol protocol, int perSecond, Duration length) throws IOException, InterruptedException {
+        ServiceLag lag = new ServiceLag(venue);
+        try (PacedOrders stream = protocol.begin(traders, perSecond)) {
+            String failure = "";
+            while (failure.isEmpty() && stream.due() < perSecond * length.toSeconds()) {
+                Thread.sleep(SAMPLE_PAUSE);
+                ServiceLag.Slowest slowest = lag.sample();
+                if (!stream.firstError().isEmpty()) {
+                    failure = stream.firstError();
+                } else if (!stream.isAnswered(stream.due() - perSecond * (int) MAX_LAG.toSeconds())) {
+                    failure = "the answers fell behind";
+                } else if (slowest.lag().compareTo(MAX_LAG) > 0) {
+                    failure = slowest.service() + " fell behind";
+                }
+            }
+            orders += stream.due();
+            return failure.isEmpty() ? "" : "after " + stream.due() / perSecond + " s: " + failure;
+        }
+    }
+
+    private void awaitServices() throws IOException, InterruptedException {
+        ServiceLag lag = new ServiceLag(venue);
+        do {
+            Thread.sleep(SAMPLE_PAUSE);
+        } while (lag.sample().lag().compareTo(SAMPLE_PAUSE) > 0);
+    }
+
+    /** Moves the clock on day by day, and measures what the folder then keeps of all orders so far. */
+    void closeDays(int days) throws IOException, InterruptedException {
+        awaitServices();
+        result.put("openDayBytesPerOrder", increases(diskAtStart, use.diskBytesByPath(), 1.0 / orders));
+        Instant now = Instant.parse(venue.operate("clock").path("venueTime").asString());
+        long startNs = System.nanoTime();
+        for (int day = 1; day <= days; day++) {
+            venue.operate("clock", "--set", now.plus(Duration.ofDays(day)));
+            awaitServices();
+        }
+        result.put(
+                "closeDaysSeconds",
+                Duration.ofNanos(System.nanoTime() - startNs).toSeconds());
+        Thread.sleep(SETTLE);
+        result.put("closedDayBytesPerOrder", increases(diskAtStart, use.diskBytesByPath(), 1.0 / orders));
+    }
+
+    private Traders.Offered offer(int perSecond, Duration length) throws IOException, InterruptedException {
+        Traders.Offered offered = traders.offer(perSecond, length);
+        orders += offered.latenciesNs().getTotalCount() - offered.rejected();
+        return offered;
+    }
+
+    /** The change of each value and their {@code total}, scaled and rounded to a tenth. Those that round to 0 are left out. */
+    private static JsonLine increases(Map<String, Long> before, Map<String, Long> after, double scale) {
+        long total = after.values().stream().mapToLong(Long::longValue).sum()
+                - before.values().stream().mapToLong(Long::longValue).sum();
+        JsonLine changes = new JsonLine().put("total", Math.round(10 * scale * total) / 10.0);
+        after.forEach((name, value) -> {
+            long tenths = Math.round(10 * scale * (value - before.getOrDefault(name, 0L)));
+            if (tenths != 0) {
+                changes.put(name, tenths / 10.0);
+            }
+        });
+        return changes;
+    }
+
+    private static double medianSeconds(int runs, Step step) throws IOException, InterruptedException {
+        long[] timesMs = new long[runs];
+        for (int run = 0; run < runs; run++) {
+            long startNs = System.nanoTime();
+            step.run(run + 1);
+            timesMs[run] = Duration.ofNanos(System.nanoTime() - startNs).toMillis();
+        }
+        Arrays.sort(timesMs);
+        return timesMs[runs / 2] / 1_000.0;
+    }
+}
