@@ -138,9 +138,24 @@ final class GatewayCommand implements Callable<Integer> {
                             .toList()));
         } catch (RuntimeException e) {
             throw Ports.isTaken(e)
-                    ? new UserError(ExitCode.CONFLICT, file + ": http: " + settings.http() + " is taken", e)
+                    ? new UserError(
+                            ExitCode.CONFLICT,
+                            file + ": http: " + settings.http() + " is taken" + ownClash(settings),
+                            e)
                     : e;
         }
+    }
+
+    /** Names the gateway's other listener that has the port of {@code http}; empty if none has. */
+    private String ownClash(GatewaySettings settings) {
+        String port = ":" + settings.http().port();
+        if (fix.filter(acceptor -> acceptor.address().toString().endsWith(port)).isPresent()) {
+            return " by FIX; change http or fix.address";
+        }
+        return binary.filter(server -> server.address().toString().endsWith(port))
+                        .isPresent()
+                ? " by binary order entry; change http or binary.address"
+                : "";
     }
 
     private Metrics metrics(GatewayServer gateway, ExchangeClient client) {

@@ -8,6 +8,8 @@ import io.helidon.webserver.websocket.WsConfig;
 import io.helidon.webserver.websocket.WsRouting;
 import io.helidon.websocket.WsListener;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -220,6 +222,12 @@ public final class GatewayServer implements AutoCloseable {
         GatewayServer gateway = new GatewayServer(config, client, recordedSequence, extension);
         gateway.loop.start(gateway::tick);
         gateway.server.start();
+        if (!gateway.server.isRunning()) {
+            // The web server only logs a port that it cannot open.
+            gateway.close();
+            throw new UncheckedIOException(
+                    new BindException("cannot listen on " + config.host() + ":" + config.port()));
+        }
         gateway.services.start(gateway.loop, gateway.hub);
         gateway.watch.start();
         return gateway;

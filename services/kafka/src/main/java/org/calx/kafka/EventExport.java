@@ -14,6 +14,7 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.ops.Metrics;
+import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
 
@@ -30,6 +31,7 @@ final class EventExport implements Service {
     private static final int MESSAGES_PER_POLL = 64;
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long CATCH_UP_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MAX_CALL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long RETAIN_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETAIN_FOR_NS = TimeUnit.DAYS.toNanos(7);
 
@@ -48,7 +50,9 @@ final class EventExport implements Service {
     private TopicWriter writer;
     private EventFeed feed;
     private int wholeEvents;
+    private long calledNs;
     private long finishedNs;
+    private boolean isCallLate;
     private long retainedNs;
     private boolean hasRetained;
     private volatile long cursor = -1;
@@ -68,6 +72,8 @@ final class EventExport implements Service {
     @Override
     public int doWork(long nowNs) {
         retain(nowNs);
+        isCallLate = running != null && nowNs - calledNs >= MAX_CALL_NS;
+        calledNs = running == null ? nowNs : calledNs;
         if (running != null) {
             return running.isDone() ? finish(nowNs) : 0;
         }
@@ -185,6 +191,16 @@ final class EventExport implements Service {
             LOG.log(System.Logger.Level.ERROR, text);
         }
         problem = text;
+    }
+
+    /** Kafka's client retries for a minute or more before it reports an absent broker, so a late answer counts too. */
+    @Override
+    public List<Problem> problems() {
+        if (error.isEmpty() && !isCallLate) {
+            return List.of();
+        }
+        String cause = error.isEmpty() ? "Kafka does not answer" : error;
+        return List.of(new Problem(Problem.Kind.HALTED, "cannot write to " + settings + ": " + cause));
     }
 
     @Override
