@@ -82,7 +82,8 @@ public final class InProcessVenue implements AutoCloseable {
 
     /** Runs {@code calx operate} on this venue; it must succeed. @return its standard output */
     public String operate(Object... arguments) {
-        return Calx.output(join(join(new Object[] {"operate"}, arguments), "--dir", folder));
+        Object[] words = join(join(new Object[] {"operate"}, arguments), "--dir", folder);
+        return Calx.outputOf(Calx.launch(words), words);
     }
 
     /** Moves the virtual clock forward, where it stands again. The steps that became due run in the background. */
