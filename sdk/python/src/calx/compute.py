@@ -13,6 +13,7 @@ from collections.abc import Callable
 from decimal import Decimal
 from typing import Any
 
+from calx import serving
 from calx.api import grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
@@ -26,7 +27,7 @@ def main(arguments: list[str] | None = None) -> int:
     end = words.index("--") if words[:1] == ["ssh"] and "--" in words else len(words)
     options = _parser().parse_args(words[:end])
     try:
-        if options.command in ("ssh", "ssh-config", "forward", "cp"):
+        if options.command in ("ssh", "ssh-config", "cp"):
             return _openssh(options, words[end + 1 :])
         with Client(options.url, os.environ.get("CLIENT_ID"), os.environ.get("CLIENT_SECRET")) as client:
             return _call(client, options)
@@ -81,7 +82,10 @@ def _parser() -> argparse.ArgumentParser:
     add("bill", "print a month's bill as CSV in the FOCUS 1.2 format")("--month")
     add("ssh", "log in to a lease; options of ssh and a command follow --", "lease")("arguments", nargs="*")
     add("ssh-config", "print a section for ~/.ssh/config", "lease")
-    add("forward", "make a port of a lease's job a port of this machine", "lease", "port")
+    forward = add("forward", "make a port of a lease's job a port of this machine", "lease", "port")
+    forward("--job", type=int, help="one of the lease's jobs")
+    forward("--local-port", type=int, help="the port on this machine")
+    serving.add_commands(add)
     add("cp", "copy to or from LEASE:PATH with scp")("paths", nargs="+")
     add("tunnel", "join standard input and output to a lease's SSH server", "lease")
     return parser
@@ -103,6 +107,8 @@ def _call(client: Client, options: argparse.Namespace) -> int:
             _outputs(jobs, options)
         case "tunnel":
             Ssh(options.url, options.lease, options.identity).connect(client)
+        case "forward" | "urls":
+            return serving.call(client, options, _say)
         case "bill":
             _bill(client, {"month": options.month} if options.month else {})
         case _:
@@ -163,8 +169,6 @@ def _openssh(options: argparse.Namespace, rest: list[str]) -> int:
             return 0
         case "cp":
             command = ssh.copy(options.paths)
-        case "forward":
-            command = ssh.command(["-N", "-oExitOnForwardFailure yes", f"-L{options.port}:localhost:{options.port}"])
         case _:
             command = ssh.command(options.arguments + rest)
     return subprocess.call(command)

@@ -1,5 +1,6 @@
 """Stock OpenSSH to a lease, through the venue. The venue vouches for the other end, so no host key is checked."""
 
+import os
 import re
 import signal
 import sys
@@ -11,6 +12,7 @@ from ssl import SSLContext
 from calx.api import grid
 from calx.client import Client
 from calx.errors import CalxError
+from calx.relay import open_stream
 from calx.tunnel import TunnelLink, read_ahead
 
 
@@ -58,7 +60,16 @@ class Ssh:
         """Joins standard input and output to the lease's SSH server, as a `ProxyCommand`."""
         public_key = Path(f"{self._key}.pub").read_text(encoding="utf-8")
         ticket = client.send(grid.open_ssh(lease_id=self._lease_id, public_key=public_key))["ticket"]
+        try:
+            stream = open_stream(self._url, ticket, client.send(grid.get_relay())["port"], ssl)
+        except (CalxError, OSError):
+            self._connect_by_gateway(ticket, ssl)
+            return
+        threading.Thread(target=stream.send, args=(lambda count: os.read(0, count),), daemon=True).start()
+        if reason := stream.receive(_print):
+            raise CalxError(reason)
 
+    def _connect_by_gateway(self, ticket: str, ssl: SSLContext | None) -> None:
         def link() -> TunnelLink:
             return TunnelLink(self._url, ticket, ssl)
 
@@ -77,13 +88,17 @@ class Ssh:
         received, back = 0, link()
         try:
             while (answer := back.exchange(received, None))[0] == 200:
-                sys.stdout.buffer.write(answer[1])
-                sys.stdout.buffer.flush()
+                _print(answer[1])
                 received += len(answer[1])
         finally:
             link().exchange("end", b"")
         if answer[1]:
             raise CalxError(answer[1].decode(errors="replace"))
+
+
+def _print(block: bytes) -> None:
+    sys.stdout.buffer.write(block)
+    sys.stdout.buffer.flush()
 
 
 def lease_of(paths: Sequence[str]) -> int:

@@ -24,6 +24,7 @@ export type CurveMonth = { month: string; lease_price?: Decimal; gpu_hours: numb
 export type Deferral = { is_wanted: boolean; free_bytes: number };
 export type Demand = { model: string; gpus: number; hours: Decimal; max_price?: Decimal; tier?: "spot" | "standard" | "guaranteed"; start_s?: number; grade?: "a" | "b" | "c"; region?: string; flexible_hours?: number };
 export type Details = { job_id: number; image?: string; folder?: string; outputs: Array<string>; checkpoint?: string; inputs: Record<string, string>; outputs_to?: string; volumes: Array<Mount>; units: number };
+export type EndpointView = { kind: string; name: string; job_id?: number; port_name: string; port: number; url: string; api_url: string; token: string; link?: string };
 export type Fault = { lease_id: number; reason: string };
 export type Features = { provider: string; features: Array<string> };
 export type Fleet = { clusters: Array<ClusterView>; earned_this_month: Decimal; earned: Decimal; owed: Decimal; bond: Decimal; bond_committed: Decimal };
@@ -68,6 +69,8 @@ export type PricePoint = { time_s: number; price: Decimal; spot_price?: Decimal;
 export type Quote = { provider: string; region: string; grade: "a" | "b" | "c"; simulated: boolean; nodes: number; start_s: number; end_s: number; price: Decimal; total: Decimal };
 export type ReceivedLease = { lease_id: number; model: string; gpus: number; region: string; start_s: number; end_s: number; from_account: number; reference: string };
 export type Rejection = { name: string; reason: string };
+export type RelayAccess = { ticket: string; port: number };
+export type RelayInfo = { port: number };
 export type RentalTrade = { provider: string; group: string; region: string; model: string; tier: "spot" | "standard" | "guaranteed"; price: Decimal; gpu_hours: Decimal; simulated: boolean };
 export type Report = { sequence: number; intervals: Array<Interval>; complete: Array<Complete> };
 export type ReportPage = { reports: Array<SignedReport>; continuation?: string };
@@ -131,6 +134,11 @@ export type Methods = {
   /** Says why an attempt's outputs or volumes wait at the provider, and asks whether to keep them. */ 'public/grid.agent_defer_outputs': { params: { secret: string; job_id: number; attempt: number; archive?: string; note?: string }; result: Deferral };
   /** Lists what each cluster's jobs may use. */ 'public/grid.get_features': { params: Record<string, never>; result: Array<Features> };
   /** Opens a tunnel to an SSH server in a running lease. */ 'private/grid.open_ssh': { params: { lease_id: number; public_key: string }; result: Ticket };
+  /** Lists the URLs of your jobs' ports, with their tokens. */ 'private/grid.get_endpoints': { params: { job_id?: number; name?: string }; result: Array<EndpointView> };
+  /** Replaces an endpoint's token, and ends its links, cookies and connections. */ 'private/grid.rotate_endpoint_token': { params: { job_id?: number; name?: string }; result: Array<EndpointView> };
+  /** Returns a ticket for connections through the relay to a port of a running job. */ 'private/grid.open_port': { params: { lease_id: number; job_id?: number; port: number }; result: RelayAccess };
+  /** Returns where the relay listens. */ 'public/grid.get_relay': { params: Record<string, never>; result: RelayInfo };
+  /** Returns a ticket for the agent's connections to the relay. */ 'public/grid.agent_open_relay': { params: { secret: string }; result: RelayAccess };
   /** Lists the account's volumes. */ 'private/grid.get_volumes': { params: Record<string, never>; result: Array<VolumeView> };
   /** Deletes a volume that no job has. */ 'private/grid.delete_volume': { params: { name: string }; result: string };
   /** Returns a ticket for one of a job's volumes, and takes its new contents. */ 'public/grid.agent_move_volume': { params: { secret: string; job_id: number; attempt: number; volume: string; archive?: string }; result: Ticket };

@@ -94,6 +94,9 @@ final class ServiceSections {
             case GATEWAY_URL -> gatewayUrl().filter(_ -> !file.has(key)).map(ConfigUtil::quoteString);
             case HOUSE_ACCOUNTS -> Optional.of(houseAccounts(key, true));
             case SERVICE_ACCOUNTS -> Optional.of(houseAccounts(key, false));
+            case RELAY_ADDRESS ->
+                Optional.of(ConfigUtil.quoteString("127.0.0.1:" + VenuePorts.relay(deployment)))
+                        .filter(_ -> !file.has(key));
             case SCAN_RANGES -> Optional.of(scanRanges(key));
             case CUSTODY_ACCOUNTS -> Optional.of(custodyAccounts(key));
         };

@@ -38,6 +38,11 @@ public final class VenuePorts {
         return deployment.nodes().get(node).basePort();
     }
 
+    /** The TCP port of the compute market's relay. The first node has this number for UDP only. */
+    static int relay(Deployment deployment) {
+        return deployment.nodes().getFirst().basePort() + 1;
+    }
+
     /** The admin port of the house's options maker. */
     static int optionsMaker(Deployment deployment) {
         return fix(deployment) + FIX_PORTS - 1;

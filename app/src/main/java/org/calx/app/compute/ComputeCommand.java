@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
             RunningCommands.SshCommand.class,
             RunningCommands.SshConfigCommand.class,
             RunningCommands.ForwardCommand.class,
+            ServingCommands.UrlsCommand.class,
             RunningCommands.CopyCommand.class,
             RunningCommands.TunnelCommand.class,
             RunningCommands.VolumesCommand.class,

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 /** A command that calls a venue's compute market. The API key comes from the environment, which other users cannot read. */
 abstract class GridCall implements Callable<Integer> {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final Runnable PAUSE = () -> LockSupport.parkNanos(POLL_NS);
+    static final Runnable PAUSE = () -> LockSupport.parkNanos(POLL_NS);
 
     @Option(
             names = "--url",
@@ -89,7 +89,11 @@ abstract class GridCall implements Callable<Integer> {
 
     /** Joins standard input and output to a lease's SSH server. */
     void connect(SshCommands ssh) {
-        ssh.connect(rpc, data, System.in, System.out);
+        ssh.connect(rpc, data, venue(), System.in, System.out);
+    }
+
+    Rpc rpc() {
+        return rpc;
     }
 
     Buyer buyer() {

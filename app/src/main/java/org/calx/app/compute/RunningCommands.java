@@ -11,8 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.grid.api.Publishing.OpenPort;
 import org.calx.grid.api.Tasks;
 import org.calx.grid.cli.JobCommands;
+import org.calx.grid.cli.PortForward;
 import org.calx.grid.cli.SshCommands;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -155,12 +157,35 @@ final class RunningCommands {
             name = "forward",
             description = "Make a port of a lease's running job a port of this machine, until interrupted.")
     static final class ForwardCommand extends LeaseSshCall {
-        @Parameters(index = "1", paramLabel = "PORT", description = "The port, on both sides.")
+        private static final int MAX_PORT = 65_535;
+
+        @Parameters(index = "1", paramLabel = "PORT", description = "The port in the job.")
         private int port;
+
+        @Option(
+                names = "--job",
+                paramLabel = "JOB",
+                description = "One of the lease's jobs (default: the one that declares the port, or the oldest).")
+        private Long job;
+
+        @Option(
+                names = "--local-port",
+                paramLabel = "PORT",
+                description = "The port on this machine (default: the same).")
+        private Integer localPort;
 
         @Override
         void run() {
-            exec(ssh().command(List.of("-N", "-o", "ExitOnForwardFailure yes", "-L", port + ":localhost:" + port)));
+            int local = localPort == null ? port : localPort;
+            if (Math.min(port, local) < 1 || Math.max(port, local) > MAX_PORT) {
+                throw new UserError(ExitCode.USAGE, "a port is from 1 to " + MAX_PORT);
+            }
+            OpenPort wanted = new OpenPort(lease(), Optional.ofNullable(job), port);
+            exitCode = new PortForward(rpc(), venue(), wanted, PAUSE, terminal()).run(local, () -> {
+                exec(ssh().command(
+                                List.of("-N", "-o", "ExitOnForwardFailure yes", "-L", local + ":localhost:" + port)));
+                return exitCode;
+            });
         }
     }
 

@@ -192,7 +192,8 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
                             update,
                             cluster.unreported.stream().map(lease -> lease.id).toList(),
                             update.plan().map(plans::details).orElse(List.of()),
-                            service.tunnels.sessions(cluster),
+                            service.tunnels.sessions(
+                                    cluster, service.endpoints.relay().isConnected(cluster.id)),
                             cluster.nodes.values().stream()
                                     .filter(Node::isVoided)
                                     .map(node -> node.spec.name())

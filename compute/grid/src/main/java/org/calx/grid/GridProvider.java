@@ -12,6 +12,8 @@ import org.calx.app.config.ConfigFile;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.internal.Rentals;
+import org.calx.grid.internal.relay.Relay;
+import org.calx.grid.internal.relay.RelaySettings;
 import org.calx.grid.job.FileStore;
 import org.calx.grid.job.Tickets;
 import org.calx.grid.state.Grid;
@@ -25,6 +27,7 @@ import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
+import org.calx.service.VenueFact;
 import org.calx.service.account.AccountFact;
 import org.calx.service.internal.ComputeFacts.Capacities;
 import org.calx.service.internal.ComputeFacts.Capacity;
@@ -86,6 +89,11 @@ public final class GridProvider implements ServiceProvider {
     }
 
     @Override
+    public Map<String, VenueFact> factKeys() {
+        return Map.of(RelaySettings.ADDRESS_KEY, VenueFact.RELAY_ADDRESS);
+    }
+
+    @Override
     public Set<AccountFact> accountFacts() {
         return Set.of(AccountFact.HOLDINGS, AccountFact.HELD_CASH, AccountFact.PURPOSES, AccountFact.NOTICES);
     }
@@ -99,12 +107,14 @@ public final class GridProvider implements ServiceProvider {
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         CustomerCountries countries =
                 new CustomerCountries(config.beside(config.text("supervision-config", Settings.SUPERVISION_CONFIG)));
-        FileStore files = files(config, new Tickets(clock, () -> runtime.venue().keys()));
+        Tickets tickets = new Tickets(clock, () -> runtime.venue().keys());
+        FileStore files = files(config, tickets);
         GridService service = new GridService(
                 new Grid(runtime, Settings.of(config), clock, countries),
                 files,
                 new JobSecrets(() -> Vault.keyFile(config, name())),
-                disputeDeadlineS(config));
+                disputeDeadlineS(config),
+                tunnels -> new Relay(RelaySettings.of(config), tickets.passes(), tunnels::claim));
         if (config.yes("real-time", false)) {
             service.grid.useRealTime();
         }
@@ -117,6 +127,7 @@ public final class GridProvider implements ServiceProvider {
         new AgentMethods(service, methods).declare();
         new BuyerMethods(service, methods).declare();
         new TaskMethods(service, methods).declare();
+        new EndpointMethods(service, methods).declare();
         new DeliveryMethods(service, methods).declare();
         new TransferMethods(service, methods).declare();
         new SellerMethods(service, methods).declare();
@@ -138,6 +149,7 @@ public final class GridProvider implements ServiceProvider {
                         "set_autostop",
                         "delete_volume",
                         "cancel_job",
+                        "rotate_endpoint_token",
                         "cancel_order",
                         "cancel_basis",
                         "cancel_hedge_request",
@@ -171,6 +183,7 @@ public final class GridProvider implements ServiceProvider {
     public void check(ConfigFile config) {
         Vat.read(config);
         Settings.of(config);
+        RelaySettings.of(config);
         config.yes("index-floors", true);
         config.yes("real-time", false);
         files(config, new Tickets(clock));

@@ -14,6 +14,8 @@ import org.calx.grid.api.Trading.BookDepth;
 import org.calx.grid.green.Carbon;
 import org.calx.grid.green.CarbonCredits;
 import org.calx.grid.green.Certificates;
+import org.calx.grid.internal.relay.Relay;
+import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.job.FileStore;
 import org.calx.grid.job.Folders;
 import org.calx.grid.job.IdleLeases;
@@ -61,7 +63,7 @@ import org.calx.service.account.PaymentPurpose;
 import org.calx.service.store.Transaction;
 
 /** Puts the parts of the service together, and runs their timed work. */
-final class GridService implements Service {
+final class GridService implements Service, AutoCloseable {
     private static final long FORWARDS_EVERY_S = 10;
     private static final long FILES_EVERY_S = 60;
 
@@ -85,6 +87,7 @@ final class GridService implements Service {
     final Jobs jobs;
     final Plans plans;
     final Tunnels tunnels;
+    final Endpoints endpoints;
     final TaskRunner tasks;
     final JobFiles jobFiles;
     final BookTrades bookTrades;
@@ -105,7 +108,7 @@ final class GridService implements Service {
     private long lastVenueS;
     private boolean leasesDue;
 
-    GridService(Grid grid, FileStore files, JobSecrets secrets, long disputeDeadlineS) {
+    GridService(Grid grid, FileStore files, JobSecrets secrets, long disputeDeadlineS, Function<Tunnels, Relay> relay) {
         this.grid = grid;
         escrow = new Escrow(grid);
         bills = new Bills(grid);
@@ -128,6 +131,7 @@ final class GridService implements Service {
         folders = new Folders(grid);
         jobs = new Jobs(grid, leases, folders, secrets);
         tunnels = new Tunnels(grid);
+        endpoints = new Endpoints(grid, secrets, relay.apply(tunnels));
         plans = new Plans(grid, secrets::open);
         tasks = new TaskRunner(grid, jobs, new JobRentals(grid, matcher, leases), files, secrets);
         jobFiles = new JobFiles(grid, files);
@@ -231,6 +235,7 @@ final class GridService implements Service {
         auctions.doWork();
         jobs.endOverdue();
         tunnels.doWork();
+        endpoints.doWork();
         idleLeases.doWork();
         disputes.doWork();
         marketHistory.doWork();
@@ -296,10 +301,16 @@ final class GridService implements Service {
     }
 
     @Override
+    public void close() {
+        endpoints.relay().close();
+    }
+
+    @Override
     public List<Problem> problems() {
         return Stream.of(
                         grid.runtime.transact(escrow.payments()::problems).stream(),
                         grid.relations.problem().stream(),
+                        endpoints.relay().problem().map(text -> new Problem(Problem.Kind.HALTED, text)).stream(),
                         grid.bars.problem().stream())
                 .flatMap(problems -> problems)
                 .toList();
@@ -321,6 +332,8 @@ final class GridService implements Service {
                         .filter(lease -> lease.dispute != null)
                         .map(lease -> lease.id)
                         .toList(),
+                "relay",
+                endpoints.relay().status(),
                 "openOrders",
                 grid.orders.open().size(),
                 "uncoveredForwards",

@@ -12,7 +12,8 @@ import org.calx.service.store.Transaction;
 
 /**
  * A service's own logic. {@link ServiceRuntime} calls it on one thread, and only while this process is the active one.
- * An exception ends the process; what the current transaction wrote is rolled back.
+ * An exception ends the process; what the current transaction wrote is rolled back. One that is {@link AutoCloseable} is
+ * closed with the runtime.
  */
 public interface Service {
 

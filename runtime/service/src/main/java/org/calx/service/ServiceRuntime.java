@@ -392,6 +392,6 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     @Override
     public void close() {
         CloseHelper.quietCloseAll(participants);
-        CloseHelper.quietCloseAll(stream, client);
+        CloseHelper.quietCloseAll(service instanceof AutoCloseable open ? open : null, stream, client);
     }
 }

@@ -13,5 +13,7 @@ public enum VenueFact {
     /** The numbers of the services' own accounts, such as those of investment funds. Typed ones are added. */
     SERVICE_ACCOUNTS,
     /** Each product's {@code margin.scan-range}, by its code. */
-    SCAN_RANGES
+    SCAN_RANGES,
+    /** A free TCP address on loopback for the compute market's relay. A typed one replaces it. */
+    RELAY_ADDRESS
 }

@@ -8,13 +8,14 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.calx.grid.protocol.internal.Duplex;
 import org.calx.grid.state.Texts;
 
 /**
  * One end of a byte stream through the venue. {@code PUT tunnel/OFFSET} writes, {@code GET tunnel/OFFSET} waits for bytes, and
  * {@code PUT tunnel/end} closes a direction with a reason, which its reader then gets with status 404.
  */
-public record Tunnel(DataLink link, String ticket) {
+public record Tunnel(DataLink link, String ticket) implements Duplex {
     /** The most that one request writes. */
     public static final int MAX_WRITE_BYTES = 1 << 20;
 
@@ -22,6 +23,7 @@ public record Tunnel(DataLink link, String ticket) {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** Sends a stream until it or the tunnel ends. */
+    @Override
     public void send(InputStream in) {
         try (ReadAhead ahead = new ReadAhead(in, MAX_WRITE_BYTES)) {
             long offset = 0;
@@ -37,11 +39,13 @@ public record Tunnel(DataLink link, String ticket) {
     }
 
     /** Says that nothing more is sent. @param reason empty for an ordinary end */
+    @Override
     public void end(String reason) {
         exchange("tunnel/end", reason.getBytes(UTF_8));
     }
 
     /** Passes on what arrives, until the tunnel or the stream ends. @return why; empty for an ordinary end */
+    @Override
     public String receive(OutputStream out) {
         for (long offset = 0; ; ) {
             DataLink.Answer answer = exchange("tunnel/" + offset, null);

@@ -12,12 +12,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.grid.api.Publishing.RelayInfo;
 import org.calx.grid.api.Tasks.OpenSsh;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.client.Tunnel;
+import org.calx.grid.protocol.internal.RelayDialer;
+import org.calx.grid.protocol.internal.RelayProtocol;
+import org.calx.grid.protocol.internal.RelayStream;
+import org.calx.service.method.NoParams;
 
 /**
  * Lets stock OpenSSH reach a lease. The venue vouches for the other end, and a lease's host key is new, so none is checked.
@@ -103,16 +108,43 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
 
     /** Joins two streams to the lease's SSH server until that ends. @throws UserError if it does not end as usual */
     public void connect(Rpc rpc, DataLink data, InputStream in, OutputStream out) {
+        join(new Tunnel(data, ticket(rpc)), in, out);
+    }
+
+    /** The same through the relay of the venue at this URL. If the venue or the provider has none, it goes through the gateway. */
+    public void connect(Rpc rpc, DataLink data, String venueUrl, InputStream in, OutputStream out) {
+        String ticket = ticket(rpc);
+        try (RelayStream stream = new RelayDialer(venueUrl)
+                .open(
+                        RelayProtocol.STREAM_PATH,
+                        ticket,
+                        rpc.call("public/grid.get_relay", new NoParams(), RelayInfo.class)
+                                .port())) {
+            Thread.ofPlatform().daemon().start(() -> {
+                stream.send(in);
+                stream.end("");
+            });
+            String reason = stream.receive(out);
+            if (!reason.isEmpty()) {
+                throw new UserError(ExitCode.FAILED, reason);
+            }
+        } catch (IOException | RpcException noRelay) {
+            join(new Tunnel(data, ticket), in, out);
+        }
+    }
+
+    private String ticket(Rpc rpc) {
         String publicKey;
         try {
             publicKey = Files.readString(Path.of(identity + ".pub"));
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, "cannot read " + identity + ".pub", e);
         }
-        Tunnel tunnel = new Tunnel(
-                data,
-                rpc.call("private/grid.open_ssh", new OpenSsh(leaseId, publicKey), Ticket.class)
-                        .ticket());
+        return rpc.call("private/grid.open_ssh", new OpenSsh(leaseId, publicKey), Ticket.class)
+                .ticket();
+    }
+
+    private static void join(Tunnel tunnel, InputStream in, OutputStream out) {
         Thread.ofPlatform().daemon().start(() -> {
             tunnel.send(in);
             tunnel.end("");

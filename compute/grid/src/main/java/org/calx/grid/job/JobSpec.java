@@ -75,6 +75,7 @@ public record JobSpec(
             "file_mounts",
             "time_limit",
             "network",
+            "ports",
             "num_nodes",
             "workdir",
             "run",
@@ -92,6 +93,7 @@ public record JobSpec(
             "accelerators",
             "cpus",
             "use_spot",
+            "ports",
             "image_id");
     private static final Map<String, String> UNSUPPORTED = unsupported(
             "service pool config experimental event_callback managed_secrets volume_mounts api_server_access",
@@ -108,8 +110,6 @@ public record JobSpec(
             "a job's own machines are given back when it ends; for a lease, use calx compute autostop",
             "max_hourly_cost",
             "give max_price, which is for one GPU or core",
-            "ports",
-            "reach a port with calx compute forward",
             "labels accelerator_args priority priority_class",
             "remove it");
 
@@ -128,6 +128,7 @@ public record JobSpec(
                 .map(node -> JobYaml.fields(node, "resources", RESOURCE_KEYS, UNSUPPORTED_RESOURCES))
                 .orElseGet(HashMap::new);
         Optional.ofNullable(resources.remove("image_id")).ifPresent(node -> fields.put("image_id", node));
+        resources.remove("ports");
         int nodes = either(fields, "nodes", "num_nodes")
                 .map(node -> Integer.parseInt(matching(node, "the number of nodes", "[1-9]\\d{0,3}", "from 1 to 9999")
                         .group()))

@@ -88,7 +88,7 @@ final class JobYaml {
         return keys.isEmpty() ? "" : ". Also not supported: " + String.join(", ", keys);
     }
 
-    private static boolean isNull(Node node) {
+    static boolean isNull(Node node) {
         return node instanceof ScalarNode scalar
                 && scalar.isPlain()
                 && scalar.getValue().matches("|~|null|Null|NULL");

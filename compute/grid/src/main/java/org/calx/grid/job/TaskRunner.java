@@ -40,11 +40,10 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
         request("plan", task, spec, Optional.empty(), Optional.empty());
         new Volumes(grid, files).requireFree(accountId, spec.data().volumes().values());
         Optional<Demand> demand = spec.resources().filter(_ -> task.leaseId().isEmpty());
-        Optional<JobRentals.Found> found =
-                demand.map(wanted -> rentals.find(accountId, wanted, spec.needs(), spec.nodes()));
+        Set<String> needs = needs(task, spec);
+        Optional<JobRentals.Found> found = demand.map(wanted -> rentals.find(accountId, wanted, needs, spec.nodes()));
         Set<String> features = found.map(JobRentals.Found::features)
-                .orElseGet(
-                        () -> requireFit(accountId, task.leaseId().orElseThrow(), spec.needs(), spec.nodes()).features);
+                .orElseGet(() -> requireFit(accountId, task.leaseId().orElseThrow(), needs, spec.nodes()).features);
         return new TaskPlan(
                 spec.folder(),
                 spec.isBesideFile(),
@@ -76,7 +75,7 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
         if (run.maxPrice().isPresent() && task.leaseId().isPresent()) {
             throw ApiException.invalid("max_price", "is for a job that rents its machines, not for one on a lease");
         }
-        Set<String> needs = spec.needs();
+        Set<String> needs = needs(task, spec);
         run.archive().ifPresent(_ -> needs.add(Syncing.FILES));
         task.leaseId().ifPresent(id -> requireFit(accountId, id, needs, spec.nodes()));
         int units = task.leaseId().map(id -> part(grid.leases.get(id), spec)).orElse(0);
@@ -106,7 +105,16 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
                 job -> rentals.rent(job, request.resources().orElseThrow()));
         secrets.seal(queued, task.secrets().orElse(Map.of()));
         volumes.give(queued);
+        JobPorts.publish(grid, queued, JobPorts.read(task.file()));
         return queued;
+    }
+
+    private static Set<String> needs(Task task, JobSpec spec) {
+        Set<String> needs = spec.needs();
+        if (!JobPorts.read(task.file()).isEmpty()) {
+            needs.add(Syncing.PORTS);
+        }
+        return needs;
     }
 
     /** How much of a lease a job uses, so that others run beside it; 0 for all of it. */
@@ -129,6 +137,7 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
         }
         try {
             JobSpec spec = JobSpec.read(task.file(), task.env().orElse(Map.of()), secret.keySet(), task.hours());
+            JobPorts.read(task.file());
             if (spec.resources().isEmpty() && task.leaseId().isEmpty()) {
                 throw new IllegalArgumentException("the job file has no resources; add them, or pass --lease");
             }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.calx.grid.internal.relay.Passes;
 import org.calx.model.ApiKey;
 import org.calx.service.Secrets;
 import org.calx.view.ApiKeys;
@@ -40,6 +41,11 @@ public final class Tickets {
     public Tickets(InstantSource clock, Supplier<ApiKeys> apiKeys) {
         this.clock = clock;
         this.apiKeys = apiKeys;
+    }
+
+    /** Signs the links and cookies of endpoints, which end with an API key too. */
+    public Passes passes() {
+        return new Passes(clock, keyId -> KeyAccess.isValid(apiKeys.get(), keyId, ApiKey.TRADE, clock.millis()));
     }
 
     String issue(Grant grant) {

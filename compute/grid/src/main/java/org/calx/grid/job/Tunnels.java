@@ -9,18 +9,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.client.Tunnel;
+import org.calx.grid.internal.relay.SshClaims;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.state.Cluster;
@@ -49,11 +52,17 @@ public final class Tunnels implements DataHandler {
 
     private final Grid grid;
     private final Map<String, End> ends = new ConcurrentHashMap<>();
-    private final List<Open> open = new ArrayList<>();
+    private final List<Open> open = new CopyOnWriteArrayList<>();
 
-    private record End(String ticket, Pipe in, Pipe out, AtomicLong seenNs) {
+    /** What carries a connection; null until the buyer has chosen. */
+    private enum Carrier {
+        GATEWAY,
+        RELAY
+    }
+
+    private record End(String ticket, Pipe in, Pipe out, AtomicLong seenNs, AtomicReference<Carrier> carrier) {
         End(Pipe in, Pipe out) {
-            this(Secrets.randomHex(24), in, out, new AtomicLong(System.nanoTime()));
+            this(Secrets.randomHex(24), in, out, new AtomicLong(System.nanoTime()), new AtomicReference<>());
         }
     }
 
@@ -122,10 +131,40 @@ public final class Tunnels implements DataHandler {
 
     /** What a cluster's agent should serve. */
     public List<Syncing.Session> sessions(Cluster cluster) {
+        return sessions(cluster, false);
+    }
+
+    /** The same for an agent that may also be at the relay, which then leaves a connection alone until its buyer has chosen. */
+    public List<Syncing.Session> sessions(Cluster cluster, boolean isAtRelay) {
         return open.stream()
-                .filter(each -> each.clusterId == cluster.id)
-                .map(each -> new Syncing.Session(each.leaseId, each.publicKey, each.agent.ticket))
+                .filter(each -> each.clusterId == cluster.id
+                        && (isAtRelay
+                                ? each.buyer.carrier.get() == Carrier.GATEWAY
+                                : each.buyer.carrier.get() != Carrier.RELAY))
+                .map(Tunnels::session)
                 .toList();
+    }
+
+    private static Syncing.Session session(Open each) {
+        return new Syncing.Session(each.leaseId, each.publicKey, each.agent.ticket);
+    }
+
+    /** Lets the relay carry the connection of a buyer's ticket. Thread-safe. */
+    public Optional<SshClaims.Claim> claim(String ticket) {
+        End buyer = ends.get(ticket);
+        return open.stream()
+                .filter(each -> each.buyer == buyer && buyer.carrier.compareAndSet(null, Carrier.RELAY))
+                .findFirst()
+                .map(each -> new SshClaims.Claim(
+                        each.accountId,
+                        each.clusterId,
+                        session(each),
+                        () -> {
+                            Stream.of(buyer, each.agent).forEach(end -> end.seenNs.set(System.nanoTime()));
+                            return ends.containsKey(ticket);
+                        },
+                        () -> Stream.of(buyer.in, buyer.out).forEach(pipe -> pipe.end("")),
+                        () -> buyer.carrier.set(null)));
     }
 
     /** Ends the connections whose key or lease has ended, whose lease has changed hands, or one of whose ends has gone. */
@@ -169,6 +208,7 @@ public final class Tunnels implements DataHandler {
             return Reply.of(HTTP_BAD_REQUEST, "GET tunnel/OFFSET, or PUT at most 1 MiB to tunnel/OFFSET or tunnel/end");
         }
         end.seenNs.set(System.nanoTime());
+        end.carrier.compareAndSet(null, Carrier.GATEWAY);
         long deadlineNs = System.nanoTime() + MAX_WAIT.toNanos();
         try {
             if (isEnd) {

@@ -70,6 +70,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 .map(need -> switch (need) {
                     case Syncing.IMAGE -> "runs buyers' images";
                     case Syncing.S3 -> "moves data to and from S3";
+                    case Syncing.PORTS -> "gives ports URLs";
                     case Syncing.VOLUMES -> "keeps volumes";
                     case Syncing.NETWORK -> "lets jobs reach the internet (unless its file says network: false)";
                     case Syncing.FILES -> "returns outputs and takes large folders";

@@ -35,6 +35,15 @@ public final class Account extends Document {
     /** Its volumes, by name. */
     public Map<String, Volume> volumes = new TreeMap<>();
 
+    /** The random value in its endpoints' URLs; null until it first asks for one. */
+    public String endpointSalt;
+
+    /** The key of their tokens; see {@link JobSecrets}. */
+    public String sealedEndpointKey;
+
+    /** How often the token of each endpoint has been replaced. */
+    public Map<String, Integer> tokenRotations = new TreeMap<>();
+
     /** The open leases that it has bought. */
     public final transient Set<Lease> leases = new LinkedHashSet<>();
 

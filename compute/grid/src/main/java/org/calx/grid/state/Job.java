@@ -58,6 +58,12 @@ public final class Job extends Document {
     /** The name of the volume at each path. */
     public Map<String, String> volumes = Map.of();
 
+    /** The TCP ports that have URLs, by their names. */
+    public Map<String, Integer> ports = Map.of();
+
+    /** The name for which those URLs stay the same, as {@code KIND/NAME}; null if it has none of its own. */
+    public String endpoint;
+
     /** How many of its lease's GPUs or cores it uses; 0 for all. */
     public int units;
 

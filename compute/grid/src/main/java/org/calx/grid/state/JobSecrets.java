@@ -31,26 +31,35 @@ public final class JobSecrets {
     /** Gives a numbered job its secrets. */
     public void seal(Job job, Map<String, String> secrets) {
         if (!secrets.isEmpty()) {
-            job.sealedSecrets = Base64.getEncoder()
-                    .encodeToString(vault().seal("job " + job.id, ApiJson.MAPPER.writeValueAsString(secrets)));
+            job.sealedSecrets = seal("job " + job.id, secrets);
         }
+    }
+
+    /** Encrypts values, which only the same purpose opens. */
+    public String seal(String purpose, Map<String, String> secrets) {
+        return Base64.getEncoder().encodeToString(vault().seal(purpose, ApiJson.MAPPER.writeValueAsString(secrets)));
     }
 
     /** Empty if the key is not the one that sealed them. */
     public Optional<Map<String, String>> open(Job job) {
         if (job.secrets == null && job.sealedSecrets != null) {
-            try {
-                Map<String, String> secrets = new TreeMap<>();
-                ApiJson.MAPPER
-                        .readTree(vault().open(
-                                        "job " + job.id, Base64.getDecoder().decode(job.sealedSecrets)))
-                        .forEachEntry((name, value) -> secrets.put(name, value.asString()));
-                job.secrets = secrets;
-            } catch (IllegalArgumentException | ApiException otherKey) {
-                return Optional.empty();
-            }
+            job.secrets = open("job " + job.id, job.sealedSecrets).orElse(null);
+            return Optional.ofNullable(job.secrets);
         }
         return Optional.of(job.secrets == null ? Map.of() : job.secrets);
+    }
+
+    /** Empty if the key or the purpose is not the one that sealed them. */
+    public Optional<Map<String, String>> open(String purpose, String sealed) {
+        try {
+            Map<String, String> secrets = new TreeMap<>();
+            ApiJson.MAPPER
+                    .readTree(vault().open(purpose, Base64.getDecoder().decode(sealed)))
+                    .forEachEntry((name, value) -> secrets.put(name, value.asString()));
+            return Optional.of(secrets);
+        } catch (IllegalArgumentException | ApiException otherKey) {
+            return Optional.empty();
+        }
     }
 
     /** Output with a star for each byte of a secret. */

@@ -52,6 +52,10 @@ public record Settings(
             "supervision-config",
             "files-folder",
             "files-limit-gib",
+            "relay-address",
+            "relay-max-streams",
+            "relay-mib-per-s",
+            "endpoint-url",
             Vault.KEY_FILE,
             "certificate-registries");
 

@@ -79,7 +79,7 @@ class JobSpecTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             resources: {disk_size: 500}              | SkyPilot's key disk_size is not supported
-            resources: {ports: 80, memory: 8+, zone: a} | Also not supported: memory, zone
+            resources: {labels: a, memory: 8+, zone: a} | Also not supported: memory, zone
             event_callback: echo                     | SkyPilot's key event_callback is not supported
             workdir: {url: 'https://example.com/a'}  | workdir must be a single value
             '--- {run: pwd}'                         | several tasks in one file

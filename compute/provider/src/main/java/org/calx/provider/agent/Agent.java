@@ -89,6 +89,13 @@ final class Agent implements AutoCloseable {
         return journal.leases().isEmpty();
     }
 
+    /** The leases that buyers may reach. */
+    Set<Long> reachable() {
+        return confirmed.keySet().stream()
+                .filter(leaseId -> journal.leases().get(leaseId).endS() > nowS)
+                .collect(Collectors.toSet());
+    }
+
     Nodes nodes() {
         return nodes;
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.client.HttpRpc;
+import org.calx.grid.protocol.Syncing;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 
@@ -26,6 +27,7 @@ public final class RunningAgent implements AutoCloseable {
     private static final long RETRY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_VACATE_CYCLES = 100;
 
+    private final Object engineLock = new Object();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
@@ -48,19 +50,28 @@ public final class RunningAgent implements AutoCloseable {
             throws InterruptedException {
         Path folder = provider.folder();
         Site site = membership.site();
+        Link link = new Link(rpc, rpc, membership.secret(), membership.joined().clusterId(), Membership.key(folder));
         Agent agent = new Agent(
                 engine,
                 site.probe(provider.tools(), folder),
-                new Link(rpc, rpc, membership.secret(), membership.joined().clusterId(), Membership.key(folder)),
+                link,
                 folder,
                 membership.joined().heartbeatS(),
                 InstantSource.system());
-        try (agent) {
-            serve(agent, engine, provider, site, vacate);
+        try (agent;
+                RelayLink relay = new RelayLink(membership.url(), link, engine, session -> sshd(engine, session))) {
+            serve(agent, relay, engine, provider, site, vacate);
         }
     }
 
-    private void serve(Agent agent, Engine engine, Provider provider, Site site, boolean vacate)
+    /** On a thread of the relay, between two cycles. */
+    private ProcessBuilder sshd(Engine engine, Syncing.Session session) {
+        synchronized (engineLock) {
+            return Sessions.server(engine, session);
+        }
+    }
+
+    private void serve(Agent agent, RelayLink relay, Engine engine, Provider provider, Site site, boolean vacate)
             throws InterruptedException {
         long renewalNs = System.nanoTime();
         long retryNs = renewalNs;
@@ -76,12 +87,16 @@ public final class RunningAgent implements AutoCloseable {
                 }
                 retryNs = System.nanoTime() + (isProven && !agent.nodes().hasVoided() ? 0 : RETRY_NS);
             }
-            agent.cycle();
+            synchronized (engineLock) {
+                agent.cycle();
+                relay.follow(agent.reachable());
+            }
             if (agent.isIdle() && System.nanoTime() - renewalNs >= 0) {
                 renewalNs = System.nanoTime() + RENEWAL_NS;
                 measure(agent, () -> provider.renewGrade(site));
             }
         } while (!stop.await(agent.isHurried() ? SHORT_PAUSE_MS : PAUSE_MS, TimeUnit.MILLISECONDS));
+        relay.close();
         for (int cycles = 0; vacate && !agent.isIdle() && cycles < MAX_VACATE_CYCLES; cycles++) {
             agent.vacate();
             Thread.sleep(SHORT_PAUSE_MS);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.calx.grid.client.Tunnel;
 import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.internal.Duplex;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 
@@ -40,15 +41,19 @@ final class Sessions implements AutoCloseable {
     private Thread start(Syncing.Session session) {
         Tunnel tunnel = new Tunnel(link.data(), session.ticket());
         try {
-            ProcessBuilder server = engine.sshd(session.leaseId(), session.publicKey());
+            ProcessBuilder server = server(engine, session);
             return Thread.ofPlatform().daemon().name("calx-ssh").start(() -> serve(server, tunnel));
         } catch (ToolException e) {
             return Thread.ofVirtual().start(() -> tunnel.end(e.getMessage()));
         }
     }
 
+    static ProcessBuilder server(Engine engine, Syncing.Session session) {
+        return engine.sshd(session.leaseId(), session.publicKey());
+    }
+
     /** The sandbox dies with the thread that starts it, so this one stays to the end. */
-    private static void serve(ProcessBuilder server, Tunnel tunnel) {
+    static void serve(ProcessBuilder server, Duplex tunnel) {
         Process process;
         try {
             process = server.start();

@@ -29,6 +29,9 @@ final class JavaSources {
     private static final Pattern JOB_METHODS = Pattern.compile(
             "\\w+/grid\\.(plan_job|run_job|get_job|get_features|open_ssh|delete_outputs|get_upload_ticket|agent_(sync|get_ticket|report_outputs))");
 
+    private static final Pattern SERVING_METHODS = Pattern.compile(
+            "\\w+/grid\\.(get_endpoints|rotate_endpoint_token|open_port|get_relay|agent_open_relay|\\w+_services?)");
+
     /** A released record gains no components, so Java programs read these fields from the JSON. */
     private static final Set<String> LATER_FIELDS = Set.of(
             "ActivityItem.business_date",
@@ -77,7 +80,10 @@ final class JavaSources {
         namespace.types.forEach((name, schema) -> files.put(folder + name + ".java", file(record(name, schema))));
         Map<String, List<MethodDeclaration>> groups = new TreeMap<>();
         namespace.groups.forEach((title, methods) -> methods.forEach(method -> groups.computeIfAbsent(
-                        JOB_METHODS.matcher(method.name()).matches() ? "jobs" : title, _ -> new ArrayList<>())
+                        JOB_METHODS.matcher(method.name()).matches()
+                                ? "jobs"
+                                : SERVING_METHODS.matcher(method.name()).matches() ? "serving" : title,
+                        _ -> new ArrayList<>())
                 .add(method)));
         groups.forEach((title, methods) -> {
             String name = Namespace.pascal(title.replaceFirst(" (and|the) .*", "")) + "Api";

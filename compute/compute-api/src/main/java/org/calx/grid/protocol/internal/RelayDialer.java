@@ -1,0 +1,128 @@
+package org.calx.grid.protocol.internal;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.net.URI;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.calx.grid.state.Texts;
+import org.calx.service.method.DataHandler;
+
+/**
+ * Connects to a venue's relay: at the venue's own address, where a proxy passes on {@code /relay/}, or else at the relay's port of the
+ * same host. The second is never tried for an HTTPS venue, since that port has no TLS. Thread-safe.
+ */
+public final class RelayDialer {
+    /** Marks the relay's own refusals, so that they are told from a proxy's or a tenant's. */
+    public static final String ERROR_HEADER = "Calx-Relay-Error";
+
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
+
+    /** The relay answers once the agent has. */
+    private static final int ANSWER_TIMEOUT_MS = 30_000;
+
+    private static final int KEEP_ALIVE_MS = 30_000;
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+
+    private final URI venue;
+    private final boolean isSecure;
+    private volatile boolean isDirect;
+
+    /** The relay has answered, and has refused. */
+    public static final class RefusedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final boolean isByAgent;
+
+        RefusedException(String reason, boolean isByAgent) {
+            super(reason);
+            this.isByAgent = isByAgent;
+        }
+
+        /** Whether the agent was reached, and could not connect to the job. */
+        public boolean isByAgent() {
+            return isByAgent;
+        }
+    }
+
+    /** For a venue's URL, such as {@code https://venue.example}. */
+    public RelayDialer(String venueUrl) {
+        venue = URI.create(venueUrl.replaceFirst("/+$", ""));
+        isSecure = "https".equals(venue.getScheme());
+    }
+
+    /**
+     * Opens a stream.
+     *
+     * @param relayPort the relay's own port
+     * @throws RefusedException with the relay's reason
+     * @throws IOException if no relay answers
+     */
+    public RelayStream open(String path, String ticket, int relayPort) throws IOException {
+        boolean first = isDirect;
+        try {
+            return open(path, ticket, first, relayPort);
+        } catch (RefusedException e) {
+            throw e;
+        } catch (IOException e) {
+            if (isSecure) {
+                throw e;
+            }
+            RelayStream stream = open(path, ticket, !first, relayPort);
+            isDirect = !first;
+            return stream;
+        }
+    }
+
+    private RelayStream open(String path, String ticket, boolean direct, int relayPort) throws IOException {
+        int venuePort = venue.getPort() > 0 ? venue.getPort() : isSecure ? HTTPS_PORT : HTTP_PORT;
+        Socket socket = new Socket();
+        try {
+            socket.connect(new InetSocketAddress(venue.getHost(), direct ? relayPort : venuePort), CONNECT_TIMEOUT_MS);
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout(ANSWER_TIMEOUT_MS);
+            return upgrade(
+                    isSecure ? secure(socket, venuePort) : socket, direct ? path : venue.getRawPath() + path, ticket);
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private Socket secure(Socket plain, int port) throws IOException {
+        SSLSocket socket = (SSLSocket)
+                ((SSLSocketFactory) SSLSocketFactory.getDefault()).createSocket(plain, venue.getHost(), port, true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
+
+    private RelayStream upgrade(Socket socket, String path, String ticket) throws IOException {
+        socket.getOutputStream()
+                .write(new HttpHead("GET " + path + " HTTP/1.1")
+                        .add("Host", venue.getRawAuthority())
+                        .add("Connection", "Upgrade")
+                        .add("Upgrade", RelayProtocol.UPGRADE)
+                        .add(DataHandler.TICKET, Texts.line(ticket))
+                        .bytes());
+        InputStream in = new BufferedInputStream(socket.getInputStream());
+        HttpHead answer = HttpHead.read(in);
+        if (answer.first(ERROR_HEADER).isPresent()) {
+            throw new RefusedException(
+                    Texts.line(answer.first(ERROR_HEADER).get()),
+                    answer.firstLine().startsWith("HTTP/1.1 502"));
+        }
+        if (!answer.firstLine().startsWith("HTTP/1.1 101")) {
+            throw new ProtocolException("no relay answers at " + venue + "/relay/");
+        }
+        socket.setSoTimeout(KEEP_ALIVE_MS);
+        return new RelayStream(socket, in);
+    }
+}

@@ -1,0 +1,81 @@
+package org.calx.grid.internal.serve;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.internal.relay.Passes;
+import org.calx.grid.internal.relay.Route;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.JobSecrets;
+import org.calx.service.Secrets;
+
+/**
+ * Derives an endpoint's id and token from its name, {@code KIND/NAME}, and from two random values of its account. So nothing is stored
+ * for an endpoint unless its token has been rotated, and its URL is the same whenever that name runs again.
+ */
+record EndpointNames(Grid grid, JobSecrets secrets) {
+    private static final int MAX_ROTATED = 1_000;
+    private static final int MAX_SLUG_CHARS = 30;
+    private static final int TOKEN_DIGITS = 48;
+    private static final int RANDOM_BYTES = 32;
+    private static final String KEY = "key";
+
+    static String kind(String endpoint) {
+        return endpoint.split("[-/]", 2)[0];
+    }
+
+    static String name(String endpoint) {
+        return endpoint.substring(endpoint.indexOf('/') + 1);
+    }
+
+    /** The start of a port's label, which is one part of a host name. */
+    static String portKey(String endpoint, String portName) {
+        String slug = name(endpoint).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+        slug = slug.substring(0, Math.min(slug.length(), MAX_SLUG_CHARS)).replaceAll("^-|-$", "");
+        return (slug.isEmpty() ? kind(endpoint) : slug) + "-" + portName;
+    }
+
+    static String id(Account account, String endpoint) {
+        return Passes.mac(account.endpointSalt, endpoint).substring(0, Route.ID_DIGITS);
+    }
+
+    /** Empty until {@link #prepare}, and after the service has lost the key to its secrets. */
+    Optional<String> key(Account account) {
+        return Optional.ofNullable(account)
+                .map(known -> known.sealedEndpointKey)
+                .flatMap(text -> secrets.open(purpose(account), text))
+                .map(values -> values.get(KEY));
+    }
+
+    static String token(Account account, String key, String endpoint) {
+        int rotations = account.tokenRotations.getOrDefault(endpoint, 0);
+        return "calx-" + Passes.mac(key, rotations + " " + endpoint).substring(0, TOKEN_DIGITS);
+    }
+
+    /** Gives an account its random values, if it lacks them. */
+    Account prepare(int accountId) {
+        Account account = grid.account(accountId);
+        if (key(account).isEmpty()) {
+            String text = secrets.seal(purpose(account), Map.of(KEY, Secrets.randomHex(RANDOM_BYTES)));
+            grid.changed(account).sealedEndpointKey = text;
+            account.endpointSalt =
+                    account.endpointSalt == null ? Secrets.randomHex(RANDOM_BYTES) : account.endpointSalt;
+        }
+        return account;
+    }
+
+    void rotate(int accountId, String endpoint) {
+        Account account = prepare(accountId);
+        if (account.tokenRotations.size() >= MAX_ROTATED && !account.tokenRotations.containsKey(endpoint)) {
+            throw GridErrors.LIMIT_REACHED.because(
+                    "an account rotates the tokens of at most " + MAX_ROTATED + " names; run it under another name");
+        }
+        grid.changed(account).tokenRotations.merge(endpoint, 1, Integer::sum);
+    }
+
+    private static String purpose(Account account) {
+        return "endpoints " + account.id;
+    }
+}
