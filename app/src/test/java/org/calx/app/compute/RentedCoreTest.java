@@ -281,8 +281,8 @@ class RentedCoreTest {
 
     @Test
     void aKeyThatCannotBeHonouredIsNamedBeforeAnythingIsRented() {
-        assertThatThrownBy(() -> run("run: ls\nfile_mounts:\n  /data: s3://bucket\n", Map.of()))
-                .hasMessageContaining("job.yaml: line 3: the path /data is not supported");
+        assertThatThrownBy(() -> run("run: ls\nfile_mounts:\n  /dev: s3://bucket\n", Map.of()))
+                .hasMessageContaining("job.yaml: line 3: the path /dev is not supported");
         assertThatThrownBy(() -> run("resources: {cores: 1}\ncommand: ls\nenv:\n  HF_TOKEN:\n", Map.of()))
                 .hasMessageContaining("pass --env HF_TOKEN");
         assertThatThrownBy(() -> run("resources: {cores: 1}\ncommand: ls\n", Map.of(), "CALX_REGISTRY_PASSWORD=plain"))

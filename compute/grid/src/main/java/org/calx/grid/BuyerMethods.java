@@ -57,6 +57,8 @@ import org.calx.grid.api.Running.Logs;
 import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Running.Upload;
 import org.calx.grid.api.Running.Uploaded;
+import org.calx.grid.api.internal.Sizing;
+import org.calx.grid.internal.Shape;
 import org.calx.grid.market.Leases;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -76,6 +78,7 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods) {
 
     void declare() {
         shopping();
+        renting();
         leases();
         quotes();
         jobs();
@@ -105,41 +108,51 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods) {
                         PUBLIC,
                         "Lists the machines on offer.",
                         new OfferFilter(Optional.of("H100")),
-                        new Offer(
-                                "H100",
-                                GradeClass.A,
-                                new BigDecimal("0.98"),
-                                "DE",
-                                "north-1",
-                                "infiniband",
-                                false,
-                                64,
-                                56,
-                                PRICE,
-                                Optional.of(new BigDecimal("1.20")),
-                                Optional.empty(),
-                                Optional.of(310),
-                                Optional.empty())),
-                (_, filter) -> service.offers.list(filter));
+                        new Sizing.Offer(
+                                new Offer(
+                                        "H100",
+                                        GradeClass.A,
+                                        new BigDecimal("0.98"),
+                                        "DE",
+                                        "north-1",
+                                        "infiniband",
+                                        false,
+                                        64,
+                                        56,
+                                        PRICE,
+                                        Optional.of(new BigDecimal("1.20")),
+                                        Optional.empty(),
+                                        Optional.of(310),
+                                        Optional.empty()),
+                                Optional.of(12L),
+                                Shape.gib(245_760),
+                                Shape.gib(1_843_200))),
+                (_, filter) -> service.offers.listSized(filter));
         methods.inMemory(
                 query(
                                 "get_quote",
                                 PUBLIC,
                                 "Returns the best match for a demand, and its total.",
-                                DEMAND,
+                                new Sizing.Demand(DEMAND, Sizing.Minimum.NONE),
                                 new Quote("north-1", "DE", GradeClass.A, false, 1, NOW_S, END_S, PRICE, TOTAL))
                         .errors(NO_CAPACITY, LIMIT_REACHED),
-                (_, demand) -> service.matcher.quote(demand));
+                (_, asked) -> service.matcher.quote(asked.demand(), Shape.of(asked.minimum())));
+    }
+
+    private void renting() {
         methods.stored(
                 command(
                                 "rent",
                                 TRADE,
                                 "Rents the best match. The lease is pending until the exchange holds its total, which needs an allowance.",
-                                new Rent(REQUEST, DEMAND),
+                                new Sizing.Rent(new Rent(REQUEST, DEMAND), Sizing.Minimum.NONE),
                                 LEASE)
                         .errors(NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
-                (caller, rent) -> service.view(
-                        service.leases.rent(caller.accountId(), rent.requestId(), rent.demand(), Lease.Origin.RENT)));
+                (caller, asked) -> service.view(service.leases.rent(
+                        caller.accountId(),
+                        asked.rent().requestId(),
+                        asked.rent().demand(),
+                        Shape.of(asked.minimum()))));
     }
 
     private void leases() {

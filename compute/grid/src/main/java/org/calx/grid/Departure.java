@@ -3,6 +3,8 @@ package org.calx.grid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.calx.grid.job.JobQueue;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
@@ -27,6 +29,7 @@ record Departure(Grid grid) {
         if (account != null) {
             account.orders.forEach(order -> found.add("lease order " + order.id));
         }
+        JobQueue.waiting(grid, accountId).forEach(job -> found.add("job " + job.id));
         grid.quotes.open().stream()
                 .filter(quote -> quote.accountId == accountId)
                 .forEach(quote -> found.add("basis quote " + quote.id));
@@ -58,6 +61,9 @@ record Departure(Grid grid) {
             job.outputsTo = null;
             job.inputs = Map.of();
             job.volumes = Map.of();
+            job.readOnlyVolumes = Set.of();
+            job.variables = Map.of();
+            job.checkpointNote = null;
             job.outputs = List.of();
             job.outputsArchive = null;
             job.outputsNote = null;

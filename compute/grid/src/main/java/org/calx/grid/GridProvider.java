@@ -11,6 +11,7 @@ import org.calx.api.client.WallClock;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.OfferFilter;
+import org.calx.grid.internal.DefaultImages;
 import org.calx.grid.internal.Rentals;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.relay.RelaySettings;
@@ -119,6 +120,7 @@ public final class GridProvider implements ServiceProvider {
             service.grid.useRealTime();
         }
         service.grid.hasIndexFloors = config.yes("index-floors", true);
+        service.grid.defaultImages = DefaultImages.read(config);
         service.grid.vat = Vat.read(config);
         api.data((verb, path, ticket, body) ->
                 (path.startsWith("tunnel/") ? service.tunnels : files).handle(verb, path, ticket, body));
@@ -128,6 +130,7 @@ public final class GridProvider implements ServiceProvider {
         new BuyerMethods(service, methods).declare();
         new TaskMethods(service, methods).declare();
         new EndpointMethods(service, methods).declare();
+        new BatchMethods(service, methods).declare();
         new DeliveryMethods(service, methods).declare();
         new TransferMethods(service, methods).declare();
         new SellerMethods(service, methods).declare();
@@ -150,6 +153,7 @@ public final class GridProvider implements ServiceProvider {
                         "delete_volume",
                         "cancel_job",
                         "rotate_endpoint_token",
+                        "cancel_array",
                         "cancel_order",
                         "cancel_basis",
                         "cancel_hedge_request",
@@ -182,6 +186,7 @@ public final class GridProvider implements ServiceProvider {
     @Override
     public void check(ConfigFile config) {
         Vat.read(config);
+        DefaultImages.read(config);
         Settings.of(config);
         RelaySettings.of(config);
         config.yes("index-floors", true);

@@ -234,6 +234,7 @@ final class GridService implements Service, AutoCloseable {
         registry.doWork();
         auctions.doWork();
         jobs.endOverdue();
+        tasks.queue().doWork();
         tunnels.doWork();
         endpoints.doWork();
         idleLeases.doWork();

@@ -55,8 +55,7 @@ public record GradeChecks(Grid grid, Jobs jobs) {
                         Optional.of(Map.of("NODES", nodes)),
                         Optional.empty(),
                         Optional.of(TIME_LIMIT_S)),
-                job -> job.isCheck = true,
-                null);
+                job -> job.isCheck = true);
     }
 
     /** Compares the output of a check that has ended with its nodes' grades, and puts the verdict into its message. */

@@ -2,6 +2,7 @@ package org.calx.grid.job;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -86,6 +87,15 @@ public record JobFiles(Grid grid, FileStore files) {
             sweep(job);
         }
         long freeBytes = files.freeBytes(job.accountId);
+        // The provider has the final outputs, and their own checkpoint must not keep them out of the quota.
+        if (freeBytes < Pieces.MAX_BYTES
+                && job.checkpointS > 0
+                && job.archiveAttempt == job.attempt
+                && report.attempt() == job.attempt) {
+            grid.changed(job).outputsArchive = null;
+            job.checkpointS = 0;
+            job.archiveAttempt = 0;
+        }
         if (report.attempt() == job.attempt) {
             grid.changed(job).undeliveredAttempt = job.attempt;
             job.outputsNote = reason;
@@ -99,12 +109,30 @@ public record JobFiles(Grid grid, FileStore files) {
         return new Syncing.Deferral(true, freeBytes);
     }
 
+    /** Makes an uploaded archive a running job's outputs, or records why there is none. The answer's room includes what the present one takes. */
+    public Syncing.Deferral checkpoint(Cluster cluster, Syncing.ReportOutputs report) {
+        Job job = latest(cluster, report.jobId(), report.attempt());
+        if (!isWanted(job, report.attempt())) {
+            return new Syncing.Deferral(false, 0);
+        }
+        takeArchive(job, report);
+        String note = report.note().map(Texts::line).orElse(null);
+        if (report.archive().isPresent() || !Objects.equals(note, job.checkpointNote)) {
+            grid.changed(job).checkpointNote = note;
+            job.checkpointS = report.archive().isPresent() ? grid.nowS() : job.checkpointS;
+        }
+        sweep(job);
+        return new Syncing.Deferral(
+                true, files.freeBytes(job.accountId) + (job.outputsArchive == null ? 0 : job.outputsBytes));
+    }
+
     private void takeArchive(Job job, Syncing.ReportOutputs report) {
         report.archive().ifPresent(id -> {
             List<Pieces.Piece> pieces = files.pieces(job.accountId, FileStore.outputsOf(job.id), id)
                     .orElseThrow(() -> ApiException.invalid("archive", "is not the id of a complete upload"));
             grid.changed(job).outputsArchive = id;
             job.archiveAttempt = report.attempt();
+            job.checkpointS = 0;
             job.outputsBytes = pieces.stream().mapToLong(Pieces.Piece::bytes).sum();
             if (report.attempt() < job.attempt) {
                 job.outputsNote = "these are the outputs of attempt " + report.attempt();
@@ -129,7 +157,7 @@ public record JobFiles(Grid grid, FileStore files) {
         boolean isComplete = isReported && job.state == JobState.SUCCEEDED && job.undeliveredAttempt != job.attempt;
         int storedAttempt =
                 job.outputsArchive != null && job.archiveAttempt == 0 ? job.outputsAttempt : job.archiveAttempt;
-        return !isComplete && storedAttempt < attempt;
+        return !isComplete && (storedAttempt < attempt || storedAttempt == attempt && job.checkpointS > 0);
     }
 
     /** An earlier attempt waits for the last, since both write to the same space. */
@@ -149,6 +177,7 @@ public record JobFiles(Grid grid, FileStore files) {
         return grid.jobs
                 .find(jobId)
                 .filter(job -> attempt < job.attempt
+                        && job.leaseId != 0
                         && grid.leases.find(job.leaseId).orElseThrow().placements.stream()
                                 .anyMatch(placement -> placement.clusterId == cluster.id))
                 .orElseGet(() -> latest(cluster, jobId, attempt));
@@ -162,7 +191,7 @@ public record JobFiles(Grid grid, FileStore files) {
     Job latest(Cluster cluster, long jobId, int attempt) {
         return grid.jobs
                 .find(jobId)
-                .filter(job -> job.attempt == attempt && clusterOf(job).id == cluster.id)
+                .filter(job -> job.attempt == attempt && job.leaseId != 0 && clusterOf(job).id == cluster.id)
                 .orElseThrow(() ->
                         GridErrors.NOT_FOUND.because("the cluster has no attempt " + attempt + " of job " + jobId));
     }
@@ -183,13 +212,28 @@ public record JobFiles(Grid grid, FileStore files) {
         return new JobStatus(
                 job.view(),
                 isDelivering,
-                clusterOf(job).isSilent(),
+                job.leaseId != 0 && clusterOf(job).isSilent(),
                 Optional.ofNullable(job.outputsArchive)
                         .map(id -> new Outputs(
                                 id,
                                 job.outputsBytes,
                                 files.ticket(job.accountId, FileStore.outputsOf(job.id), false, keyId))),
-                Optional.ofNullable(job.outputsNote).filter(_ -> !isDelivering || isDelayed));
+                Optional.ofNullable(job.outputsNote)
+                        .filter(_ -> !isDelivering || isDelayed)
+                        .map(note -> isDelivering ? note : join(note, checkpointNote(job)))
+                        .or(() -> Optional.ofNullable(isDelivering ? null : checkpointNote(job))));
+    }
+
+    private static String checkpointNote(Job job) {
+        return join(
+                job.checkpointS == 0 || job.outputsArchive == null
+                        ? null
+                        : "these are its checkpoint of " + Instant.ofEpochSecond(job.checkpointS),
+                job.isOpen() ? job.checkpointNote : null);
+    }
+
+    private static String join(String first, String second) {
+        return first == null ? second : second == null ? first : first + "; " + second;
     }
 
     /** Deletes the outputs of a job that is over, and takes no more. */

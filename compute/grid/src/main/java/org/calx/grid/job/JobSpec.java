@@ -3,30 +3,19 @@ package org.calx.grid.job;
 import static org.calx.grid.job.JobYaml.at;
 import static org.calx.grid.job.JobYaml.either;
 import static org.calx.grid.job.JobYaml.matching;
-import static org.calx.grid.job.JobYaml.scalar;
 
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.calx.grid.api.Renting.Demand;
-import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
-import org.calx.service.method.ApiException;
-import org.calx.service.method.ApiJson;
-import org.calx.service.method.Schemas;
-import org.calx.service.method.Validator;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 
@@ -56,9 +45,8 @@ public record JobSpec(
         boolean hasCount) {
 
     private static final int MAX_OUTPUTS = 100;
-    private static final String IMAGE = "[a-zA-Z0-9][\\w.:/@-]{0,299}";
     private static final Pattern REFERENCE = Pattern.compile("(\\$?)\\$\\{(\\w+)}");
-    private static final List<String> KEYS = List.of(
+    static final List<String> KEYS = List.of(
             "name",
             "resources",
             "nodes",
@@ -73,6 +61,8 @@ public record JobSpec(
             "outputs_to",
             "volumes",
             "file_mounts",
+            "array",
+            "checkpoint_every",
             "time_limit",
             "network",
             "ports",
@@ -80,7 +70,7 @@ public record JobSpec(
             "workdir",
             "run",
             "envs");
-    private static final List<String> RESOURCE_KEYS = List.of(
+    static final List<String> RESOURCE_KEYS = List.of(
             "model",
             "gpus",
             "cores",
@@ -90,31 +80,40 @@ public record JobSpec(
             "grade",
             "region",
             "flexible_hours",
+            "memory",
+            "disk_size",
+            "any_of",
+            "ordered",
+            "disk_tier",
+            "network_tier",
+            "max_hourly_cost",
+            "job_recovery",
+            "spot_recovery",
             "accelerators",
             "cpus",
             "use_spot",
             "ports",
             "image_id");
-    private static final Map<String, String> UNSUPPORTED = unsupported(
+    static final Map<String, String> UNSUPPORTED = unsupported(
             "service pool config experimental event_callback managed_secrets volume_mounts api_server_access",
             "remove it");
 
-    private static final Map<String, String> UNSUPPORTED_RESOURCES = unsupported(
-            "cloud infra zone instance_type any_of ordered",
+    static final Map<String, String> UNSUPPORTED_RESOURCES = unsupported(
+            "cloud infra zone instance_type",
             "the venue picks the cheapest provider; region and grade narrow its choice",
-            "memory disk_size ephemeral_storage disk_tier network_tier local_disk",
-            "a lease gets its share of its nodes",
-            "job_recovery",
-            "a spot job always starts again after a preemption, with its outputs",
+            "ephemeral_storage local_disk",
+            "give disk_size",
             "autostop",
             "a job's own machines are given back when it ends; for a lease, use calx compute autostop",
-            "max_hourly_cost",
-            "give max_price, which is for one GPU or core",
             "labels accelerator_args priority priority_class",
             "remove it");
 
+    static final Map<String, String> UNSUPPORTED_RECOVERY = unsupported(
+            "max_restarts_on_errors recover_on_exit_codes",
+            "a job starts again only after a preemption or a node's failure");
+
     /**
-     * Reads a file.
+     * Reads a file; of an array, its first job.
      *
      * @param given variables that are added to the file's
      * @param secrets the names of those that are given as secrets
@@ -122,58 +121,10 @@ public record JobSpec(
      */
     public static JobSpec read(
             String text, Map<String, String> given, Set<String> secrets, Optional<BigDecimal> hours) {
-        Map<String, Node> fields = JobYaml.fields(JobYaml.root(text), "the file", KEYS, UNSUPPORTED);
-        Optional<Node> resourcesNode = Optional.ofNullable(fields.get("resources"));
-        Map<String, Node> resources = resourcesNode
-                .map(node -> JobYaml.fields(node, "resources", RESOURCE_KEYS, UNSUPPORTED_RESOURCES))
-                .orElseGet(HashMap::new);
-        Optional.ofNullable(resources.remove("image_id")).ifPresent(node -> fields.put("image_id", node));
-        resources.remove("ports");
-        int nodes = either(fields, "nodes", "num_nodes")
-                .map(node -> Integer.parseInt(matching(node, "the number of nodes", "[1-9]\\d{0,3}", "from 1 to 9999")
-                        .group()))
-                .orElse(resources.containsKey("accelerators") || resources.containsKey("cpus") ? 1 : 0);
-        String command = String.join(
-                "\n",
-                JobYaml.list(
-                        either(fields, "command", "run")
-                                .orElseThrow(() ->
-                                        new IllegalArgumentException("command is missing; SkyPilot calls it run")),
-                        "command"));
-        Optional<String> setup =
-                Optional.ofNullable(fields.get("setup")).map(node -> String.join("\n", JobYaml.list(node, "setup")));
-        boolean isSkyPilot = fields.containsKey("run");
-        String scripts = setup.orElse("") + "\n" + command;
-        String mode = isSkyPilot ? SkyPilotScripts.preamble(scripts) : "";
-        Map<String, String> env = environment(fields, given, secrets);
-        List<String> outputs = fields.containsKey("outputs") ? outputs(fields.get("outputs")) : List.of();
-        return new JobSpec(
-                fields.containsKey("name") ? scalar(fields.get("name"), "name") : "job",
-                resourcesNode.map(node -> demand(node, resources, nodes, hours)),
-                nodes,
-                either(fields, "image", "image_id")
-                        .map(node -> fields.containsKey("image")
-                                ? matching(node, "image", IMAGE, "a reference such as nvcr.io/nvidia/pytorch:24.08-py3")
-                                        .group()
-                                : matching(
-                                                node,
-                                                "image_id",
-                                                "docker:(" + IMAGE + ")",
-                                                "docker:IMAGE; images of virtual machines are not supported")
-                                        .group(1)),
-                either(fields, "folder", "workdir")
-                        .map(node -> scalar(node, fields.containsKey("workdir") ? "workdir" : "folder")),
-                !fields.containsKey("workdir"),
-                setup.map(mode::concat),
-                mode + command,
-                env,
-                outputs,
-                Optional.ofNullable(fields.get("time_limit")).map(JobSpec::seconds),
-                fields.containsKey("network")
-                        ? isTrue(fields.get("network"), "network")
-                        : isSkyPilot && SkyPilotScripts.download(scripts),
-                JobData.read(fields, outputs, env),
-                Stream.of("gpus", "cores", "accelerators", "cpus").anyMatch(resources::containsKey));
+        return new TaskFile(text, hours)
+                .members(given, secrets, List.of())
+                .getFirst()
+                .spec();
     }
 
     /** What a cluster must support to run it; see {@link Syncing}. */
@@ -208,26 +159,26 @@ public record JobSpec(
         return advice;
     }
 
-    private static Map<String, String> environment(
-            Map<String, Node> fields, Map<String, String> given, Set<String> secrets) {
+    static Map<String, String> environment(Map<String, Node> fields, Map<String, String> given, Set<String> secrets) {
         Map<String, String> written = either(fields, "env", "envs")
                 .map(node -> JobYaml.variables(node, "env"))
                 .orElseGet(TreeMap::new);
         Node secretsNode = fields.get("secrets");
         if (secretsNode != null) {
-            if (secretsNode instanceof MappingNode
-                    && JobYaml.variables(secretsNode, "secrets").values().stream()
-                            .anyMatch(Objects::nonNull)) {
+            Map<String, String> defaults =
+                    secretsNode instanceof MappingNode ? JobYaml.variables(secretsNode, "secrets") : Map.of();
+            if (defaults.values().stream().anyMatch(value -> value != null && !value.isEmpty())) {
                 throw at(
                         secretsNode,
                         "a secret's value does not belong in the file; leave it empty, and pass --env NAME");
             }
-            for (String name : secretsNode instanceof MappingNode
-                    ? JobYaml.variables(secretsNode, "secrets").keySet()
-                    : JobYaml.list(secretsNode, "secrets")) {
-                if (!secrets.contains(name)) {
+            for (String name :
+                    secretsNode instanceof MappingNode ? defaults.keySet() : JobYaml.list(secretsNode, "secrets")) {
+                // An empty text makes it optional.
+                if (!secrets.contains(name) && (defaults.get(name) == null || given.containsKey(name))) {
                     throw at(secretsNode, "the secret " + name + " is missing; export it, and pass --env " + name);
                 }
+                written.put(name, "");
             }
         }
         written.keySet().removeAll(secrets);
@@ -279,7 +230,7 @@ public record JobSpec(
         return found.appendTail(expanded).toString();
     }
 
-    private static List<String> outputs(Node node) {
+    static List<String> outputs(Node node) {
         List<String> paths = JobYaml.list(node, "outputs");
         for (String path : paths) {
             if (path.matches("(?s)|[/~].*|(.*/)?\\.\\.(/.*)?|.*[\\p{Cc}*?].*|.{256,}")) {
@@ -294,15 +245,15 @@ public record JobSpec(
         return paths;
     }
 
-    private static boolean isTrue(Node node, String what) {
+    static boolean isTrue(Node node, String what) {
         return matching(node, what, "(?i)(true|yes|on)|false|no|off", "true or false")
                         .group(1)
                 != null;
     }
 
-    private static long seconds(Node node) {
-        Matcher time = matching(
-                node, "time_limit", "([1-9]\\d{0,8}) ?([smhd])", "a whole number with s, m, h or d, such as 90m");
+    static long seconds(Node node, String what) {
+        Matcher time =
+                matching(node, what, "([1-9]\\d{0,8}) ?([smhd])", "a whole number with s, m, h or d, such as 90m");
         return Long.parseLong(time.group(1))
                 * switch (time.group(2)) {
                     case "s" -> 1;
@@ -310,66 +261,5 @@ public record JobSpec(
                     case "h" -> 3_600;
                     default -> 86_400;
                 };
-    }
-
-    private static Demand demand(Node node, Map<String, Node> fields, int nodes, Optional<BigDecimal> hours) {
-        Map<String, String> values = new HashMap<>();
-        BiConsumer<String, String> put = (key, value) -> {
-            if (values.put(key, value) != null) {
-                throw at(node, "resources gives " + key + " in both Calx's keys and SkyPilot's");
-            }
-        };
-        fields.forEach((key, value) -> translate(key, value, put));
-        if (values.containsKey("cores")) {
-            if (values.put("gpus", values.remove("cores")) != null
-                    || !Enrolment.CPU.equalsIgnoreCase(values.computeIfAbsent("model", _ -> Enrolment.CPU))) {
-                throw at(
-                        node,
-                        fields.containsKey("cpus")
-                                ? "SkyPilot's key cpus is not supported with accelerators; GPUs come with their share of the cores"
-                                : "give either cores, or a model with gpus");
-            }
-        }
-        values.merge(
-                "gpus",
-                Integer.toString(Math.max(1, nodes)),
-                (each, count) ->
-                        each.matches("\\d{1,9}") ? Long.toString(Long.parseLong(each) * Long.parseLong(count)) : each);
-        hours.ifPresent(given -> values.put("hours", given.toPlainString()));
-        values.putIfAbsent("hours", "1");
-        List.of("tier", "grade")
-                .forEach(key -> values.computeIfPresent(key, (_, value) -> value.toLowerCase(Locale.ROOT)));
-        try {
-            return ApiJson.MAPPER.treeToValue(
-                    Validator.read(Schemas.of(Demand.class), ApiJson.MAPPER.valueToTree(values)), Demand.class);
-        } catch (ApiException e) {
-            throw new IllegalArgumentException("resources." + e.param().orElse("") + " " + e.reason(), e);
-        }
-    }
-
-    private static void translate(String key, Node value, BiConsumer<String, String> put) {
-        switch (key) {
-            case "accelerators" -> {
-                String written = value instanceof MappingNode
-                        ? JobYaml.variables(value, key).entrySet().stream()
-                                .map(entry -> entry.getKey() + (entry.getValue() == null ? "" : ":" + entry.getValue()))
-                                .collect(Collectors.joining(","))
-                        : String.join(",", JobYaml.list(value, key));
-                if (!written.matches("[\\w.-]+(: ?\\d+)?")) {
-                    throw at(
-                            value,
-                            "accelerators must be one model with a whole number, such as H100:8; a choice of several is not supported");
-                }
-                put.accept("model", written.split(":")[0]);
-                put.accept("gpus", written.contains(":") ? written.split(":")[1].strip() : "1");
-            }
-            case "cpus" ->
-                put.accept(
-                        "cores",
-                        matching(value, key, "(\\d+)\\+?", "a whole number, such as 4 or 4+")
-                                .group(1));
-            case "use_spot" -> put.accept("tier", isTrue(value, key) ? "spot" : "standard");
-            default -> put.accept(key, scalar(value, "resources." + key));
-        }
     }
 }

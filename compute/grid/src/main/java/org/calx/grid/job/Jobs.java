@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Running.Logs;
 import org.calx.grid.api.Running.Submit;
@@ -67,41 +66,48 @@ public final class Jobs {
 
     /** Queues a job, and rents its machines if it has no lease. A repeated request returns the first job. */
     public Job submit(int accountId, Submit request) {
-        return submit(
-                accountId,
-                request,
-                _ -> {},
-                job -> leases.rent(accountId, job.requestId, request.resources().orElseThrow(), Lease.Origin.JOB));
+        return submit(accountId, request, _ -> {});
     }
 
-    /** @param complete adds to the job before it gets its lease @param rent rents the request's resources */
-    Job submit(int accountId, Submit request, Consumer<Job> complete, Function<Job, Lease> rent) {
+    /** @param complete adds to the job before it gets its lease */
+    Job submit(int accountId, Submit request, Consumer<Job> complete) {
         return grid.jobs.ofRequest(accountId, request.requestId()).orElseGet(() -> {
             if (request.leaseId().isPresent() == request.resources().isPresent()) {
                 throw ApiError.INVALID_PARAMS.because("give either lease_id or resources");
             }
-            Job job = new Job();
-            job.accountId = accountId;
-            job.requestId = request.requestId();
-            job.name = Texts.line(request.name());
-            job.setup = withoutNul("setup", request.setup().orElse(""));
-            job.command = withoutNul("command", request.command());
-            job.env = environment(request.env().orElse(Map.of()));
-            job.timeLimitS = request.timeLimitS().orElse(0L);
-            job.folderSha256 = request.folderSha256().orElse("");
-            job.folderBytes = request.folderSha256()
-                    .map(sha256 -> folders.verifiedSize(accountId, sha256))
-                    .orElse(0L);
+            Job job = create(accountId, request);
             complete.accept(job);
             Lease lease = request.leaseId()
                     .map(id -> usable(leases.held(accountId, id)))
-                    .orElseGet(() -> rent.apply(job));
-            grid.bars.require(lease, accountId);
-            job.leaseId = lease.id;
-            job.explain(lease, null);
-            lease.jobs.add(grid.jobs.add(job));
-            return job;
+                    .orElseGet(() -> leases.rent(
+                            accountId, job.requestId, request.resources().orElseThrow(), Lease.Origin.JOB));
+            place(job, lease);
+            return grid.jobs.add(job);
         });
+    }
+
+    /** A job without a number or a lease. */
+    Job create(int accountId, Submit request) {
+        Job job = new Job();
+        job.accountId = accountId;
+        job.requestId = request.requestId();
+        job.name = Texts.line(request.name());
+        job.setup = withoutNul("setup", request.setup().orElse(""));
+        job.command = withoutNul("command", request.command());
+        job.env = environment(request.env().orElse(Map.of()));
+        job.timeLimitS = request.timeLimitS().orElse(0L);
+        job.folderSha256 = request.folderSha256().orElse("");
+        job.folderBytes = request.folderSha256()
+                .map(sha256 -> folders.verifiedSize(accountId, sha256))
+                .orElse(0L);
+        return job;
+    }
+
+    void place(Job job, Lease lease) {
+        grid.bars.require(lease, job.accountId);
+        job.leaseId = lease.id;
+        job.explain(lease, null);
+        lease.jobs.add(job);
     }
 
     static Lease usable(Lease lease) {
@@ -170,13 +176,13 @@ public final class Jobs {
             return job.timeLimitS > 0 && grid.nowS() - job.startedS >= job.timeLimitS;
         }
         Lease lease = grid.leases.get(job.leaseId);
-        return hasLostSecrets(job) || lease.fault != null && grid.nowS() - lease.faultS >= MAX_FAULT_S;
+        return hasLostSecrets(job) || lease != null && lease.fault != null && grid.nowS() - lease.faultS >= MAX_FAULT_S;
     }
 
     private void finish(Job job, JobState state, String message) {
         grid.finish(job, state, message);
         Lease lease = grid.leases.get(job.leaseId);
-        if (lease.origin == Lease.Origin.JOB && lease.isLive()) {
+        if (lease != null && lease.origin == Lease.Origin.JOB && lease.isLive()) {
             leases.end(lease, "its job has ended");
         }
     }
@@ -214,6 +220,7 @@ public final class Jobs {
         job.sealedSecrets = report.state().isFinal() ? null : job.sealedSecrets;
         if (job.isOpen() && report.state().isFinal()) {
             job.exitCode = report.exitCode().orElse(null);
+            job.startedS = job.state == JobState.RUNNING ? job.startedS : grid.nowS();
             finish(job, report.state(), message);
             if (job.isCheck && job.exitCode != null) {
                 new GradeChecks(grid, this).judge(job);
@@ -299,8 +306,9 @@ public final class Jobs {
     private Job placed(Cluster cluster, long jobId) {
         return grid.jobs
                 .find(jobId)
-                .filter(job -> grid.leases.find(job.leaseId).orElseThrow().placements.stream()
-                        .anyMatch(placement -> placement.clusterId == cluster.id))
+                .filter(job -> job.leaseId != 0
+                        && grid.leases.find(job.leaseId).orElseThrow().placements.stream()
+                                .anyMatch(placement -> placement.clusterId == cluster.id))
                 .orElseThrow(() -> GridErrors.NOT_FOUND.because("the cluster has no job " + jobId));
     }
 

@@ -1,6 +1,7 @@
 package org.calx.grid.job;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +18,7 @@ import org.calx.grid.state.Texts;
 import org.calx.grid.state.Volume;
 import org.calx.service.method.ApiException;
 
-/** Folders that outlive jobs. One job at a time gets a volume's contents, and replaces them when an attempt ends. */
+/** Folders that outlive jobs. A job gets a copy of a volume's contents, and replaces them unless it only reads; see {@link VolumeClaims}. */
 public record Volumes(Grid grid, FileStore files) {
     private static final int MAX_PER_ACCOUNT = 100;
 
@@ -46,28 +47,54 @@ public record Volumes(Grid grid, FileStore files) {
                                 .isSilent();
     }
 
-    void requireFree(int accountId, Collection<String> names) {
+    /** The job that may save each volume that is in use. */
+    Map<String, Long> writers(int accountId) {
+        Map<String, Long> writers = new HashMap<>();
+        of(accountId).forEach((name, volume) -> {
+            if (isInUse(volume)) {
+                writers.put(name, volume.jobId());
+            }
+        });
+        return writers;
+    }
+
+    /** @param readOnly those of the names that must exist */
+    void requireUsable(int accountId, Collection<String> names, Collection<String> readOnly) {
         Map<String, Volume> own = of(accountId);
-        for (String name : names) {
-            if (own.containsKey(name) && isInUse(own.get(name))) {
-                throw GridErrors.WRONG_STATE.because("the volume " + name + " is in use by job "
-                        + own.get(name).jobId());
+        for (String name : readOnly) {
+            if (!own.containsKey(name)) {
+                throw GridErrors.NOT_FOUND.because(
+                        "you have no volume " + name + " to read; a job that may write it creates it");
             }
         }
-        if (own.size() + names.stream().filter(name -> !own.containsKey(name)).count() > MAX_PER_ACCOUNT) {
+        if (own.size()
+                        + names.stream()
+                                .distinct()
+                                .filter(name -> !own.containsKey(name))
+                                .count()
+                > MAX_PER_ACCOUNT) {
             throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_PER_ACCOUNT + " volumes");
         }
     }
 
-    /** Gives a numbered job its volumes, and creates those that are new. */
+    /** Creates the new volumes of a numbered job that waits. */
+    void create(Job job) {
+        job.volumes.values().forEach(name -> grid.changed(grid.account(job.accountId))
+                .volumes
+                .putIfAbsent(name, new Volume(null, 0, job.id)));
+    }
+
+    /** Gives a numbered job the volumes that it may write, and creates those that are new. */
     void give(Job job) {
         for (String name : job.volumes.values()) {
-            grid.changed(grid.account(job.accountId))
-                    .volumes
-                    .merge(
-                            name,
-                            new Volume(null, 0, job.id),
-                            (old, _) -> new Volume(old.archive(), old.bytes(), job.id));
+            if (!job.readOnlyVolumes.contains(name)) {
+                grid.changed(grid.account(job.accountId))
+                        .volumes
+                        .merge(
+                                name,
+                                new Volume(null, 0, job.id),
+                                (old, _) -> new Volume(old.archive(), old.bytes(), job.id));
+            }
         }
     }
 
@@ -75,6 +102,11 @@ public record Volumes(Grid grid, FileStore files) {
     public Ticket call(Cluster cluster, Syncing.VolumeCall call) {
         Job job = new JobFiles(grid, files).latest(cluster, call.jobId(), call.attempt());
         Volume volume = of(job.accountId).get(call.volume());
+        if (job.isOpen()
+                && job.readOnlyVolumes.contains(call.volume())
+                && call.archive().isEmpty()) {
+            return new Ticket(files.ticket(job.accountId, FileStore.VOLUME + call.volume(), false));
+        }
         if (volume == null || volume.jobId() != job.id || job.outputsAttempt == job.attempt) {
             throw GridErrors.NOT_FOUND.because(
                     "job " + job.id + " no longer has the volume " + Texts.line(call.volume()));
@@ -114,7 +146,11 @@ public record Volumes(Grid grid, FileStore files) {
         if (!of(accountId).containsKey(name)) {
             throw GridErrors.NOT_FOUND.because("you have no volume " + Texts.line(name));
         }
-        requireFree(accountId, List.of(name));
+        VolumeClaims claims = new VolumeClaims(this, accountId);
+        JobQueue.waiting(grid, accountId).forEach(claims::add);
+        claims.obstacle(0, List.of(name), Set.of()).ifPresent(reason -> {
+            throw GridErrors.WRONG_STATE.because(reason);
+        });
         grid.changed(grid.account(accountId)).volumes.remove(name);
         grid.sql().afterCommit(() -> files.retain(accountId, FileStore.VOLUME + name, Set.of()));
     }

@@ -1,11 +1,18 @@
 package org.calx.grid.market;
 
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Batching;
+import org.calx.grid.internal.Shape;
+import org.calx.grid.internal.Wish;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -16,8 +23,45 @@ import org.calx.service.method.ApiException;
 
 /** Finds machines for a job among the clusters that can run it: at first, and again after each preemption. */
 public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
+    private static final long RETRY_HOLD_S = 300;
+
     /** A job's best match. @param features what its cluster supports */
     public record Found(Quote quote, Set<String> features) {}
+
+    /** The best match among a job's choices, and the demand that it satisfies. @param features what its cluster supports */
+    public record Picked(Demand demand, Quote quote, Set<String> features) {}
+
+    /** @throws ApiException saying why none of the choices is free */
+    public Picked pick(int buyer, Wish wish, Set<String> needs, int nodes) {
+        JobChoices.Picked picked = new JobChoices(this, buyer, needs, nodes).pick(wish);
+        return new Picked(
+                picked.demand(), picked.match().quote(), picked.match().cluster().features);
+    }
+
+    /** Rents the best match among a job's choices for as long as it runs. */
+    public Lease rent(Job job, Wish wish, String requestId) {
+        return leases.rent(job.accountId, requestId, Lease.Origin.JOB, () -> new JobChoices(
+                        this, job.accountId, job.needs, job.nodes)
+                .pick(wish)
+                .match());
+    }
+
+    /** The most that a job that waits should cost; empty if it names no price and nobody lists such machines. */
+    public Optional<BigDecimal> waitingTotal(int buyer, Wish wish, Set<String> needs, int nodes) {
+        return new JobChoices(this, buyer, needs, nodes).waitingTotal(wish);
+    }
+
+    /** Sends a job back to the queue from which it came, since the money for its lease is not held. */
+    static void requeue(Grid grid, Lease lease, String reason) {
+        for (Job job : List.copyOf(lease.jobs)) {
+            if (job.wish != null && job.wish.leaseId() == 0) {
+                lease.jobs.remove(job);
+                grid.changed(job).leaseId = 0;
+                job.retryS = grid.nowS() + RETRY_HOLD_S;
+                job.message = reason;
+            }
+        }
+    }
 
     /** @param nodes how many nodes must share the machines equally; 0 for any layout */
     public Found find(int buyer, Demand demand, Set<String> needs, int nodes) {
@@ -35,7 +79,11 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     }
 
     private Match match(int buyer, Demand demand, Set<String> needs, int nodes) {
-        Match match = matcher.match(demand, false, cluster -> grid.bars.admits(cluster, buyer));
+        return match(buyer, demand, Shape.ANY, needs, nodes, _ -> true);
+    }
+
+    Match match(int buyer, Demand demand, Shape minimum, Set<String> needs, int nodes, Predicate<Cluster> among) {
+        Match match = matcher.match(demand, minimum, false, among.and(cluster -> grid.bars.admits(cluster, buyer)));
         if (match.cluster().features.containsAll(needs) && hasLayout(match, nodes)) {
             return match;
         }
@@ -52,8 +100,11 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
         try {
             other = matcher.match(
                     demand,
+                    minimum,
                     false,
-                    cluster -> suits(cluster, buyer, needs) && hasNodes(cluster, demand.model(), demand.gpus(), nodes));
+                    cluster -> among.test(cluster)
+                            && suits(cluster, buyer, needs)
+                            && hasNodes(cluster, demand.model(), demand.gpus(), nodes));
         } catch (ApiException none) {
             throw GridErrors.NO_CAPACITY.because(reason);
         }
@@ -69,6 +120,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 .filter(need -> !cluster.features.contains(need))
                 .map(need -> switch (need) {
                     case Syncing.IMAGE -> "runs buyers' images";
+                    case Batching.SHARED_VOLUMES -> "shares volumes, and adds local files to them";
                     case Syncing.S3 -> "moves data to and from S3";
                     case Syncing.PORTS -> "gives ports URLs";
                     case Syncing.VOLUMES -> "keeps volumes";
@@ -118,7 +170,8 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 Tier.SPOT,
                 lease.grade,
                 lease.region,
-                lease.priceMicros());
+                lease.priceMicros(),
+                lease.minShare);
         matcher.best(
                         rest,
                         false,

@@ -17,6 +17,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.LeaseStates;
 import org.calx.grid.internal.Rentals;
+import org.calx.grid.internal.Shape;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.BookTrades;
 import org.calx.grid.money.Escrow;
@@ -66,6 +67,15 @@ public final class Leases {
                 requestId,
                 origin,
                 () -> matcher.match(demand, origin == Lease.Origin.RENT, cluster -> grid.bars.admits(cluster, buyer)));
+    }
+
+    /** The same for machines that have at least so much in all. */
+    public Lease rent(int buyer, String requestId, Demand demand, Shape minimum) {
+        return rent(
+                buyer,
+                requestId,
+                Lease.Origin.RENT,
+                () -> matcher.match(demand, minimum, true, cluster -> grid.bars.admits(cluster, buyer)));
     }
 
     Lease rent(int buyer, String requestId, Lease.Origin origin, Supplier<Match> best) {
@@ -152,7 +162,9 @@ public final class Leases {
         }
         if (lease.state == LeaseState.PENDING) {
             if (!accepted) {
-                reject(lease, "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": " + reason.text());
+                String why = "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": " + reason.text();
+                JobRentals.requeue(grid, lease, why);
+                reject(lease, why);
             }
             return Optional.of(lease);
         }

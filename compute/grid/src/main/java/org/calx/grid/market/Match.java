@@ -50,6 +50,7 @@ record Match(Want want, Cluster cluster, List<Placement> placements, long priceM
         lease.model = want.model();
         lease.units = want.units();
         lease.region = want.region();
+        lease.minShare = want.minShare();
         lease.grade = grade();
         lease.clusterId = cluster.id;
         lease.seller = cluster.accountId;

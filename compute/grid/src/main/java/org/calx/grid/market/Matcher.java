@@ -14,6 +14,7 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.green.Carbon;
+import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.state.Account;
@@ -49,9 +50,27 @@ public final class Matcher {
         return match(demand, true, _ -> true).quote();
     }
 
+    /** The best match that has at least so much in all. @throws ApiException saying why there is none */
+    public Quote quote(Demand demand, Shape minimum) {
+        return match(demand, minimum, true, _ -> true).quote();
+    }
+
     /** @param resold whether resold time may be taken @param admits the clusters that serve the buyer */
     Match match(Demand demand, boolean resold, Predicate<Cluster> admits) {
-        Want want = Want.of(demand, grid.nowS()).withModel(offeredName(demand.model()));
+        return match(demand, Shape.ANY, resold, admits);
+    }
+
+    Match match(Demand demand, Shape minimum, boolean resold, Predicate<Cluster> admits) {
+        Want want = Want.of(demand, grid.nowS())
+                .withModel(offeredName(demand.model()))
+                .with(minimum.dividedBy(demand.gpus()));
+        if (!minimum.equals(Shape.ANY)
+                && cleanest(want.atAnyPrice(), demand.flexibleHours(), resold, admits)
+                        .isEmpty()
+                && best(want.atAnyPrice().with(Shape.ANY), resold, admits).isPresent()) {
+            throw GridErrors.NO_CAPACITY.because("no " + want.units() + " " + want.model() + " that are free come with "
+                    + minimum.describe() + "; calx compute prices lists what comes with each");
+        }
         Optional<Match> match = cleanest(want, demand.flexibleHours(), resold, admits);
         return match.orElseThrow(() -> GridErrors.NO_CAPACITY.because(whyNot(want, resold, admits)));
     }

@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
 import org.calx.grid.api.Renting.Offer;
 import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.green.Carbon;
 import org.calx.grid.green.Certificates;
+import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -43,10 +45,15 @@ public final class Offers {
 
     /** By model and price. Machines that are sold out are listed with none available. */
     public List<Offer> list(OfferFilter filter) {
+        return listSized(filter).stream().map(Sizing.Offer::offer).toList();
+    }
+
+    /** The same with what comes with each GPU or core. */
+    public List<Sizing.Offer> listSized(OfferFilter filter) {
         Predicate<String> wanted =
                 model -> filter.model().map(model::equalsIgnoreCase).orElse(true);
         Map<String, Long> greenMicros = certificates.bestAsksMicros();
-        List<Offer> offers = new ArrayList<>();
+        List<Sizing.Offer> offers = new ArrayList<>();
         for (Cluster cluster : grid.clusters.open()) {
             cluster.prices.keySet().stream()
                     .filter(wanted)
@@ -58,11 +65,12 @@ public final class Offers {
                 .filter(lease -> wanted.test(lease.model))
                 .map(this::resale)
                 .forEach(offers::add);
-        offers.sort(Comparator.comparing(Offer::model).thenComparing(Offer::price));
+        offers.sort(Comparator.comparing(
+                Sizing.Offer::offer, Comparator.comparing(Offer::model).thenComparing(Offer::price)));
         return offers;
     }
 
-    private void addOffers(List<Offer> offers, Cluster cluster, String model, Optional<Long> microsPerMwh) {
+    private void addOffers(List<Sizing.Offer> offers, Cluster cluster, String model, Optional<Long> microsPerMwh) {
         long nowS = grid.nowS();
         List<Packing.Room> rooms = matcher.rooms(
                 cluster, new Want(model, 1, nowS, nowS + Amounts.HOUR_S, Tier.STANDARD, GradeClass.C, null, 0));
@@ -71,52 +79,68 @@ public final class Offers {
                 .filter(node -> node.isSellable(GradeClass.C, grid))
                 .collect(Collectors.groupingBy(
                         node -> node.spec.grade().gradeClass(), TreeMap::new, Collectors.toList()))
-                .forEach((grade, nodes) -> offers.add(new Offer(
-                        model,
-                        grade,
-                        standardUnits(nodes),
-                        cluster.region,
-                        cluster.name,
-                        cluster.interconnect,
-                        cluster.simulated,
-                        nodes.stream().mapToInt(node -> node.spec.units()).sum(),
-                        rooms.stream()
-                                .filter(room -> room.node().spec.grade().gradeClass() == grade)
-                                .mapToInt(Packing.Room::units)
-                                .sum(),
-                        Amounts.decimal(priceMicros),
-                        Optional.of(Amounts.decimal(pricing.priceMicros(cluster, model, Tier.SPOT))),
-                        Optional.of(Amounts.decimal(pricing.priceMicros(cluster, model, Tier.GUARANTEED)))
-                                .filter(_ -> matcher.hasBond(cluster.accountId, 0)),
-                        intensity(cluster),
-                        microsPerMwh.flatMap(ask -> peakWatts(nodes)
-                                .map(watts -> Amounts.decimal(priceMicros + Math.ceilDiv(ask * watts, WH_PER_MWH)))))));
+                .forEach((grade, nodes) -> offers.add(sized(
+                        nodes,
+                        new Offer(
+                                model,
+                                grade,
+                                standardUnits(nodes),
+                                cluster.region,
+                                cluster.name,
+                                cluster.interconnect,
+                                cluster.simulated,
+                                nodes.stream()
+                                        .mapToInt(node -> node.spec.units())
+                                        .sum(),
+                                rooms.stream()
+                                        .filter(room -> room.node().spec.grade().gradeClass() == grade)
+                                        .mapToInt(Packing.Room::units)
+                                        .sum(),
+                                Amounts.decimal(priceMicros),
+                                Optional.of(Amounts.decimal(pricing.priceMicros(cluster, model, Tier.SPOT))),
+                                Optional.of(Amounts.decimal(pricing.priceMicros(cluster, model, Tier.GUARANTEED)))
+                                        .filter(_ -> matcher.hasBond(cluster.accountId, 0)),
+                                intensity(cluster),
+                                microsPerMwh.flatMap(ask -> peakWatts(nodes)
+                                        .map(watts -> Amounts.decimal(
+                                                priceMicros + Math.ceilDiv(ask * watts, WH_PER_MWH))))))));
     }
 
-    private Offer resale(Lease lease) {
+    private static Sizing.Offer sized(List<Node> nodes, Offer offer) {
+        Shape share = nodes.stream().map(Node::share).reduce(Shape::min).orElse(Shape.ANY);
+        return new Sizing.Offer(
+                offer,
+                Optional.of(share.cores()).filter(cores -> cores > 0),
+                Shape.gib(share.memoryMib()),
+                Shape.gib(share.diskMib()));
+    }
+
+    private Sizing.Offer resale(Lease lease) {
         Cluster cluster = grid.clusters.get(lease.clusterId);
         List<Node> nodes = lease.current(grid.nowS()).stream()
                 .map(placement -> placement.node)
                 .toList();
-        return new Offer(
-                lease.model,
-                lease.grade,
-                standardUnits(nodes),
-                cluster.region,
-                "%s, resold %s to %s"
-                        .formatted(
-                                cluster.name,
-                                Instant.ofEpochSecond(Math.max(grid.nowS(), lease.resale.fromS())),
-                                Instant.ofEpochSecond(lease.endS)),
-                cluster.interconnect,
-                cluster.simulated,
-                0,
-                lease.units,
-                Amounts.decimal(lease.resale.priceMicros()),
-                Optional.empty(),
-                Optional.empty(),
-                intensity(cluster),
-                Optional.empty());
+        return sized(
+                nodes,
+                new Offer(
+                        lease.model,
+                        lease.grade,
+                        standardUnits(nodes),
+                        cluster.region,
+                        "%s, resold %s to %s"
+                                .formatted(
+                                        cluster.name,
+                                        Instant.ofEpochSecond(Math.max(grid.nowS(), lease.resale.fromS())),
+                                        Instant.ofEpochSecond(lease.endS)),
+                        cluster.interconnect,
+                        cluster.simulated,
+                        0,
+                        lease.units,
+                        Amounts.decimal(lease.resale.priceMicros()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        intensity(cluster),
+                        Optional.empty()));
     }
 
     private Optional<Integer> intensity(Cluster cluster) {

@@ -33,7 +33,7 @@ final class Packing {
         List<Room> rooms = new ArrayList<>();
         for (Node node : cluster.pool(want.model()).nodes) {
             int units = node.isSellable(want.grade(), nowS, realS) ? node.freeUnits(want.fromS(), want.toS(), firm) : 0;
-            if (units > 0) {
+            if (units > 0 && node.share().covers(want.minShare())) {
                 rooms.add(new Room(
                         node,
                         units,

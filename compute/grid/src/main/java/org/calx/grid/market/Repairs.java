@@ -98,8 +98,16 @@ public final class Repairs {
     /** A node of the same cluster that has room for the rest of a placement, and is neither the lease's nor taken. */
     private Optional<Node> spare(Lease lease, Placement old, Collection<Node> taken) {
         long nowS = grid.nowS();
-        Want want =
-                new Want(lease.model, old.units, Math.max(nowS, old.fromS), old.toS, lease.tier, lease.grade, null, 0);
+        Want want = new Want(
+                lease.model,
+                old.units,
+                Math.max(nowS, old.fromS),
+                old.toS,
+                lease.tier,
+                lease.grade,
+                null,
+                0,
+                lease.minShare);
         Set<Node> own =
                 lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
         return Packing.rooms(old.node.cluster, want, 0, grid).stream()

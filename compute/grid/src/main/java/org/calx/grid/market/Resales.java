@@ -105,6 +105,8 @@ public final class Resales {
                 && offered.pricesMicros
                         .subMap(want.fromS(), false, want.toS(), false)
                         .isEmpty()
+                && offered.current(want.fromS()).stream()
+                        .allMatch(placement -> placement.node.share().covers(want.minShare()))
                 && want.accepts(cluster)
                 && grid.maySell(offered.accountId)
                 && offered.current(want.fromS()).stream()

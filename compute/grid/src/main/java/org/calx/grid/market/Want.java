@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Locale;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -17,6 +18,7 @@ import org.calx.service.method.ApiException;
  *
  * @param model in upper case
  * @param region in upper case; null for any
+ * @param minShare what must come with each GPU or core
  */
 record Want(
         String model,
@@ -26,12 +28,25 @@ record Want(
         Tier tier,
         GradeClass grade,
         String region,
-        long maxPriceMicros) {
+        long maxPriceMicros,
+        Shape minShare) {
     static final long MAX_AHEAD_S = Duration.ofDays(366).toSeconds();
     private static final long MIN_DURATION_S = 60;
 
     /** A start that was quoted a moment ago means now. */
     private static final long GRACE_S = 300;
+
+    Want(
+            String model,
+            int units,
+            long fromS,
+            long toS,
+            Tier tier,
+            GradeClass grade,
+            String region,
+            long maxPriceMicros) {
+        this(model, units, fromS, toS, tier, grade, region, maxPriceMicros, Shape.ANY);
+    }
 
     /** @throws ApiException naming the parameter that is wrong */
     static Want of(Demand demand, long nowS) {
@@ -73,19 +88,24 @@ record Want(
                 Tier.STANDARD,
                 lease.grade,
                 lease.region,
-                Long.MAX_VALUE);
+                Long.MAX_VALUE,
+                lease.minShare);
+    }
+
+    Want with(Shape share) {
+        return new Want(model, units, fromS, toS, tier, grade, region, maxPriceMicros, share);
     }
 
     Want during(long newFromS, long newToS) {
-        return new Want(model, units, newFromS, newToS, tier, grade, region, maxPriceMicros);
+        return new Want(model, units, newFromS, newToS, tier, grade, region, maxPriceMicros, minShare);
     }
 
     Want withModel(String name) {
-        return new Want(name, units, fromS, toS, tier, grade, region, maxPriceMicros);
+        return new Want(name, units, fromS, toS, tier, grade, region, maxPriceMicros, minShare);
     }
 
     Want atAnyPrice() {
-        return new Want(model, units, fromS, toS, tier, grade, region, Long.MAX_VALUE);
+        return new Want(model, units, fromS, toS, tier, grade, region, Long.MAX_VALUE, minShare);
     }
 
     boolean accepts(Cluster cluster) {

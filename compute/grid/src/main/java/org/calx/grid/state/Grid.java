@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import org.calx.grid.api.Renting.Activity;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Note;
+import org.calx.grid.internal.DefaultImages;
 import org.calx.grid.internal.HedgeRequest;
 import org.calx.grid.internal.Relations;
 import org.calx.grid.protocol.Work.JobState;
@@ -41,6 +42,7 @@ public final class Grid {
     public final Settings settings;
     public final CountryBars bars;
     public final Relations relations = new Relations(this);
+    public DefaultImages defaultImages = DefaultImages.NONE;
     public final Actor actor = new Actor(this);
     public final Table<Account> accounts = new Table<>(this, "account", Account.class);
     public final Table<Cluster> clusters = new Table<>(this, "cluster", Cluster.class);
@@ -178,7 +180,9 @@ public final class Grid {
             clusters.open().forEach(cluster -> agents.put(cluster.secretDigest, cluster));
             nodes.open().forEach(this::attach);
             leases.open().forEach(this::attach);
-            jobs.open().forEach(job -> leases.get(job.leaseId).jobs.add(job));
+            jobs.open().stream()
+                    .filter(job -> !job.isWaiting())
+                    .forEach(job -> leases.get(job.leaseId).jobs.add(job));
             changedOffers.clear();
             loaders.forEach(Runnable::run);
             return null;
@@ -291,9 +295,14 @@ public final class Grid {
 
     /** Ends a job that is not over. */
     public void finish(Job job, JobState state, String message) {
+        if (job.isWaiting()) {
+            job.sealedSecrets = null;
+        } else {
+            leases.get(job.leaseId).jobs.remove(job);
+        }
         changed(job).state = state;
         job.message = message;
-        leases.get(job.leaseId).jobs.remove(job);
+        job.endedS = nowS();
         if (!job.isCheck) {
             Notice ended = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(state.name());
             Notices.add(runtime, sql(), job.accountId, "job " + job.id, ended);

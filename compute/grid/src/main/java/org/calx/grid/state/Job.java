@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.calx.grid.api.Running.JobView;
+import org.calx.grid.internal.Wish;
 import org.calx.grid.protocol.Work.JobState;
 
 /** A buyer's command on a lease. */
@@ -64,6 +65,40 @@ public final class Job extends Document {
     /** The name for which those URLs stay the same, as {@code KIND/NAME}; null if it has none of its own. */
     public String endpoint;
 
+    /** The names of those that it does not save. */
+    public Set<String> readOnlyVolumes = Set.of();
+
+    /** The machines that it waits or has waited for; null if it got its lease at once. */
+    public Wish wish;
+
+    /** When it began to wait. */
+    public long submittedS;
+
+    /** It waits at least until then, since the exchange has not held its money. */
+    public long retryS;
+
+    /** When the queue last looked at it, and what it found. */
+    public transient long triedS;
+
+    public transient String waitReason;
+
+    /** The first job of its array, and how many jobs that has; 0 outside an array. */
+    public long arrayId;
+
+    public int arraySize;
+
+    /** The variables that its array gave it. */
+    public Map<String, String> variables = Map.of();
+
+    /** 0 until it is over. */
+    public long endedS;
+
+    /** When {@link #outputsArchive} was saved while it ran; 0 if that holds an attempt's final outputs. */
+    public long checkpointS;
+
+    /** Why its last checkpoint was not saved, or where; null if there is nothing to say. */
+    public String checkpointNote;
+
     /** How many of its lease's GPUs or cores it uses; 0 for all. */
     public int units;
 
@@ -113,6 +148,11 @@ public final class Job extends Document {
                 && (loggedAttempt != attempt || !(outputs.isEmpty() && volumes.isEmpty()) && outputsAttempt != attempt);
     }
 
+    /** Whether it is in its account's queue, without a lease. */
+    public boolean isWaiting() {
+        return leaseId == 0 && isOpen();
+    }
+
     /** Shows its lease's fault, if it has one, in place of another message. */
     public void explain(Lease lease, String otherwise) {
         message =
@@ -122,10 +162,19 @@ public final class Job extends Document {
     /** What its buyer sees. */
     public JobView view() {
         return new JobView(
-                id, name, leaseId, state, attempt, Optional.ofNullable(exitCode), Optional.ofNullable(fullMessage()));
+                id,
+                name,
+                leaseId == 0 && wish != null ? wish.leaseId() : leaseId,
+                state,
+                attempt,
+                Optional.ofNullable(exitCode),
+                Optional.ofNullable(fullMessage()));
     }
 
     private String fullMessage() {
+        if (isWaiting() && waitReason != null) {
+            return "it waits, at no cost: " + waitReason;
+        }
         if (undeliveredAttempt != attempt || outputsNote == null) {
             return message;
         }

@@ -8,6 +8,7 @@ import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Note;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Work.Slot;
 
@@ -35,6 +36,9 @@ public final class Lease extends Document {
 
     /** The region that the buyer asked for; null for any. */
     public String region;
+
+    /** What must come with each of its GPUs or cores, also on a replacement. */
+    public Shape minShare = Shape.ANY;
 
     /** The cluster that runs it now. */
     public long clusterId;

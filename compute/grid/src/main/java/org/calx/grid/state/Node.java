@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.calx.fleet.health.NodeTwin;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Shape;
+import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.grid.protocol.Health.NodeHealth;
@@ -15,6 +17,9 @@ public final class Node extends Document {
     public NodeSpec spec;
     public String signature;
     public boolean removed;
+
+    /** What its agent says comes with each GPU or core; null if it has not said. */
+    public Shape reportedShare;
 
     /** What turns the times of its grade into real time. A simulated node dates its grade by the venue's clock. */
     public long gradeShiftS;
@@ -61,6 +66,16 @@ public final class Node extends Document {
         if (state == NodeState.FAILED) {
             twin.fail();
         }
+    }
+
+    /** What comes with each of its GPUs or cores, as far as that is known. */
+    public Shape share() {
+        if (reportedShare != null) {
+            return reportedShare;
+        }
+        return Enrolment.CPU.equalsIgnoreCase(spec.model())
+                ? new Shape(1, spec.memoryMib().orElse(0L) / spec.units(), 0)
+                : Shape.ANY;
     }
 
     /** The account that gets its rent. */

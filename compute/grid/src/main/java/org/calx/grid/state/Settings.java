@@ -50,6 +50,8 @@ public record Settings(
             "prices-folder",
             "index-floors",
             "supervision-config",
+            "default-image",
+            "default-gpu-image",
             "files-folder",
             "files-limit-gib",
             "relay-address",

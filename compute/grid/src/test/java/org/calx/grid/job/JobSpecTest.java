@@ -78,13 +78,16 @@ class JobSpecTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            resources: {disk_size: 500}              | SkyPilot's key disk_size is not supported
-            resources: {labels: a, memory: 8+, zone: a} | Also not supported: memory, zone
+            resources: {disk_tier: ultra}            | disk_tier must be best
+            resources: {memory: 4x}                  | memory must be an amount
+            resources: {labels: {a: b}, infra: aws, zone: a} | Also not supported: infra, zone
+            resources: {any_of: [{infra: aws}]}      | SkyPilot's key infra is not supported
+            resources: {job_recovery: {max_restarts_on_errors: 1}} | max_restarts_on_errors is not supported
             event_callback: echo                     | SkyPilot's key event_callback is not supported
             workdir: {url: 'https://example.com/a'}  | workdir must be a single value
             '--- {run: pwd}'                         | several tasks in one file
-            resources: {accelerators: [H100, A100]}  | a choice of several is not supported
-            resources: {accelerators: H100, cpus: 4} | cpus is not supported with accelerators
+            resources: {accelerators: '80GB+'}       | must name models with their numbers
+            resources: {cores: 2, cpus: 4}           | gives cores in both
             resources: {accelerators: H100, gpus: 2} | gives gpus in both
             resources: {cpus: 1, image_id: ami-1}          | virtual machines are not supported
             command: ls                              | run is the same as command
@@ -97,8 +100,16 @@ class JobSpecTest {
             env: {KEY: '${HF_TOKEN}'}                | no plain variable
             nodes: 0                                 | from 1 to 9999
             inputs: {../up: 's3://bucket'} | the path ../up is not supported
-            file_mounts: {data: ~/data} | local files travel in the folder
-            file_mounts: {data: {mode: MOUNT}} | a bucket cannot be mounted
+            file_mounts: {data: 'gs://bucket'} | an address such as s3://bucket/folder
+            file_mounts: {data: {mode: MOUNT}} | a storage mount needs a name
+            file_mounts: {data: {source: 's3://bucket'}} | a bucket cannot be mounted for writing
+            file_mounts: {data: {name: a, store: gcs}} | key store is not supported
+            file_mounts: {/proc/a: b} | the path /proc/a is not supported
+            volumes: {/a: one, /a/b: two} | must not lie in each other
+            array: 1001 | from 1 to 1000 jobs
+            array: {SIZE: [1, 2]} | set by both the array and --env
+            array: {A: &a [0,1,2,3,4,5,6,7,8,9], B: *a, C: *a, D: *a, E: *a} | with D it has 10000
+            checkpoint_every: 5m | needs outputs or a volume
             volumes: {a: one, a/b: two} | must not lie in each other
             outputs_to: 's3://bucket' | outputs_to needs outputs
             """)
@@ -120,5 +131,11 @@ class JobSpecTest {
                 .hasMessageContaining("outputs_to must have at most 16000");
         assertThatThrownBy(() -> read(head + "run: [" + "*a ,".repeat(3_000) + "ls]"))
                 .hasMessageContaining("aliases expanded");
+        assertThatThrownBy(() -> read(head + "run: ls\nname: " + "${A}".repeat(3_000)))
+                .hasMessageContaining("name must have at most 60");
+        assertThatThrownBy(() -> read(head + "run: ls\nfile_mounts: {a: " + "$A".repeat(3_000) + "}"))
+                .hasMessageContaining("at most 16000");
+        assertThatThrownBy(() -> read(head + "  B: ${A}${A}\nrun: ls\narray: 1000"))
+                .hasMessageContaining("the jobs of an array have at most 4000000 characters");
     }
 }

@@ -58,7 +58,10 @@ class SeaweedTest {
             run("diff", "-r", sent.toString(), folder + "/fetched");
 
             assertThat(folder.resolve("one")).hasSameBinaryContentAs(sent.resolve("deep/sine wave+é&.txt"));
-            assertThat(new String(client.get("bucket", "data/deep/sine wave+é&.txt", 14, 5).content(), UTF_8))
+            assertThat(new String(
+                            client.get("bucket", "data/deep/sine wave+é&.txt", 14, 5)
+                                    .content(),
+                            UTF_8))
                     .isEqualTo("0.479");
             client.delete("bucket", "data/large");
             assertThat(client.head("bucket", "data/large")).isEmpty();
@@ -75,7 +78,8 @@ class SeaweedTest {
     private Process start(int port) throws IOException {
         Path users = Files.writeString(folder.resolve("s3.json"), """
                 {"identities": [{"name": "buyer", "actions": ["Admin"], "credentials": [{"accessKey": "buyer", "secretKey": "secret"}]}]}""");
-        List<String> command = new ArrayList<>(List.of((TOOLS + "/weed server -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false"
+        List<String> command = new ArrayList<>(List.of((TOOLS
+                        + "/weed server -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=false"
                         + " -master.volumeSizeLimitMB=100 -volume.max=20 -s3 -s3.port.iceberg=0 -s3.port=" + port)
                 .split(" ")));
         command.addAll(List.of("-dir=" + folder, "-s3.config=" + users, "-s3.port.grpc=" + freePort()));

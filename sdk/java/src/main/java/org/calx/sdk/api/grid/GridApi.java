@@ -96,7 +96,7 @@ public final class GridApi {
         return Request.of("public/grid.get_prices", new TypeReference<List<Offer>>() {});
     }
 
-    /** Returns the best match for a demand, and its total. Optional: max_price, tier, start_s, grade, region, flexible_hours. */
+    /** Returns the best match for a demand, and its total. Optional: max_price, tier, start_s, grade, region, flexible_hours, cpus, memory_gib, disk_gib. */
     public static Request<Quote> getQuote(String model, long gpus, BigDecimal hours) {
         return Request.of("public/grid.get_quote", Quote.class)
                 .with("model", model)
@@ -104,7 +104,7 @@ public final class GridApi {
                 .with("hours", hours);
     }
 
-    /** Rents the best match. Optional: max_price, tier, start_s, grade, region, flexible_hours. */
+    /** Rents the best match. Optional: max_price, tier, start_s, grade, region, flexible_hours, cpus, memory_gib, disk_gib. */
     public static Request<LeaseView> rent(String requestId, String model, long gpus, BigDecimal hours) {
         return Request.of("private/grid.rent", LeaseView.class)
                 .with("request_id", requestId)
@@ -226,6 +226,43 @@ public final class GridApi {
     /** Says why an attempt's outputs or volumes wait at the provider, and asks whether to keep them. Optional: archive, note. */
     public static Request<Deferral> agentDeferOutputs(String secret, long jobId, long attempt) {
         return Request.of("public/grid.agent_defer_outputs", Deferral.class)
+                .with("secret", secret)
+                .with("job_id", jobId)
+                .with("attempt", attempt);
+    }
+
+    /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. Optional: lease_id, hours, env, secrets, array, may_wait, max_price. */
+    public static Request<BatchPlan> planBatch(String file) {
+        return Request.of("private/grid.plan_batch", BatchPlan.class).with("file", file);
+    }
+
+    /** Runs such a file, and returns its first job. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, max_total, archive, folder_sha256. */
+    public static Request<JobView> runBatch(String requestId, String file) {
+        return Request.of("private/grid.run_batch", JobView.class)
+                .with("request_id", requestId)
+                .with("file", file);
+    }
+
+    /** Lists the account's jobs, or those of an array, with their times and costs. Optional: array_id, count, continuation. */
+    public static Request<JobRunPage> getJobRuns() {
+        return Request.of("private/grid.get_job_runs", JobRunPage.class);
+    }
+
+    /** Cancels the jobs of an array that are not over. */
+    public static Request<JobRunPage> cancelArray(long arrayId) {
+        return Request.of("private/grid.cancel_array", JobRunPage.class).with("array_id", arrayId);
+    }
+
+    /** States the cores, memory and disk that come with each GPU or core of registered nodes. */
+    public static Request<Outcome> agentReportShares(String secret, List<NodeShare> nodes) {
+        return Request.of("public/grid.agent_report_shares", Outcome.class)
+                .with("secret", secret)
+                .with("nodes", nodes);
+    }
+
+    /** Names the archive of a running job's outputs, or without one says why there is none and asks for the room. Optional: archive, note. */
+    public static Request<Deferral> agentSaveCheckpoint(String secret, long jobId, long attempt) {
+        return Request.of("public/grid.agent_save_checkpoint", Deferral.class)
                 .with("secret", secret)
                 .with("job_id", jobId)
                 .with("attempt", attempt);

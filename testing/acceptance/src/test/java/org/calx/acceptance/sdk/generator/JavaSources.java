@@ -36,6 +36,9 @@ final class JavaSources {
     private static final Set<String> LATER_FIELDS = Set.of(
             "ActivityItem.business_date",
             "ActivityItem.counterparty",
+            "Offer.cpus",
+            "Offer.memory_gib",
+            "Offer.disk_gib",
             "Order.position_effect",
             "Position.today_size",
             "Position.mark_evidence",

@@ -1,0 +1,216 @@
+package org.calx.grid.job;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Tasks.Task;
+import org.calx.grid.api.Tasks.TaskPlan;
+import org.calx.grid.api.internal.Batching.Batch;
+import org.calx.grid.api.internal.Batching.BatchPlan;
+import org.calx.grid.api.internal.Batching.RunBatch;
+import org.calx.grid.internal.Wish;
+import org.calx.grid.job.TaskFile.Member;
+import org.calx.grid.market.JobRentals;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Digests;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.service.method.ApiException;
+
+/** Plans and submits the jobs of a file: at once if there is one and nothing is in its way, and otherwise into the {@link JobQueue}. */
+public record Batches(TaskRunner runner) {
+
+    /** Checks a batch, and says what to upload, what it can cost and why it would wait. */
+    public BatchPlan plan(int accountId, Batch batch) {
+        JobRequest request = JobRequest.read(grid(), accountId, batch);
+        Member first = request.members().getFirst();
+        Set<String> needs = request.needs();
+        int nodes = first.spec().nodes();
+        Optional<String> busy = busyVolume(accountId, request);
+        List<String> notes = new ArrayList<>(request.notes());
+        busy.ifPresent(reason -> notes.add("it waits, at no cost: " + reason));
+        boolean isQueued =
+                batch.mayWait() || busy.isPresent() || request.members().size() > 1;
+        if (request.wish().leaseId() != 0) {
+            boolean takesTar = runner.requireFit(accountId, request.wish().leaseId(), needs, nodes)
+                    .features
+                    .contains(Syncing.FILES);
+            request.part(grid().leases.get(request.wish().leaseId()));
+            return new BatchPlan(
+                    new TaskPlan(
+                            first.spec().folder(),
+                            first.spec().isBesideFile(),
+                            takesTar,
+                            Optional.empty(),
+                            Optional.empty()),
+                    first.mounts().uploads(),
+                    request.members().size(),
+                    Optional.empty(),
+                    isQueued,
+                    notes);
+        }
+        Optional<JobRentals.Picked> picked = Optional.empty();
+        try {
+            picked = Optional.of(runner.rentals().pick(accountId, request.wish(), needs, nodes));
+        } catch (ApiException e) {
+            if (!e.error().equals(GridErrors.NO_CAPACITY) || !batch.mayWait() && busy.isEmpty()) {
+                throw e;
+            }
+            notes.add("it waits, at no cost: " + e.reason());
+        }
+        boolean hasPrice = request.wish().choices().stream()
+                .allMatch(choice -> choice.demand().maxPrice().isPresent());
+        BigDecimal maxTotal = picked.filter(_ -> !isQueued || !hasPrice)
+                .map(found -> found.quote().total())
+                .orElseGet(() -> waitingTotal(accountId, request));
+        Demand demand = picked.map(JobRentals.Picked::demand)
+                .orElse(request.wish().choices().getFirst().demand());
+        return new BatchPlan(
+                new TaskPlan(
+                        first.spec().folder(),
+                        first.spec().isBesideFile(),
+                        picked.map(found -> found.features().contains(Syncing.FILES))
+                                .orElse(true),
+                        Optional.of(demand),
+                        picked.map(JobRentals.Picked::quote)),
+                first.mounts().uploads(),
+                request.members().size(),
+                Optional.of(maxTotal),
+                isQueued,
+                notes);
+    }
+
+    private BigDecimal waitingTotal(int accountId, JobRequest request) {
+        return runner.rentals()
+                .waitingTotal(
+                        accountId,
+                        request.wish(),
+                        request.needs(),
+                        request.members().getFirst().spec().nodes())
+                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
+                        "nobody lists machines that can run the job; to wait for some, give --max-price"));
+    }
+
+    /** Checks the volumes of all jobs, and says why the first cannot have its own now. */
+    Optional<String> busyVolume(int accountId, JobRequest request) {
+        Volumes volumes = new Volumes(grid(), runner.files());
+        volumes.requireUsable(
+                accountId,
+                request.members().stream()
+                        .flatMap(each -> each.spec().data().volumes().values().stream())
+                        .toList(),
+                request.members().stream()
+                        .flatMap(each -> each.mounts().readOnly().stream())
+                        .toList());
+        Member first = request.members().getFirst();
+        VolumeClaims claims = new VolumeClaims(volumes, accountId);
+        JobQueue.waiting(grid(), accountId).forEach(claims::add);
+        return claims.obstacle(
+                0, first.spec().data().volumes().values(), first.mounts().readOnly());
+    }
+
+    /** Submits a batch. A repeated request submits nothing. @return its first job */
+    public Job run(int accountId, RunBatch run) {
+        return grid().jobs
+                .ofRequest(accountId, run.requestId())
+                .orElseGet(() -> submit(accountId, run, JobRequest.read(grid(), accountId, run.batch())));
+    }
+
+    Job submit(int accountId, RunBatch run, JobRequest request) {
+        Task task = run.batch().task();
+        Member first = request.members().getFirst();
+        requireUpload(
+                accountId,
+                run,
+                first.spec().folder().isPresent() || !first.mounts().uploads().isEmpty());
+        if (run.maxTotal().isPresent() && task.leaseId().isPresent()) {
+            throw ApiException.invalid("max_total", "is for a job that rents its machines, not for one on a lease");
+        }
+        Set<String> needs = request.needs();
+        run.archive().ifPresent(_ -> needs.add(Syncing.FILES));
+        task.leaseId()
+                .ifPresent(id ->
+                        runner.requireFit(accountId, id, needs, first.spec().nodes()));
+        int units =
+                task.leaseId().map(id -> request.part(grid().leases.get(id))).orElse(0);
+        if (units > 0) {
+            needs.add(Syncing.PARTS);
+        }
+        boolean isQueued = busyVolume(accountId, request).isPresent()
+                || run.batch().mayWait()
+                || request.members().size() > 1;
+        Wish wish = run.maxTotal()
+                .or(() -> isQueued && task.leaseId().isEmpty()
+                        ? plan(accountId, run.batch()).maxTotal()
+                        : Optional.empty())
+                .map(request.wish()::within)
+                .orElse(request.wish());
+        List<Job> jobs = new ArrayList<>();
+        for (Member member : request.members()) {
+            // Longer than any id of a caller's.
+            String requestId = jobs.isEmpty() ? run.requestId() : Digests.hex(run.requestId()) + "." + jobs.size();
+            Job job = job(accountId, requestId, member, run);
+            job.needs = needs;
+            job.units = units;
+            job.image = request.image().orElse(null);
+            jobs.add(job);
+        }
+        if (isQueued) {
+            runner.queue().add(jobs, wish);
+        } else {
+            Lease lease = runner.queue().lease(jobs.getFirst(), wish, run.requestId());
+            runner.jobs().place(grid().jobs.add(jobs.getFirst()), lease);
+            new Volumes(grid(), runner.files()).give(jobs.getFirst());
+        }
+        for (Job job : jobs) {
+            job.arrayId = request.isArray() ? jobs.getFirst().id : 0;
+            job.arraySize = request.isArray() ? jobs.size() : 0;
+            JobPorts.publish(grid(), job, request.ports());
+            runner.secrets().seal(job, task.secrets().orElse(Map.of()));
+        }
+        return jobs.getFirst();
+    }
+
+    private Job job(int accountId, String requestId, Member member, RunBatch run) {
+        JobSpec spec = member.spec();
+        Job job = runner.jobs().create(accountId, JobRequest.submit(requestId, spec, run.folderSha256()));
+        job.setup = spec.setup().orElse("");
+        job.command = spec.command();
+        job.nodes = spec.nodes();
+        job.archive = run.archive().orElse(null);
+        job.outputs = spec.outputs();
+        job.outputsTo = spec.data().outputsTo().orElse(null);
+        job.inputs = spec.data().inputs();
+        job.volumes = spec.data().volumes();
+        job.readOnlyVolumes = member.mounts().readOnly();
+        job.variables = member.variables();
+        return job;
+    }
+
+    private void requireUpload(int accountId, RunBatch run, boolean hasFiles) {
+        if (Stream.of(run.archive(), run.folderSha256())
+                        .flatMap(Optional::stream)
+                        .count()
+                != (hasFiles ? 1 : 0)) {
+            throw ApiException.invalid(
+                    "archive", "or folder_sha256 must be given if the file has a folder, and only then");
+        }
+        if (run.archive()
+                .filter(id ->
+                        runner.files().pieces(accountId, FileStore.FOLDERS, id).isEmpty())
+                .isPresent()) {
+            throw ApiException.invalid("archive", "is not the id of a complete upload");
+        }
+    }
+
+    private Grid grid() {
+        return runner.grid();
+    }
+}

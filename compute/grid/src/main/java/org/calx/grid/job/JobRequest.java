@@ -1,0 +1,185 @@
+package org.calx.grid.job;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Running.Submit;
+import org.calx.grid.api.Tasks.Task;
+import org.calx.grid.api.internal.Batching;
+import org.calx.grid.api.internal.Batching.Batch;
+import org.calx.grid.internal.Shape;
+import org.calx.grid.internal.Wish;
+import org.calx.grid.job.TaskFile.Member;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Texts;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.Schemas;
+import org.calx.service.method.Validator;
+
+/**
+ * A job file with what its buyer and the venue add to it.
+ *
+ * @param image the file's, or the venue's default if the task needs that
+ */
+record JobRequest(
+        Grid grid,
+        TaskFile file,
+        List<Member> members,
+        boolean isArray,
+        Wish wish,
+        Optional<String> image,
+        Map<String, Integer> ports) {
+
+    /** The passwords that Calx itself reads. A plain variable is stored in clear. */
+    private static final List<String> CREDENTIALS =
+            List.of("AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "CALX_REGISTRY_PASSWORD", "SKYPILOT_DOCKER_PASSWORD");
+
+    /** @throws ApiException saying what is wrong */
+    static JobRequest read(Grid grid, int accountId, Batch batch) {
+        Task task = batch.task();
+        Map<String, String> secrets = Jobs.environment(task.secrets().orElse(Map.of()));
+        if (task.leaseId().isPresent()
+                && (task.hours().isPresent() || batch.maxPrice().isPresent())) {
+            throw ApiException.invalid(
+                    task.hours().isPresent() ? "hours" : "max_price",
+                    "is for a job that rents its machines, not for one on a lease");
+        }
+        try {
+            TaskFile file = new TaskFile(task.file(), task.hours());
+            List<String> array = batch.array().orElse(List.of());
+            List<Member> members = file.members(task.env().orElse(Map.of()), secrets.keySet(), array);
+            members.forEach(member -> check(member.spec()));
+            Wish wish = task.leaseId()
+                    .map(Wish::on)
+                    .or(() -> file.wish()
+                            .map(all -> batch.maxPrice().map(all::atMost).orElse(all)))
+                    .orElseThrow(() ->
+                            new IllegalArgumentException("the job file has no resources; add them, or pass --lease"));
+            String model = task.leaseId()
+                    .map(id -> grid.leases
+                            .find(id)
+                            .filter(lease -> lease.holder() == accountId)
+                            .map(lease -> lease.model)
+                            .orElse(""))
+                    .orElseGet(() -> wish.choices().getFirst().demand().model());
+            return new JobRequest(
+                    grid,
+                    file,
+                    members,
+                    file.hasArray() || !array.isEmpty(),
+                    wish,
+                    image(grid, file, members.getFirst(), model),
+                    JobPorts.read(task.file()));
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid("file", Texts.line(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static void check(JobSpec spec) {
+        for (String name : CREDENTIALS) {
+            if (!spec.env().getOrDefault(name, "").isEmpty() && (spec.data().usesS3() || !name.startsWith("AWS_"))) {
+                throw new IllegalArgumentException(name + " must be a secret; export it, and pass --env " + name);
+            }
+        }
+        Validator.read(Schemas.of(Submit.class), ApiJson.MAPPER.valueToTree(submit("plan", spec, Optional.empty())));
+    }
+
+    /** A job without its scripts, which {@link TaskFile} has checked, and without its machines. */
+    static Submit submit(String requestId, JobSpec spec, Optional<String> folderSha256) {
+        return new Submit(
+                requestId,
+                Optional.empty(),
+                Optional.empty(),
+                spec.name(),
+                Optional.empty(),
+                spec.command().isEmpty() ? "" : "true",
+                Optional.of(Jobs.environment(spec.env())),
+                folderSha256,
+                spec.timeLimitS());
+    }
+
+    private static Optional<String> image(Grid grid, TaskFile file, Member first, String model) {
+        Optional<String> systemPath = first.mounts().systemPath();
+        Optional<String> image = first.spec().image().or(() -> grid.defaultImages
+                .of(!Enrolment.CPU.equalsIgnoreCase(model))
+                .filter(_ -> file.expectsStockImage() || systemPath.isPresent()));
+        if (image.isEmpty() && systemPath.isPresent()) {
+            throw new IllegalArgumentException("the path " + systemPath.get()
+                    + " is not supported without an image; give one, or a path such as data or ~/data");
+        }
+        return image;
+    }
+
+    /** What a cluster must support to run the jobs. */
+    Set<String> needs() {
+        Member first = members.getFirst();
+        Set<String> needs = first.spec().needs();
+        image.ifPresent(_ -> needs.add(Syncing.IMAGE));
+        if (!ports.isEmpty()) {
+            needs.add(Syncing.PORTS);
+        }
+        if (!first.mounts().readOnly().isEmpty()
+                || !first.mounts().uploads().isEmpty()
+                        && !first.spec().data().volumes().isEmpty()) {
+            needs.add(Batching.SHARED_VOLUMES);
+        }
+        return needs;
+    }
+
+    /** What the buyer may not expect. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (!image.equals(members.getFirst().spec().image())) {
+            notes.add("it names no image, and runs in the venue's default, " + image.orElseThrow());
+        }
+        if (!file.hasCommand()) {
+            notes.add("it has no run, so it ends after its setup; an instance keeps a machine to work on");
+        }
+        return notes;
+    }
+
+    /**
+     * How much of a lease each job uses, so that others run beside it; 0 for all of it.
+     *
+     * @throws ApiException if the whole lease is known to have less memory, disk or cores than the file asks for
+     */
+    int part(Lease lease) {
+        List<Wish.Choice> alike = file.wish().stream()
+                .flatMap(all -> all.choices().stream())
+                .filter(choice -> Enrolment.CPU.equalsIgnoreCase(choice.demand().model())
+                        == Enrolment.CPU.equalsIgnoreCase(lease.model))
+                .toList();
+        if (alike.isEmpty()) {
+            return 0;
+        }
+        Wish.Choice choice = alike.stream()
+                .filter(each -> each.demand().model().equalsIgnoreCase(lease.model))
+                .findFirst()
+                .orElse(alike.getFirst());
+        Shape share = lease.current(grid.nowS()).stream()
+                .map(placement -> placement.node.share())
+                .reduce(Shape::min)
+                .orElse(Shape.ANY);
+        long needed = share.unitsFor(choice.minimum());
+        if (needed > lease.units) {
+            throw GridErrors.WRONG_STATE.because(
+                    "the job asks for " + choice.minimum().describe() + ", and lease " + lease.id
+                            + (needed == Long.MAX_VALUE
+                                    ? " does not state that much"
+                                    : " has " + share.times(lease.units).describe()));
+        }
+        int units = (int) Math.max(needed, choice.demand().gpus());
+        boolean isPart = members.getFirst().spec().hasCount()
+                && units < lease.units
+                && lease.slots(grid.nowS()).size() == 1
+                && grid.cluster(lease.clusterId).features.contains(Syncing.PARTS);
+        return isPart ? units : 0;
+    }
+}

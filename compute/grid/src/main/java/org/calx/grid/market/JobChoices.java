@@ -1,0 +1,152 @@
+package org.calx.grid.market;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.internal.Wish;
+import org.calx.grid.internal.Wish.Choice;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Node;
+import org.calx.service.method.ApiException;
+
+/** Picks among the kinds of machines that a job accepts. Changes nothing. */
+record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes) {
+    /** Bounds the work for one choice in a market with many kinds of nodes. */
+    private static final int MAX_SIZES = 8;
+
+    private static final int MAX_REASONS = 3;
+
+    /** A match, and the demand that it satisfies. */
+    record Picked(Demand demand, Match match) {}
+
+    /** @throws ApiException saying why there is none */
+    Picked pick(Wish wish) {
+        List<Picked> found = new ArrayList<>();
+        List<String> reasons = new ArrayList<>();
+        for (Choice choice : wish.choices()) {
+            for (int units : sizes(choice)) {
+                try {
+                    found.add(match(choice, units));
+                } catch (ApiException e) {
+                    if (!e.error().equals(GridErrors.NO_CAPACITY)) {
+                        throw e;
+                    }
+                    reasons.add(e.reason());
+                }
+            }
+            if (wish.isOrdered() && !found.isEmpty()) {
+                break;
+            }
+        }
+        return found.stream()
+                .min(Comparator.comparingLong(each -> each.match().totalMicros()))
+                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(summary(reasons)));
+    }
+
+    /** That a model is not offered at all says the least. */
+    private static String summary(List<String> reasons) {
+        Predicate<String> isAbsent = reason -> reason.startsWith("nobody offers");
+        return reasons.stream().allMatch(isAbsent)
+                ? reasons.getFirst()
+                        + (reasons.stream().distinct().count() > 1
+                                ? "; nor is any other model that the job accepts"
+                                : "")
+                : reasons.stream()
+                        .filter(isAbsent.negate())
+                        .distinct()
+                        .limit(MAX_REASONS)
+                        .collect(Collectors.joining("; "));
+    }
+
+    private Picked match(Choice choice, int units) {
+        Demand demand = choice.demandOf(units);
+        if (choice.prefersFabric() && nodes > 1) {
+            try {
+                return new Picked(
+                        demand, rentals.match(buyer, demand, choice.minimum(), needs, nodes, JobChoices::hasFabric));
+            } catch (ApiException none) {
+                // Ethernet is then the best that is free, and the next call says what else is wrong.
+                return new Picked(demand, rentals.match(buyer, demand, choice.minimum(), needs, nodes, _ -> true));
+            }
+        }
+        return new Picked(demand, rentals.match(buyer, demand, choice.minimum(), needs, nodes, _ -> true));
+    }
+
+    private static boolean hasFabric(Cluster cluster) {
+        return !cluster.interconnect.matches("(?i)none|ethernet");
+    }
+
+    /** The numbers of GPUs or cores that are worth asking for. */
+    private List<Integer> sizes(Choice choice) {
+        List<Integer> sizes = !choice.mayAddCores()
+                ? List.of()
+                : offered(choice).stream()
+                        .flatMap(node -> size(choice, node).stream())
+                        .distinct()
+                        .sorted()
+                        .limit(MAX_SIZES)
+                        .toList();
+        return sizes.isEmpty() ? List.of(choice.demand().gpus()) : sizes;
+    }
+
+    /** How many GPUs or cores a choice takes on such nodes; empty if they are too small. */
+    private Optional<Integer> size(Choice choice, Node node) {
+        int asked = choice.demand().gpus();
+        long units = Math.max(asked, node.share().unitsFor(choice.minimum()));
+        long maxUnits = nodes == 0 ? Math.max(asked, node.spec.units()) : (long) node.spec.units() * nodes;
+        long taken = nodes > 1 ? maxUnits : units;
+        return units > maxUnits || taken > asked && !choice.mayAddCores() ? Optional.empty() : Optional.of((int) taken);
+    }
+
+    private List<Node> offered(Choice choice) {
+        Grid grid = rentals.grid();
+        String model = rentals.matcher().offeredName(choice.demand().model());
+        return grid.clusters.open().stream()
+                .filter(cluster -> rentals.matcher().sells(cluster, model)
+                        && grid.bars.admits(cluster, buyer)
+                        && cluster.features.containsAll(needs)
+                        && choice.demand()
+                                .region()
+                                .map(cluster.region::equalsIgnoreCase)
+                                .orElse(true))
+                .flatMap(cluster -> cluster.pool(model).nodes.stream())
+                .filter(node -> node.isSellable(choice.demand().grade(), grid))
+                .toList();
+    }
+
+    /** The limit on what a job that waits may cost: each choice at its stated price, or else at its lowest price today, booked or not. */
+    Optional<BigDecimal> waitingTotal(Wish wish) {
+        return wish.choices().stream()
+                .flatMap(choice -> totalMicros(choice).stream())
+                .max(Comparator.naturalOrder())
+                .map(Amounts::decimal);
+    }
+
+    private Optional<Long> totalMicros(Choice choice) {
+        Want want = Want.of(choice.demand(), rentals.grid().nowS());
+        long durationS = want.toS() - want.fromS();
+        if (choice.demand().maxPrice().isPresent()) {
+            return Optional.of(
+                    Amounts.valueMicros(want.maxPriceMicros(), sizes(choice).getFirst(), durationS));
+        }
+        String model = rentals.matcher().offeredName(want.model());
+        return offered(choice).stream()
+                .flatMap(node -> size(choice, node)
+                        .map(units -> Amounts.valueMicros(
+                                rentals.matcher()
+                                        .priceMicros(node.cluster, model, want.tier(), want.fromS(), want.toS()),
+                                units,
+                                durationS))
+                        .stream())
+                .min(Comparator.naturalOrder());
+    }
+}
