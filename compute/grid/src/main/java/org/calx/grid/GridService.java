@@ -187,6 +187,11 @@ final class GridService implements Service, AutoCloseable {
     }
 
     @Override
+    public boolean followsOrders() {
+        return false;
+    }
+
+    @Override
     public void onEvent(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {
         if (event instanceof ExchangeEvent.AccountAssigned) {
             grid.relations.invalidate();

@@ -75,8 +75,7 @@ public final class ClusterNode implements AutoCloseable {
      */
     public static ClusterNode start(ClusterNodeConfig config) {
         return start(config, node -> {
-            EventOutput output = new RecordedEvents(
-                    config.storage().eventTerm(), config.maxRecordingPause().toNanos(), config.isSingle());
+            EventOutput output = new RecordedEvents(config, node.idle.host());
             node.exchange = new ExchangeService(output, node::fail, node.idle::setTimer);
             return node.exchange;
         });
@@ -198,6 +197,7 @@ public final class ClusterNode implements AutoCloseable {
         if (!status().ready()) {
             throw new IllegalStateException("the node is not ready");
         }
+        idle.keepAwake();
         try (AeronArchive archive = LocalArchive.connect(folder)) {
             StoredLog log = StoredLog.read(folder.cluster(), archive);
             return NodeExtent.of(archive, log, status().leadershipTerm(), () -> status().commitPosition());

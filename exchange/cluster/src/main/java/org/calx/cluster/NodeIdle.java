@@ -21,6 +21,11 @@ final class NodeIdle {
         keepAwakeForOutside();
     }
 
+    /** @return null unless the node is hosted */
+    HostedNode host() {
+        return host;
+    }
+
     boolean isHosted() {
         return host != null;
     }

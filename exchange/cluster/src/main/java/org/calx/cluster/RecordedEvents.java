@@ -17,6 +17,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
 import org.calx.api.client.EventRecording;
 import org.calx.api.client.EventStream;
+import org.calx.api.client.HostedNode;
+import org.calx.api.client.internal.Wakeups;
 import org.calx.api.wire.EventDecoder;
 
 /**
@@ -38,6 +40,8 @@ final class RecordedEvents implements EventOutput {
     private final int termLength;
     private final long maxBackPressureNs;
     private final boolean isSingle;
+    private final HostedNode host;
+    private final HeldBatches held = new HeldBatches(this::offer, System.nanoTime());
 
     private Aeron aeron;
     private AeronArchive.Context archiveContext;
@@ -55,6 +59,16 @@ final class RecordedEvents implements EventOutput {
      * @param isSingle whether there are no other members
      */
     RecordedEvents(int termLength, long maxBackPressureNs, boolean isSingle) {
+        this(termLength, maxBackPressureNs, isSingle, null);
+    }
+
+    /** @param host takes each batch at once, while the recorder gets many together; null unless the node is hosted */
+    RecordedEvents(ClusterNodeConfig config, HostedNode host) {
+        this(config.storage().eventTerm(), config.maxRecordingPause().toNanos(), config.isSingle(), host);
+    }
+
+    private RecordedEvents(int termLength, long maxBackPressureNs, boolean isSingle, HostedNode host) {
+        this.host = host;
         this.isSingle = isSingle;
         this.termLength = termLength;
         this.maxBackPressureNs = maxBackPressureNs;
@@ -101,10 +115,25 @@ final class RecordedEvents implements EventOutput {
         if (publication == null) {
             extend();
         }
+        if (host == null) {
+            offer(buffer, length);
+        } else {
+            host.events().add(buffer, length);
+            held.add(buffer, length);
+        }
+        recorded.recorded(batchLastSequence);
+    }
+
+    private void offer(DirectBuffer buffer, int length) {
         if (publication.offer(buffer, 0, length) < 0) {
             offerPatiently(buffer, length);
         }
-        recorded.recorded(batchLastSequence);
+    }
+
+    private void releaseHeld() {
+        if (held.release(System.nanoTime())) {
+            host.wakeups().wake(Wakeups.Role.MEDIA);
+        }
     }
 
     /** Number of the last event that is recorded. */
@@ -141,10 +170,15 @@ final class RecordedEvents implements EventOutput {
                 && !RecordingPos.isActive(counters, recordingCounterId, recordingId)) {
             throw new IllegalStateException("the recording of the event stream has stopped");
         }
+        // Readers of the recording, as in another process, keep the node awake and must not wait.
+        if (host != null && (held.isDue(System.nanoTime()) || host.wakeups().isAwake())) {
+            releaseHeld();
+        }
     }
 
     @Override
     public void awaitStored() {
+        releaseHeld();
         long deadlineNs = System.nanoTime() + maxBackPressureNs;
         while (publication != null && counters.getCounterValue(recordingCounterId) < publication.position()) {
             waitFor("the recorder to store what was emitted", deadlineNs);
@@ -153,7 +187,7 @@ final class RecordedEvents implements EventOutput {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(publication);
+        CloseHelper.quietCloseAll(this::releaseHeld, publication);
     }
 
     private void begin(AeronArchive archive) {

@@ -4,39 +4,83 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.internal.OrderFlow;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.RejectReason;
 
 /**
- * Finds the stretches of the stream that hold only other senders' heartbeats, or commands that were as empty. They move the log's time
- * and nothing else, so a store may collect them instead of syncing each.
+ * Finds the stretches of the stream in which nothing is urgent for a service: they hold only other senders' {@link OrderFlow} and
+ * heartbeats. A store may collect such events instead of syncing each. The longer orders keep coming, the longer it collects them, so a
+ * single order is stored at once and the cost of one falls as the rate rises.
  */
 final class Lull {
+    /** For heartbeats, and commands that were as empty. */
     static final long MAX_COMMIT_DELAY_NS = TimeUnit.SECONDS.toNanos(5);
+
+    static final long MAX_BATCH_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** For the orders that a service skips, which move only its cursor. */
+    static final long SKIPPED_COMMIT_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A pause of this length ends a run of orders. */
+    static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** A batch lasts this fraction of the run so far. */
+    private static final int BATCHES_PER_RUN = 8;
 
     private final int senderId;
     private final AtomicInteger waiters = new AtomicInteger();
     private boolean isFirstOfCommand = true;
     private long lastActivitySequence;
+    private long lastOrderSequence;
+    private long knownOrderSequence;
+    private boolean isInRun;
+    private long runStartNs;
+    private long orderNs;
     private long knownCursor;
     private long committedNs;
 
-    /** @param client has not been polled; the results of its own sender are never empty, since it waits for them */
+    /** @param client has not been polled; the results of its own sender are always urgent, since it waits for them */
     Lull(ExchangeClient client) {
         senderId = client.senderId();
         client.addReader((sequence, _, lastOfCommand, event) -> onEvent(sequence, lastOfCommand, event));
+    }
+
+    /** Whether an event is order flow, and no result of this sender. */
+    static boolean isOthersOrderFlow(ExchangeEvent event, int senderId) {
+        return event instanceof ExchangeEvent.CommandResult result
+                ? result.senderId() != senderId
+                : OrderFlow.includes(event);
     }
 
     private void onEvent(long sequence, boolean lastOfCommand, ExchangeEvent event) {
         boolean isEmpty = isFirstOfCommand
                 && lastOfCommand
                 && event instanceof ExchangeEvent.CommandResult result
-                && result.senderId() != senderId
                 && result.reason() == RejectReason.NONE;
         isFirstOfCommand = lastOfCommand;
-        if (!isEmpty) {
+        if (!isOthersOrderFlow(event, senderId)) {
             lastActivitySequence = sequence;
+        } else if (!isEmpty) {
+            lastOrderSequence = sequence;
         }
+    }
+
+    /** Call it in each cycle, after the events have been read. @param nowNs a monotonic clock */
+    void onRead(long nowNs) {
+        if (lastOrderSequence != knownOrderSequence) {
+            knownOrderSequence = lastOrderSequence;
+            runStartNs = isInRun ? runStartNs : nowNs;
+            orderNs = nowNs;
+            isInRun = true;
+        } else if (nowNs - orderNs >= PAUSE_NS) {
+            isInRun = false;
+        }
+    }
+
+    /** How long orders are collected now; 0 unless they keep coming. */
+    long batchNs() {
+        return isInRun ? Math.min(MAX_BATCH_NS, (orderNs - runStartNs) / BATCHES_PER_RUN) : 0;
     }
 
     /** Lets no lull count while a caller waits. Any thread may call it. @return what the wait returns */
@@ -50,17 +94,22 @@ final class Lull {
         }
     }
 
-    /** Whether all events that were read after this one are empty, and no caller waits for them. */
+    /** Whether none of the events that were read after this one is urgent, and no caller waits for them. */
     boolean isAfter(long sequence) {
         return lastActivitySequence <= sequence && waiters.get() == 0;
     }
 
-    /** Whether a store's cursor has moved within the max delay. @param nowNs a monotonic clock; call in each cycle */
-    boolean isRecent(long cursor, long nowNs) {
+    /** Takes the store's cursor. Call it in each cycle, after the store has had its turn. */
+    void onStored(long cursor, long nowNs) {
         if (cursor != knownCursor) {
             knownCursor = cursor;
             committedNs = nowNs;
         }
-        return nowNs - committedNs < MAX_COMMIT_DELAY_NS;
+    }
+
+    /** Whether the events of this lull have waited long enough. @param followsOrders as {@link Service#followsOrders} */
+    boolean isCommitDue(long nowNs, boolean followsOrders) {
+        long orderDelayNs = followsOrders ? batchNs() : SKIPPED_COMMIT_DELAY_NS;
+        return nowNs - committedNs >= (lastOrderSequence > knownCursor ? orderDelayNs : MAX_COMMIT_DELAY_NS);
     }
 }

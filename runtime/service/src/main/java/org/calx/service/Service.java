@@ -40,6 +40,14 @@ public interface Service {
         onEvent(transaction, sequence, timestampNs, event);
     }
 
+    /**
+     * Whether {@link #onEvent} needs orders, trades, their fees and positions, marks, and the results of other senders. Without them a busy
+     * market costs the store almost nothing. The runtime's view of the venue follows them anyway.
+     */
+    default boolean followsOrders() {
+        return true;
+    }
+
     /** The events of this transaction have all been delivered; the place to write what was collected from them. */
     default void beforeCommit(Transaction transaction) {}
 

@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
@@ -61,6 +62,7 @@ public final class ServiceProcess {
     private final Object calls = new Object();
     private boolean hasCall;
     private Runnable afterCycle = () -> {};
+    private LongSupplier orderBatchNs = () -> 0;
 
     private ServiceProcess(String kind) {
         this.kind = kind;
@@ -120,13 +122,28 @@ public final class ServiceProcess {
                 idle.idle(done);
             } else if (done == 0) {
                 // What a service puts off for a moment follows its last work.
-                LockSupport.parkNanos(
-                        Math.clamp(SLEEP_FACTOR * (nowNs - workNs), MIN_SLEEP_NS, Wakeups.MAX_READER_SLEEP_NS));
+                sleep(Math.clamp(SLEEP_FACTOR * (nowNs - workNs), MIN_SLEEP_NS, Wakeups.MAX_READER_SLEEP_NS));
             } else if (isBusy) {
                 collectEvents(System.nanoTime() - nowNs);
                 workNs = System.nanoTime();
             }
         }
+    }
+
+    /** Sleeps until an event or a call. While orders are collected, they do not end the sleep. */
+    private void sleep(long maxNs) {
+        long batchNs = orderBatchNs.getAsLong();
+        boolean wasCollecting = Wakeups.sleepThroughOrders(batchNs > 0);
+        if (batchNs > 0) {
+            LockSupport.parkNanos(Math.min(maxNs, batchNs));
+        } else if (!wasCollecting) {
+            LockSupport.parkNanos(maxNs);
+        }
+    }
+
+    /** Sets for how many nanoseconds the loop may sleep through other senders' orders; it asks before each sleep. */
+    void collectOrdersFor(LongSupplier batchNs) {
+        orderBatchNs = batchNs;
     }
 
     /**

@@ -1,9 +1,7 @@
 package org.calx.service;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +117,12 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
             process.metrics().counter("calx.service.cursor", "Number of the last event stored", stream::cursor);
         }
         service.addMetrics(process.metrics());
+        process.collectOrdersFor(() -> awaitsResult() ? 0 : lull.batchNs());
         process.loop(standby, monotonicNs -> doWork(monotonicNs, true));
+    }
+
+    private boolean awaitsResult() {
+        return !working || client.unanswered() > 0 || participants.stream().anyMatch(each -> each.unanswered() > 0);
     }
 
     /**
@@ -137,8 +140,11 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     int doWork(long monotonicNs, boolean rests) {
         nowNs = monotonicNs;
         long handled = Math.min(client.lastEventSequence(), stream == null ? Long.MAX_VALUE : stream.cursor());
+        // A call that comes later may know events that this cycle does not read.
+        int calls = tasks.size();
         int reading = readEvents();
-        boolean isResting = rests && working && tasks.isEmpty() && lull.isAfter(handled);
+        lull.onRead(nowNs);
+        boolean isResting = rests && working && calls == 0 && lull.isAfter(handled);
         int work = standby.doWork(nowNs);
         if (standby.rejection() != RejectReason.NONE && standby.rejection() != RejectReason.VENUE_NOT_OPEN) {
             throw rejected(standby.rejection());
@@ -149,8 +155,9 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         boolean mayWork = standby.isActive() && venue.isReady();
         if (stream != null) {
             long nextCommand = client.nextSequence();
-            reading += stream.doWork(nowNs, mayWork, !(lull.isRecent(stream.cursor(), nowNs) && isResting));
-            isResting &= client.nextSequence() == nextCommand;
+            reading += stream.doWork(nowNs, mayWork, !isResting || lull.isCommitDue(nowNs, service.followsOrders()));
+            lull.onStored(stream.cursor(), nowNs);
+            isResting &= client.nextSequence() == nextCommand && !stream.isBehind();
             mayWork &= stream.isCaughtUp();
         }
         work += isResting ? 0 : reading;
@@ -160,10 +167,10 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
             service.onActive();
         }
         work += mayWork ? serviceWork() : 0;
-        for (int left = tasks.size(); left > 0; left--) {
+        for (int left = calls; left > 0; left--) {
             tasks.remove().run();
-            work++;
         }
+        work += calls + tasks.size();
         if (work == 0 && mayWork && stream != null) {
             stream.onIdle();
         }
@@ -264,25 +271,15 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
      * @return the signature in Base64; empty for a sender that does not sign
      */
     public String attest(String kind, String text) {
-        return key == null ? "" : Base64.getEncoder().encodeToString(key.sign(statement(kind, text)));
+        return key == null ? "" : Attestation.sign(key, kind, text);
     }
 
     /** Whether a signature is that of {@link #attest}, by the key that the venue has for the sender now. */
     public boolean isAttested(int senderId, String kind, String text, String signature) {
-        return signature.matches("[A-Za-z0-9+/]{86}==")
-                && venue.senders()
-                        .find(senderId)
-                        .filter(sender -> sender.hasKey()
-                                && SigningKey.isSignature(
-                                        sender.key(),
-                                        statement(kind, text),
-                                        Base64.getDecoder().decode(signature)))
-                        .isPresent();
-    }
-
-    /** The prefix keeps a statement from passing for a signed command. */
-    private static byte[] statement(String kind, String text) {
-        return ("Calx service statement\n" + kind + "\n" + text).getBytes(StandardCharsets.UTF_8);
+        return venue.senders()
+                .find(senderId)
+                .filter(sender -> Attestation.isSignedBy(sender, kind, text, signature))
+                .isPresent();
     }
 
     /** Gives feeds of recorded events. */

@@ -60,6 +60,11 @@ final class StoredStream implements AutoCloseable {
     private EventFeed feed;
     private long owner;
     private int wholeEvents;
+    private boolean isBehind;
+
+    /** The end of the last command, if all else of it was skipped. It is kept only to move the cursor. */
+    private Event placeholder;
+
     private long retainAtNs;
     private CompletableFuture<CommandOutcome> probe;
     private volatile long cursor;
@@ -173,8 +178,10 @@ final class StoredStream implements AutoCloseable {
             polled = feed.poll(this::onEvent, BATCHES_PER_POLL);
             work += polled;
         } while (polled > 0 && Math.max(work, unstored.size()) < commitSize.events());
-        if (wholeEvents > 0 && commits) {
+        isBehind = polled > 0;
+        if (wholeEvents > 0 && (commits || isBehind || unstored.size() >= commitSize.events())) {
             storeWholeCommands();
+            isBehind |= wholeEvents > 0;
             work++;
         }
         if (nowNs - retainAtNs >= 0) {
@@ -193,7 +200,20 @@ final class StoredStream implements AutoCloseable {
             service.onReplay(sequence, timestampNs, lastOfCommand, event);
             return;
         }
-        unstored.add(new Event(sequence, timestampNs, lastOfCommand, event));
+        boolean isSkipped = !service.followsOrders() && Lull.isOthersOrderFlow(event, client.senderId());
+        // The result of a command that is not skipped ends its payment link.
+        boolean isNeeded = !isSkipped || event instanceof ExchangeEvent.CommandResult && unstored.size() > wholeEvents;
+        if (!isNeeded && !lastOfCommand) {
+            return;
+        }
+        Event kept = new Event(sequence, timestampNs, lastOfCommand, event);
+        if (isSkipped && unstored.size() == wholeEvents) {
+            if (wholeEvents > 0 && unstored.getLast() == placeholder) {
+                unstored.removeLast();
+            }
+            placeholder = kept;
+        }
+        unstored.add(kept);
         if (lastOfCommand) {
             wholeEvents = unstored.size();
         }
@@ -267,6 +287,11 @@ final class StoredStream implements AutoCloseable {
     /** Whether the store holds all that happened before this process took over. */
     boolean isCaughtUp() {
         return feed != null && cursor >= owner;
+    }
+
+    /** Whether the last cycle has left events for the next. */
+    boolean isBehind() {
+        return feed != null && isBehind;
     }
 
     long cursor() {

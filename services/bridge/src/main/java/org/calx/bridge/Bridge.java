@@ -120,6 +120,11 @@ final class Bridge implements Service {
 
     /** A store that lacks a transfer whose cash has moved is a new or an old one, and would credit deposits again. */
     @Override
+    public boolean followsOrders() {
+        return false;
+    }
+
+    @Override
     public void onEvent(Transaction sql, long sequence, long timestampNs, ExchangeEvent event) {
         if (event instanceof ExchangeEvent.HoldChanged hold
                 && hold.agentSenderId() == senderId()

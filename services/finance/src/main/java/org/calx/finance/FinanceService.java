@@ -151,6 +151,11 @@ final class FinanceService implements Service {
     }
 
     @Override
+    public boolean followsOrders() {
+        return false;
+    }
+
+    @Override
     public void onEvent(Transaction sql, long sequence, long timestampNs, ExchangeEvent event) {
         storedSequence = sequence;
         deliveries.onEvent(event, work -> run(sql, work));

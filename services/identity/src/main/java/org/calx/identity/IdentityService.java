@@ -96,6 +96,11 @@ final class IdentityService implements Service {
     }
 
     @Override
+    public boolean followsOrders() {
+        return false;
+    }
+
+    @Override
     public void onEvent(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {
         if (event instanceof ExchangeEvent.ApiKeyRegistered(ApiKey key)) {
             sessions.onKey(transaction, key);

@@ -1,5 +1,6 @@
 package org.calx.risk.publish;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,26 @@ final class DayTrades {
      * @param venueNs the time of the last trade that counts
      */
     record Average(double level, double lots, long venueNs) {}
+
+    /** A trade, and how many of its lots count. */
+    record Kept(Trade trade, double lots) {}
+
+    /** The trades that count, oldest first. */
+    record Counted(List<Kept> trades) {
+        Average average(Baseline now, Predicate<Trade> selected) {
+            double lots = 0;
+            double sum = 0;
+            long lastNs = 0;
+            for (Kept kept : trades) {
+                if (selected.test(kept.trade())) {
+                    lots += kept.lots();
+                    sum += kept.lots() * kept.trade().levelAt(now);
+                    lastNs = kept.trade().venueNs();
+                }
+            }
+            return new Average(lots == 0 ? 0 : sum / lots, lots, lastNs);
+        }
+    }
 
     DayTrades(Parties parties) {
         this.parties = parties;
@@ -77,8 +98,8 @@ final class DayTrades {
         return byId.isEmpty();
     }
 
-    /** The average of the selected trades. Each counts only as far as both parties kept the position over the whole date. */
-    Average average(Baseline now, Predicate<Trade> selected) {
+    /** The trades that count. Each does only as far as both parties kept the position over the whole date. */
+    Counted counted() {
         List<Trade> real = byId.values().stream()
                 .filter(trade -> parties.areUnrelated(trade.buyerId(), trade.sellerId()))
                 .toList();
@@ -88,20 +109,16 @@ final class DayTrades {
             bought.merge(parties.of(trade.buyerId()), trade.lots(), Long::sum);
             sold.merge(parties.of(trade.sellerId()), trade.lots(), Long::sum);
         }
-        double lots = 0;
-        double sum = 0;
-        long lastNs = 0;
+        List<Kept> counted = new ArrayList<>();
         for (Trade trade : real) {
             int buyer = parties.of(trade.buyerId());
             int seller = parties.of(trade.sellerId());
             double kept = trade.lots() * Math.min(keptShare(buyer, bought, sold), keptShare(seller, sold, bought));
-            if (kept > 0 && selected.test(trade)) {
-                lots += kept;
-                sum += kept * trade.levelAt(now);
-                lastNs = trade.venueNs();
+            if (kept > 0) {
+                counted.add(new Kept(trade, kept));
             }
         }
-        return new Average(lots == 0 ? 0 : sum / lots, lots, lastNs);
+        return new Counted(counted);
     }
 
     private static double keptShare(int party, Map<Integer, Long> traded, Map<Integer, Long> reversed) {

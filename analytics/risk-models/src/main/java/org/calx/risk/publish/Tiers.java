@@ -108,7 +108,8 @@ final class Tiers {
         }
     }
 
-    private void applyTrades(DayTrades trades, long openingLots, long stakeLots) {
+    private void applyTrades(DayTrades all, long openingLots, long stakeLots) {
+        DayTrades.Counted trades = all.counted();
         DayTrades.Average above = trades.average(baseline, trade -> priceMicros(trade) > highMicros + noiseMicros);
         DayTrades.Average below = trades.average(baseline, trade -> priceMicros(trade) < lowMicros - noiseMicros);
         DayTrades.Average far = above.lots() >= below.lots() ? above : below;

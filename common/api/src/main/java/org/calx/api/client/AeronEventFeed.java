@@ -7,12 +7,14 @@ import io.aeron.logbuffer.Header;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.calx.api.client.internal.LiveEvents;
 import org.calx.api.client.internal.Wakeups;
 import org.calx.api.event.EventReader;
 
 /**
  * The recorded event stream from the event after a given one: first a replay of the recording, then the live stream, and
  * a replay again whenever the reader was too slow for it. When the node is restarted the feed goes on by event number.
+ * In the node's process, the live stream is {@link LiveEvents}.
  */
 final class AeronEventFeed implements EventFeed {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -22,6 +24,7 @@ final class AeronEventFeed implements EventFeed {
     private final FragmentHandler handler = this::onBatch;
 
     private final Wakeups.Reader wakeup;
+    private final LiveEvents.Reader live;
     private PersistentSubscription subscription;
     private long retryAtNs = System.nanoTime();
     private EventReader reader;
@@ -32,6 +35,7 @@ final class AeronEventFeed implements EventFeed {
         this.link = link;
         this.cursor = new EventCursor(afterSequence);
         wakeup = link.host() == null ? null : link.host().wakeups().addReader();
+        live = link.host() == null ? null : link.host().events().reader(cursor);
     }
 
     /**
@@ -43,9 +47,27 @@ final class AeronEventFeed implements EventFeed {
      */
     @Override
     public int poll(EventReader eventReader, int limit) {
-        if (wakeup != null) {
-            followHost();
+        if (live == null) {
+            return pollRecording(eventReader, limit);
         }
+        wakeup.onPoll();
+        if (link.isOutdated()) {
+            unsubscribe();
+            link.close();
+        }
+        int taken = live.poll(eventReader, limit);
+        if (live.hasJoined()) {
+            unsubscribe();
+            return taken;
+        }
+        // Only live events wake a reader, so all poll while this feed connects or catches up.
+        if (subscription == null || !subscription.isLive() || live.hasGap()) {
+            link.host().wakeups().keepAwake();
+        }
+        return taken + pollRecording(eventReader, limit - taken);
+    }
+
+    private int pollRecording(EventReader eventReader, int limit) {
         if (subscription == null && !connect()) {
             return 0;
         }
@@ -75,18 +97,6 @@ final class AeronEventFeed implements EventFeed {
         unsubscribe();
         CloseHelper.quietClose(wakeup);
         link.close();
-    }
-
-    /** Only live events wake a reader, so all poll while this feed connects or catches up. */
-    private void followHost() {
-        wakeup.onPoll();
-        if (link.isOutdated()) {
-            unsubscribe();
-            link.close();
-        }
-        if (subscription == null || !subscription.isLive()) {
-            link.host().wakeups().keepAwake();
-        }
     }
 
     private void onBatch(DirectBuffer buffer, int offset, int length, Header header) {

@@ -61,7 +61,11 @@ public final class AeronExchangeClient {
      * @throws IllegalStateException if none answers in time
      */
     public static long lastRecordedEvent(AeronEndpoint endpoint, Duration patience) {
-        return ask(endpoint, patience, (link, address) -> OptionalLong.of(lastRecordedEvent(link, address)));
+        HostedNode host = HostedNode.at(endpoint);
+        long live = host == null ? 0 : host.lastEvent();
+        return live > 0
+                ? live
+                : ask(endpoint, patience, (link, address) -> OptionalLong.of(lastRecordedEvent(link, address)));
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
+import org.calx.api.client.internal.LiveEvents;
 import org.calx.api.client.internal.Wakeups;
 import org.calx.cluster.MemberAddress;
 
@@ -23,6 +24,7 @@ public final class HostedNode implements AutoCloseable {
 
     private final String name;
     private final Wakeups wakeups = new Wakeups();
+    private final LiveEvents events = new LiveEvents(wakeups, LiveEvents.DEFAULT_BYTES);
     private final SharedCommandLog log;
     private volatile Driver driver;
 
@@ -66,6 +68,16 @@ public final class HostedNode implements AutoCloseable {
     /** What its threads and its clients wake each other with. */
     public Wakeups wakeups() {
         return wakeups;
+    }
+
+    /** Where the node puts its events before they are recorded. */
+    public LiveEvents events() {
+        return events;
+    }
+
+    /** Number of the last event; 0 if the node is down or has emitted none in this process. */
+    long lastEvent() {
+        return driver == null ? 0 : events.lastSequence();
     }
 
     /** The node has started, with a media driver in this directory. */

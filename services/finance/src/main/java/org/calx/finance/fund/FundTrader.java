@@ -63,7 +63,14 @@ public final class FundTrader {
             client = runtime.connectAs(terms.senderId());
             standby = new Standby(client, TIMING, 0, AeronExchangeClient::epochFromClock);
         }
-        return client.poll() + standby.doWork(nowNs);
+        int unanswered = client.unanswered();
+        long present = runtime.client().lastEventSequence();
+        int polled;
+        do {
+            polled = client.poll();
+        } while (polled > 0 && client.lastEventSequence() < present);
+        // Other senders' orders are no work, or the service could not rest in a busy market.
+        return Math.max(0, unanswered - client.unanswered()) + standby.doWork(nowNs);
     }
 
     /**

@@ -44,6 +44,11 @@ final class HomeService implements Service {
     }
 
     @Override
+    public boolean followsOrders() {
+        return false;
+    }
+
+    @Override
     public void onEvent(Transaction sql, long sequence, long timestampNs, ExchangeEvent event) {
         history.onEvent(sequence, event);
         sources.onEvent(sql, timestampNs, event);

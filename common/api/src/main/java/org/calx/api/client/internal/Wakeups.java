@@ -1,6 +1,7 @@
 package org.calx.api.client.internal;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -20,10 +21,12 @@ public final class Wakeups {
 
     private static final long AWAKE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long PEER_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long MIN_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final int GIVE_WAY_STEP_MS = 20;
     private static final int MAX_GIVE_WAY_STEPS = 10;
     private static final long MIN_TURN_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final ThreadLocal<BooleanSupplier> URGENCY = new ThreadLocal<>();
+    private static final ThreadLocal<AtomicBoolean> SLEEPS_THROUGH_ORDERS = ThreadLocal.withInitial(AtomicBoolean::new);
     private static final int SLEEP_FACTOR = 2;
     private static final ThreadLocal<Wakeups> OF_READER = new ThreadLocal<>();
 
@@ -52,6 +55,10 @@ public final class Wakeups {
     private volatile boolean hasTimer;
     private volatile long timerDueNs;
 
+    // What the exchange's thread has emitted since it last woke the readers.
+    private boolean hasEvents;
+    private boolean hasUrgentEvents;
+
     /** Whether the calling thread is unparked when its feeds have events, so that it need not poll them. */
     public static boolean wakesThisThread() {
         Wakeups wakeups = OF_READER.get();
@@ -65,6 +72,15 @@ public final class Wakeups {
      */
     public static void preferThisThread(BooleanSupplier isUrgent) {
         URGENCY.set(isUrgent);
+    }
+
+    /**
+     * Sets whether {@link OrderFlow} leaves the calling thread asleep.
+     *
+     * @return whether it did so far; the thread may then have missed events, and must poll before a long sleep
+     */
+    public static boolean sleepThroughOrders(boolean sleeps) {
+        return SLEEPS_THROUGH_ORDERS.get().getAndSet(sleeps);
     }
 
     /** Makes all threads poll for the next 50 ms. */
@@ -83,8 +99,14 @@ public final class Wakeups {
             for (Role role : Role.values()) {
                 wake(role);
             }
-            wakeReaders();
+            wakeReaders(true);
         }
+    }
+
+    /** The exchange's thread has emitted events. It wakes their readers at the end of its duty cycle. */
+    void onEvents(boolean isOrderFlow) {
+        hasEvents = true;
+        hasUrgentEvents |= !isOrderFlow;
     }
 
     /** A command has been offered to the log. */
@@ -133,9 +155,11 @@ public final class Wakeups {
         readers = ArrayUtil.remove(readers, reader);
     }
 
-    private void wakeReaders() {
+    private void wakeReaders(boolean isUrgent) {
         for (Reader reader : readers) {
-            LockSupport.unpark(reader.thread);
+            if (isUrgent || !reader.sleepsThroughOrders.get()) {
+                LockSupport.unpark(reader.thread);
+            }
         }
     }
 
@@ -149,7 +173,8 @@ public final class Wakeups {
         return false;
     }
 
-    private boolean isAwake() {
+    /** Whether all threads poll now, since a client talks to the archive or is in another process. */
+    public boolean isAwake() {
         return System.nanoTime() - awakeUntilNs < 0;
     }
 
@@ -157,6 +182,7 @@ public final class Wakeups {
     public final class Reader implements AutoCloseable {
         private volatile Thread thread;
         private volatile BooleanSupplier isUrgent;
+        private volatile AtomicBoolean sleepsThroughOrders = new AtomicBoolean();
         private long turnNs = System.nanoTime() - MIN_TURN_NS;
 
         private Reader() {}
@@ -167,6 +193,7 @@ public final class Wakeups {
                 thread = Thread.currentThread();
                 OF_READER.set(Wakeups.this);
                 isUrgent = URGENCY.get();
+                sleepsThroughOrders = SLEEPS_THROUGH_ORDERS.get();
             }
             if (isUrgent == null && hasUrgentReader() && System.nanoTime() - turnNs >= MIN_TURN_NS) {
                 giveWay();
@@ -236,8 +263,11 @@ public final class Wakeups {
                     wake(Role.EXCHANGE);
                 }
                 case EXCHANGE -> {
-                    wakeReaders();
-                    wake(Role.MEDIA);
+                    if (hasEvents) {
+                        wakeReaders(hasUrgentEvents);
+                        hasEvents = false;
+                        hasUrgentEvents = false;
+                    }
                 }
                 case CONDUCTOR, EXCHANGE_CONDUCTOR -> {}
             }
@@ -248,7 +278,7 @@ public final class Wakeups {
             long nowNs = System.nanoTime();
             long sleepNs = role.maxSleepNs;
             if (role != Role.CONDUCTOR && role != Role.EXCHANGE_CONDUCTOR) {
-                sleepNs = Math.min(sleepNs, Math.max(0, nowNs - commandNs) * SLEEP_FACTOR);
+                sleepNs = Math.min(sleepNs, Math.max(MIN_SLEEP_NS, (nowNs - commandNs) * SLEEP_FACTOR));
             }
             if (role == Role.CONSENSUS && hasTimer) {
                 sleepNs = Math.min(sleepNs, timerDueNs - nowNs);

@@ -1,0 +1,126 @@
+package org.calx.api.client.internal;
+
+import java.nio.ByteBuffer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.broadcast.BroadcastBufferDescriptor;
+import org.agrona.concurrent.broadcast.BroadcastReceiver;
+import org.agrona.concurrent.broadcast.BroadcastTransmitter;
+import org.calx.api.client.EventCursor;
+import org.calx.api.event.EventReader;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.api.wire.EventDecoder;
+
+/**
+ * The newest events of a node, for readers in its process. They need not wait for the recording, which can then be synced in large
+ * blocks. One thread adds, and never waits: a reader that is overtaken finds a gap, and fills it from the recording.
+ */
+public final class LiveEvents {
+    /** About a second of events at the highest rate. */
+    public static final int DEFAULT_BYTES = 16 << 20;
+
+    private static final int BATCH_TYPE = 1;
+
+    private final Wakeups wakeups;
+    private final UnsafeBuffer ring;
+    private final BroadcastTransmitter transmitter;
+    private final EventDecoder decoder = new EventDecoder();
+    private final EventReader classifier = this::classify;
+    private boolean isOrderFlow;
+    private volatile long lastSequence;
+
+    /** @param capacityBytes a power of two */
+    public LiveEvents(Wakeups wakeups, int capacityBytes) {
+        this.wakeups = wakeups;
+        ring = new UnsafeBuffer(ByteBuffer.allocateDirect(capacityBytes + BroadcastBufferDescriptor.TRAILER_LENGTH));
+        transmitter = new BroadcastTransmitter(ring);
+    }
+
+    /** Adds a batch that begins at offset 0. Only the exchange's thread calls it. */
+    public void add(DirectBuffer batch, int length) {
+        isOrderFlow = true;
+        long sequence = decoder.decode(batch, 0, length, 0, classifier);
+        // Set first, so that it is never below an event that a reader has seen.
+        if (decoder.endsCommand()) {
+            lastSequence = sequence;
+        }
+        transmitter.transmit(BATCH_TYPE, batch, 0, length);
+        wakeups.onEvents(isOrderFlow);
+    }
+
+    private void classify(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        isOrderFlow = isOrderFlow && OrderFlow.includes(event);
+    }
+
+    /** Number of the last event of the last whole command; 0 before the first in this process. */
+    public long lastSequence() {
+        return lastSequence;
+    }
+
+    /** A reader that begins with the newest batch, and moves this cursor. */
+    public Reader reader(EventCursor cursor) {
+        return new Reader(cursor);
+    }
+
+    /** One thread's place among the live events. */
+    public final class Reader {
+        private final BroadcastReceiver receiver = new BroadcastReceiver(ring);
+        private final EventDecoder batches = new EventDecoder();
+        private final UnsafeBuffer batch = new UnsafeBuffer(new byte[EventDecoder.MAX_BATCH_LENGTH]);
+        private final EventCursor cursor;
+
+        /** Of the batch that has been copied and not yet delivered; 0 if there is none. */
+        private int length;
+
+        private boolean hasJoined;
+
+        private Reader(EventCursor cursor) {
+            this.cursor = cursor;
+        }
+
+        /**
+         * Delivers the batches that follow the cursor without a gap.
+         *
+         * @return how many had new events, at most the limit
+         */
+        public int poll(EventReader reader, int limit) {
+            int taken = 0;
+            while (taken < limit && (length > 0 || copyNext())) {
+                long before = cursor.lastSequence();
+                hasJoined = batches.firstSequence(batch, 0, length) <= before + 1;
+                if (!hasJoined) {
+                    break;
+                }
+                cursor.onBatch(batch, 0, length, reader);
+                length = 0;
+                taken += cursor.lastSequence() > before ? 1 : 0;
+            }
+            return taken;
+        }
+
+        /** Whether the next event will come from here. Until then the caller moves the cursor through the recording. */
+        public boolean hasJoined() {
+            return hasJoined;
+        }
+
+        /** Whether a batch waits for earlier events. */
+        public boolean hasGap() {
+            return length > 0;
+        }
+
+        private boolean copyNext() {
+            while (receiver.receiveNext()) {
+                // The writer may overwrite the record meanwhile, its length too.
+                int stated = receiver.length();
+                if (stated > 0 && stated <= Math.min(batch.capacity(), ring.capacity() - receiver.offset())) {
+                    batch.putBytes(0, ring, receiver.offset(), stated);
+                    if (receiver.validate()) {
+                        length = stated;
+                        return true;
+                    }
+                }
+            }
+            return false;
+        }
+    }
+}

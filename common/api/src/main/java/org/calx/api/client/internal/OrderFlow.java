@@ -1,0 +1,53 @@
+package org.calx.api.client.internal;
+
+import org.calx.api.event.ExchangeEvent;
+import org.calx.model.JournalKind;
+
+/**
+ * The events that a busy market emits all the time: orders, trades, their bookings and the marks that follow them. Services take these in
+ * batches, and every other event at once. A new kind of event is urgent until it is listed here.
+ */
+public final class OrderFlow {
+    private OrderFlow() {}
+
+    /** Whether an event is one of them. A command's result is, unless the reader has sent the command. */
+    public static boolean includes(ExchangeEvent event) {
+        return event instanceof ExchangeEvent.CommandResult || isOfOrder(event) || isOfTrade(event) || isOfMark(event);
+    }
+
+    private static boolean isOfOrder(ExchangeEvent event) {
+        return event instanceof ExchangeEvent.OrderAccepted
+                || event instanceof ExchangeEvent.OrderAttributed
+                || event instanceof ExchangeEvent.RequirementChanged
+                || event instanceof ExchangeEvent.OrderRested
+                || event instanceof ExchangeEvent.OrderCancelled
+                || event instanceof ExchangeEvent.OrderAmended
+                || event instanceof ExchangeEvent.QuoteAnswered
+                || event instanceof ExchangeEvent.OrderLabelled
+                || event instanceof ExchangeEvent.OrderQualified
+                || event instanceof ExchangeEvent.OrderInstructed
+                || event instanceof ExchangeEvent.OrderShown
+                || event instanceof ExchangeEvent.PositionEffectSet
+                || event instanceof ExchangeEvent.OrderRefused
+                || event instanceof ExchangeEvent.OrderRejected;
+    }
+
+    private static boolean isOfTrade(ExchangeEvent event) {
+        return event instanceof ExchangeEvent.Trade
+                || event instanceof ExchangeEvent.PositionChanged
+                || event instanceof ExchangeEvent.Posted posted
+                        && (posted.kind() == JournalKind.TRADING_FEE || posted.kind() == JournalKind.PREMIUM)
+                || event instanceof ExchangeEvent.PositionEntered
+                || event instanceof ExchangeEvent.PositionRealised
+                || event instanceof ExchangeEvent.TodayLotsSet
+                || event instanceof ExchangeEvent.SpreadOrderFilled;
+    }
+
+    private static boolean isOfMark(ExchangeEvent event) {
+        return event instanceof ExchangeEvent.MarkSet
+                || event instanceof ExchangeEvent.MarkDated
+                || event instanceof ExchangeEvent.MarkExplained
+                || event instanceof ExchangeEvent.ValuationSet
+                || event instanceof ExchangeEvent.RiskArraySet;
+    }
+}
