@@ -1,6 +1,7 @@
 // Generated from the API's declarations by GeneratedSdkTest. Do not edit.
 export type Decimal = string;
 export type Account = { account_id: number; allowance: Decimal; withdrawable: Decimal };
+export type AttestedTitle = { title_id: number; gpus: number; attested_gpus: number };
 export type AuctionView = { ends_s: number; min_bid: Decimal; best_bid?: Decimal };
 export type BidView = { id: number; symbol: string; buyer: number; units: number; price: Decimal };
 export type ClaimView = { drawn: Decimal; repaid: Decimal; written_off: Decimal; outstanding: Decimal; interest_paid: Decimal; arrears: Decimal };
@@ -45,6 +46,7 @@ export type Methods = {
   /** Lists the account's titles to GPUs. */ 'private/finance.get_titles': { params: Record<string, never>; result: Array<TitleView> };
   /** Creates a title for each graded node that has none, and lists the account's titles. */ 'private/finance.register_titles': { params: { statement: string; signature: string }; result: Array<TitleView> };
   /** Gives an unpledged title to another account. */ 'private/finance.transfer_title': { params: { title_id: number; to_account: number; reference: string; request_id?: string }; result: TitleView };
+  /** Lists how many GPUs of the account's titles, or of a loan's collateral, have proved their identity. */ 'private/finance.get_attested_titles': { params: { loan_id?: number }; result: Array<AttestedTitle> };
   /** Lists the state and grade of the machines behind the account's titles, or behind a loan's collateral. */ 'private/finance.get_machines': { params: { loan_id?: number }; result: Array<MachineView> };
   /** Lists the account's loans, open requests, pooled loans, and loans whose collateral is for sale. */ 'private/finance.get_loans': { params: Record<string, never>; result: Array<LoanView> };
   /** Pledges GPUs and offers a loan's terms to lenders. */ 'private/finance.request_loan': { params: { request_id: string; terms: LoanTerms; lender?: number }; result: LoanView };

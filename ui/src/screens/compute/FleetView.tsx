@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { Ask, Button, List, Loaded, Meter, Money, Page, Stats, usePolled } from '../../kit';
 import { JoinGuide } from './JoinGuide';
 import { LeaseTable, StateBadge } from './LeaseTable';
+import { ClusterTerms } from './OfferTerms';
 import type { Cluster, Fleet, FleetNode, Info } from './types';
 import { useGrid } from './useGrid';
 
@@ -84,6 +85,7 @@ function Running({ fleet, currency }: { fleet: Fleet; currency: string }) {
         ]}
       />
       <Nodes cluster={open} />
+      <ClusterTerms cluster={open} currency={currency} />
       <LeaseTable sold empty={t.noSales} />
     </>
   );

@@ -3,6 +3,7 @@ import { Columns, Stack, Tiles, usePolled } from '../../kit';
 import { Availability } from './Availability';
 import { draft } from './draft';
 import { ActivityPanel, OffersPanel } from './MarketPanels';
+import { ListingsPanel } from './OfferTerms';
 import { CurveChart, PriceHistory } from './PriceCharts';
 import { RentPanel } from './RentPanel';
 import type { Info, Offer } from './types';
@@ -33,6 +34,7 @@ note: t.freeNow(whole(offersOf(name).reduce((sum, offer) => sum + offer.availabl
         <RentPanel models={models} model={model} currency={currency} />
       </Columns>
       <OffersPanel offers={{ ...offers, value: offersOf(model) }} currency={currency} />
+      <ListingsPanel model={model} />
       <ActivityPanel />
     </>
   );

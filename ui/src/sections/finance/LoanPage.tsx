@@ -179,6 +179,8 @@ function Schedule({ schedule }: Pick<Payoff, 'schedule'>) {
 function Terms({ loan }: { loan: Loan }) {
   const { t, money, percent } = useFinance();
   const { terms, pool_id } = loan;
+  const titles = usePolled<{ gpus: number; attested_gpus: number }[]>('private/finance.get_attested_titles', { loan_id: loan.id }).value ?? [];
+  const count = (key: 'gpus' | 'attested_gpus') => titles.reduce((sum, title) => sum + title[key], 0);
   return (
     <Panel title={t.terms}>
       <Facts
@@ -190,6 +192,7 @@ function Terms({ loan }: { loan: Loan }) {
           [t.drawDays, terms.draw_days],
           [t.graceDays, terms.grace_days],
           [t.grade, loan.grades.join(', ').toUpperCase()],
+          [t.attested, titles.length > 0 && `${count('attested_gpus')} / ${count('gpus')}`],
           [t.life, terms.life_months],
           [t.runningCost, terms.running_cost],
           [t.borrower, loan.borrower],

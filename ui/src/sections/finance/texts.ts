@@ -84,6 +84,7 @@ const BOTH = {
   titles: ['Your titles', '我的产权'],
   register: ['Register graded GPUs', '登记已评级的 GPU'],
   grade: ['Grade', '等级'],
+  attested: ['Attested GPUs', '已证明身份的 GPU'],
   simulated: ['simulated', '模拟'],
   pledged: ['Pledged to loan', '质押给贷款'],
   month: ['Month', '月份'],

@@ -11,6 +11,7 @@ from typing_extensions import NotRequired, TypedDict
 from calx.request import Price, Request
 
 Account = TypedDict("Account", {"account_id": "int", "allowance": "Decimal", "withdrawable": "Decimal"})
+AttestedTitle = TypedDict("AttestedTitle", {"title_id": "int", "gpus": "int", "attested_gpus": "int"})
 AuctionView = TypedDict("AuctionView", {"ends_s": "int", "min_bid": "Decimal", "best_bid": NotRequired["Decimal"]})
 BidView = TypedDict("BidView", {"id": "int", "symbol": "str", "buyer": "int", "units": "int", "price": "Decimal"})
 ClaimView = TypedDict("ClaimView", {"drawn": "Decimal", "repaid": "Decimal", "written_off": "Decimal", "outstanding": "Decimal", "interest_paid": "Decimal", "arrears": "Decimal"})
@@ -55,6 +56,7 @@ def get_account() -> Request[Account]: "Returns what the service could take from
 def get_titles() -> Request[list[TitleView]]: "Lists the account's titles to GPUs."; return Request("private/finance.get_titles", locals())
 def register_titles(*, statement: str, signature: str) -> Request[list[TitleView]]: "Creates a title for each graded node that has none, and lists the account's titles."; return Request("private/finance.register_titles", locals())
 def transfer_title(*, title_id: int, to_account: int, reference: str, request_id: str | None = None) -> Request[TitleView]: "Gives an unpledged title to another account."; return Request("private/finance.transfer_title", locals())
+def get_attested_titles(*, loan_id: int | None = None) -> Request[list[AttestedTitle]]: "Lists how many GPUs of the account's titles, or of a loan's collateral, have proved their identity."; return Request("private/finance.get_attested_titles", locals())
 def get_machines(*, loan_id: int | None = None) -> Request[list[MachineView]]: "Lists the state and grade of the machines behind the account's titles, or behind a loan's collateral."; return Request("private/finance.get_machines", locals())
 def get_loans() -> Request[list[LoanView]]: "Lists the account's loans, open requests, pooled loans, and loans whose collateral is for sale."; return Request("private/finance.get_loans", locals())
 def request_loan(*, request_id: str, terms: Mapping[str, Any], lender: int | None = None) -> Request[LoanView]: "Pledges GPUs and offers a loan's terms to lenders."; return Request("private/finance.request_loan", locals())

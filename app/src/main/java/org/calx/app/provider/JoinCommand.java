@@ -4,6 +4,7 @@ import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.provider.agent.Provider;
+import org.calx.provider.engine.local.LocalEngine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -70,6 +71,12 @@ public final class JoinCommand implements Callable<Integer> {
                     .distinct()
                     .forEach(model -> System.out.println(
                             PriceOptions.describe(options.with(provider -> provider.setPrice(price.of(model))))));
+        }
+        if (done.nodes().stream()
+                .anyMatch(node ->
+                        LocalEngine.NODE.equals(node.name()) && !node.uuids().isEmpty())) {
+            options.with(provider -> provider.attest(LocalEngine.NODE))
+                    .forEach(check -> System.out.println(check.toText()));
         }
         System.out.println("next: " + (priced ? "" : "calx provider price, then ") + "calx provider run");
         return done.nodes().isEmpty() ? ExitCode.FAILED : ExitCode.OK;

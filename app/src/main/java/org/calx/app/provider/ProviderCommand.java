@@ -17,6 +17,11 @@ import picocli.CommandLine.Spec;
             JoinCommand.class,
             ProviderPriceCommand.class,
             RunAgentCommand.class,
+            OfferCommands.StatusCommand.class,
+            OfferCommands.ListCommand.class,
+            OfferCommands.UnlistCommand.class,
+            OfferCommands.MaintenanceCommand.class,
+            OfferCommands.AttestCommand.class,
             ResumeCommand.class,
             KeptOutputsCommand.class
         })

@@ -134,6 +134,9 @@ public final class GridProvider implements ServiceProvider {
         new DeliveryMethods(service, methods).declare();
         new TransferMethods(service, methods).declare();
         new SellerMethods(service, methods).declare();
+        new AvailabilityMethods(service, methods).declare();
+        new AttestationMethods(service, methods, GpuVerifier.trusting(config.optionalPath(GpuVerifier.ROOTS_KEY)))
+                .declare();
         new BookMethods(service, methods).declare(api);
         new ConversionMethods(service, methods).declare();
         new HedgeRequestMethods(service.grid, service.hedgeRequests, methods).declare();
@@ -160,6 +163,7 @@ public final class GridProvider implements ServiceProvider {
                         "delete_outputs",
                         "set_budget",
                         "set_barred_countries",
+                        "set_cluster_offer",
                         "remove",
                         "concede");
         return service;
@@ -190,6 +194,7 @@ public final class GridProvider implements ServiceProvider {
         Settings.of(config);
         RelaySettings.of(config);
         config.yes("index-floors", true);
+        GpuVerifier.trusting(config.optionalPath(GpuVerifier.ROOTS_KEY));
         config.yes("real-time", false);
         files(config, new Tickets(clock));
         disputeDeadlineS(config);

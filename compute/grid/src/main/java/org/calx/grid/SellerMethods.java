@@ -203,7 +203,7 @@ record SellerMethods(GridService service, ServiceMethods<Grid> methods) {
                 });
     }
 
-    private Cluster cluster(Caller caller, long clusterId) {
+    Cluster cluster(Caller caller, long clusterId) {
         Cluster cluster = service.grid.clusters.owned(caller.accountId(), clusterId);
         if (cluster.left) {
             throw NOT_FOUND.because("cluster " + clusterId + " has left");

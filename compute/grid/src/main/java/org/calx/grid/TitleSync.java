@@ -34,7 +34,9 @@ record TitleSync(Grid grid) {
     }
 
     private Machine machine(Node node) {
-        Condition graded = node.gradeExpiresS() > grid.realS() ? Condition.WORKING : Condition.UNGRADED;
+        Condition graded = node.gradeExpiresS() > grid.realS() && !node.proofs.hasLapsed(grid.realS())
+                ? Condition.WORKING
+                : Condition.UNGRADED;
         return new Machine(
                 node.id,
                 node.accountId,
@@ -44,7 +46,8 @@ record TitleSync(Grid grid) {
                 node.spec.grade().gradeClass().name(),
                 node.spec.grade().measuredS() + node.gradeShiftS,
                 node.gradeExpiresS(),
-                node.spec.uuids());
+                node.spec.uuids(),
+                Optional.of(node.proofs.attested(grid.realS())));
     }
 
     private void setOwners(List<NodeOwner> owners) {

@@ -111,6 +111,16 @@ record CreditMethods(FinanceService service, Methods methods) {
                 });
         methods.list(
                 READ,
+                "get_attested_titles",
+                "Lists how many GPUs of the account's titles, or of a loan's collateral, have proved their identity.",
+                new MachinesOf(Optional.of(1L)),
+                new AttestedTitle(1, 8, 8),
+                (books, account, which) -> new Titles(books)
+                        .visible(account, which).stream()
+                                .map(title -> new AttestedTitle(title.id, title.uuids.size(), title.attestedGpus))
+                                .toList());
+        methods.list(
+                READ,
                 "get_machines",
                 "Lists the state and grade of the machines behind the account's titles, or behind a loan's collateral.",
                 new MachinesOf(Optional.of(1L)),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.calx.finance.api.Collateral.MachineState;
 import org.calx.finance.credit.Machines;
 import org.calx.finance.credit.Title;
@@ -28,6 +29,7 @@ final class GridLink {
     private final Set<Integer> custodians;
     private CompletableFuture<Optional<MachineList>> call;
     private List<Machines.Node> nodes = List.of();
+    private Set<String> attested = Set.of();
     private String digest = "";
 
     /** Unknown until the first answer, so that a restart gives no rent back to a former owner. */
@@ -86,14 +88,20 @@ final class GridLink {
         List<Machines.Node> latest = answer.nodes()
                 .map(all -> all.stream().map(GridLink::node).toList())
                 .orElse(nodes);
+        Set<String> proven = answer.nodes()
+                .map(all -> all.stream()
+                        .flatMap(node -> node.attested().orElse(List.of()).stream())
+                        .collect(Collectors.toSet()))
+                .orElse(attested);
         Optional<List<NodeOwner>> found = Optional.of(service.transact(books -> {
-            Machines machines = new Machines(books, latest);
+            Machines machines = new Machines(books, latest, proven);
             machines.follow(service.realS());
             return machines.owners(custodians).stream()
                     .map(owner -> new NodeOwner(owner.nodeId(), owner.account(), owner.mixed()))
                     .toList();
         }));
         nodes = latest;
+        attested = proven;
         digest = answer.digest();
         titlesMayHaveChanged = false;
         nextCallS = found.equals(owners) ? nextCallS : 0;

@@ -127,9 +127,14 @@ final class Fills implements OrderBook.Machines {
                 offer.openNodes(),
                 Slices.nodes(
                         placements(bid, offer).stream()
-                                .filter(placement -> placement.node.isSellable(bid.grade, grid))
+                                .filter(placement -> suits(placement, bid))
                                 .toList(),
                         window));
+    }
+
+    private boolean suits(Placement placement, Order bid) {
+        return placement.node.isSellable(bid.grade, grid)
+                && !placement.node.hasMaintenance(window.startS(), window.endS());
     }
 
     /** The offer's nodes, those that the bid can have first. */
@@ -137,7 +142,7 @@ final class Fills implements OrderBook.Machines {
         return offer.leaseId == 0
                 ? free(offer.clusterId, bid.grade)
                 : grid.leases.get(offer.leaseId).during(window.startS(), window.endS()).stream()
-                        .sorted(Comparator.comparing(placement -> !placement.node.isSellable(bid.grade, grid)))
+                        .sorted(Comparator.comparing(placement -> !suits(placement, bid)))
                         .toList();
     }
 

@@ -232,6 +232,10 @@ public final class Leases {
         if (!matcher.sells(cluster, lease.model)) {
             throw GridErrors.NO_CAPACITY.because("the provider of lease " + lease.id + " cannot sell at present");
         }
+        if (!placements.stream().allMatch(placement -> placement.node.isOffered(lease.endS, request.endS()))) {
+            throw GridErrors.NO_CAPACITY.because("the provider has unlisted the nodes of lease " + lease.id
+                    + ", or announced maintenance, for that time");
+        }
         boolean free = placements.stream()
                 .allMatch(placement -> placement.node.isSellable(lease.grade, grid)
                         && placement.node.freeUnits(lease.endS, request.endS(), lease.tier != Tier.SPOT)
@@ -285,7 +289,11 @@ public final class Leases {
         boolean free = !lease.isLive()
                 || lease.tier == Tier.SPOT
                 || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
-                || isUndelivered(lease);
+                || isUndelivered(lease)
+                || lease.placements.stream()
+                        .anyMatch(placement -> placement.node != null
+                                && placement.node.hasMaintenance(
+                                        Math.max(grid.nowS(), placement.fromS), placement.toS));
         return free
                 ? 0
                 : lease.valueMicros(Math.max(grid.nowS(), lease.startS), lease.endS)

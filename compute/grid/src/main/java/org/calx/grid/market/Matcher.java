@@ -1,5 +1,6 @@
 package org.calx.grid.market;
 
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
@@ -21,6 +23,7 @@ import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Node;
 
 /** Finds the cheapest machines for a demand, among providers' clusters and resold leases. Changes nothing. */
 public final class Matcher {
@@ -35,6 +38,8 @@ public final class Matcher {
     private final Grid grid;
     private final Pricing pricing;
     private final Carbon carbon;
+
+    private boolean isDelivering;
 
     private record Ask(Cluster cluster, long priceMicros) {}
 
@@ -94,6 +99,8 @@ public final class Matcher {
         Optional<Match> direct = cheapest(want, admits);
         if (direct.isEmpty() && want.tier() == Tier.SPOT && want.toS() - want.fromS() > MIN_SPOT_S) {
             return cheapest(want.during(want.fromS(), want.fromS() + MIN_SPOT_S), admits)
+                    .filter(brief -> brief.placements().stream()
+                            .allMatch(placement -> placement.node.isOffered(want.fromS(), want.toS())))
                     .map(brief -> {
                         brief.placements().forEach(placement -> placement.toS = want.toS());
                         return new Match(want, brief.cluster(), brief.placements(), brief.priceMicros(), null);
@@ -144,7 +151,20 @@ public final class Matcher {
     /** What is for sale. Spares are sold only as spot. */
     List<Packing.Room> rooms(Cluster cluster, Want want) {
         Price price = cluster.prices.get(want.model());
-        return Packing.rooms(cluster, want, want.tier() == Tier.SPOT || price == null ? 0 : price.spareNodes(), grid);
+        List<Packing.Room> rooms =
+                Packing.rooms(cluster, want, want.tier() == Tier.SPOT || price == null ? 0 : price.spareNodes(), grid);
+        rooms.removeIf(room -> !isDelivering && !room.node().isListed(want.toS()));
+        return rooms;
+    }
+
+    /** Finds nodes for hours that are sold already, which unlisted nodes must deliver too. */
+    <T> T delivering(Supplier<T> work) {
+        isDelivering = true;
+        try {
+            return work.get();
+        } finally {
+            isDelivering = false;
+        }
     }
 
     /** The name under which clusters offer a model, which a buyer or a product may know by another. */
@@ -190,6 +210,24 @@ public final class Matcher {
                         + " " + want.model()
                         + " free on one interconnect for that time"
                         + (want.grade() == GradeClass.C ? "" : ", in grade " + want.grade())
-                        + (want.tier() == Tier.GUARANTEED ? ", with a bond to guarantee them" : ""));
+                        + (want.tier() == Tier.GUARANTEED ? ", with a bond to guarantee them" : "") + closures(want));
+    }
+
+    /** Names an end date or maintenance that keeps a node of the model from this time. */
+    private String closures(Want want) {
+        List<Node> nodes = grid.clusters.open().stream()
+                .filter(cluster -> sells(cluster, want.model()) && want.accepts(cluster))
+                .flatMap(cluster -> cluster.pool(want.model()).nodes.stream())
+                .filter(node -> node.isListed(grid.nowS() + 1))
+                .toList();
+        return nodes.stream()
+                        .map(node -> node.cluster.calendar.endS(node.spec.name()))
+                        .filter(endS -> endS < want.toS())
+                        .max(Comparator.naturalOrder())
+                        .map(endS -> "; an offer ends at " + Instant.ofEpochSecond(endS))
+                        .orElse("")
+                + (nodes.stream().anyMatch(node -> node.hasMaintenance(want.fromS(), want.toS()))
+                        ? "; maintenance is announced for a part of it"
+                        : "");
     }
 }

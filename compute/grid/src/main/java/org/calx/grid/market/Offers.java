@@ -76,7 +76,7 @@ public final class Offers {
                 cluster, new Want(model, 1, nowS, nowS + Amounts.HOUR_S, Tier.STANDARD, GradeClass.C, null, 0));
         long priceMicros = pricing.priceMicros(cluster, model, Tier.STANDARD);
         cluster.pool(model).nodes.stream()
-                .filter(node -> node.isSellable(GradeClass.C, grid))
+                .filter(node -> node.isSellable(GradeClass.C, grid) && node.isListed(nowS + 1))
                 .collect(Collectors.groupingBy(
                         node -> node.spec.grade().gradeClass(), TreeMap::new, Collectors.toList()))
                 .forEach((grade, nodes) -> offers.add(sized(

@@ -33,7 +33,7 @@ final class Packing {
         List<Room> rooms = new ArrayList<>();
         for (Node node : cluster.pool(want.model()).nodes) {
             int units = node.isSellable(want.grade(), nowS, realS) ? node.freeUnits(want.fromS(), want.toS(), firm) : 0;
-            if (units > 0 && node.share().covers(want.minShare())) {
+            if (units > 0 && node.share().covers(want.minShare()) && !node.hasMaintenance(want.fromS(), want.toS())) {
                 rooms.add(new Room(
                         node,
                         units,

@@ -165,10 +165,22 @@ public final class Registry {
                                 node.spec = signed.node();
                                 node.signature = signed.signature();
                                 node.gradeShiftS = gradeShiftS(cluster);
+                                recallProofs(node);
                                 grid.attach(node);
                             });
         }
         return new Outcome(nodes.size() - rejected.size(), rejected);
+    }
+
+    /** A GPU that has ever attested, on any node, is expected to again. */
+    private void recallProofs(Node node) {
+        List<String> uuids = node.spec.uuids().stream()
+                .map(uuid -> uuid.toLowerCase(Locale.ROOT))
+                .toList();
+        node.proofs.provedS.keySet().retainAll(uuids);
+        uuids.stream()
+                .filter(uuid -> grid.sql().number("SELECT COUNT(*) FROM gpu_identity WHERE uuid = ?", uuid) > 0)
+                .forEach(uuid -> node.proofs.provedS.putIfAbsent(uuid, 0L));
     }
 
     /** The other nodes that have any of these GPUs. */

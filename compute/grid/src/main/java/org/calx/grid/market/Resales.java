@@ -110,7 +110,8 @@ public final class Resales {
                 && want.accepts(cluster)
                 && grid.maySell(offered.accountId)
                 && offered.current(want.fromS()).stream()
-                        .allMatch(placement -> placement.node.isSellable(want.grade(), grid));
+                        .allMatch(placement -> placement.node.isSellable(want.grade(), grid)
+                                && !placement.node.hasMaintenance(want.fromS(), want.toS()));
         return fits
                 ? Optional.of(new Match(
                         want,

@@ -173,7 +173,7 @@ final class Reservations {
                 .filter(placement -> placement.node != null && placement.node.bookings.remove(placement))
                 .toList();
         try {
-            return work.get();
+            return matcher.delivering(work);
         } finally {
             booked.forEach(placement -> placement.node.bookings.add(placement));
         }

@@ -2,6 +2,7 @@ package org.calx.grid.market;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.calx.grid.state.Grid;
 import org.calx.service.internal.ComputeFacts.GradedNode;
 import org.calx.service.internal.ComputeFacts.TitleStatement;
@@ -50,13 +51,15 @@ public record TitleStatements(Grid grid) {
                 .filter(node -> node.cluster.accountId == accountId
                         && !node.isDown()
                         && !node.spec.uuids().isEmpty()
+                        && !node.proofs.hasLapsed(grid.realS())
                         && node.gradeExpiresS() > grid.realS())
                 .map(node -> new GradedNode(
                         node.spec.model(),
                         node.spec.grade().gradeClass().name(),
                         node.gradeExpiresS(),
                         node.spec.uuids(),
-                        node.cluster.simulated))
+                        node.cluster.simulated,
+                        Optional.of(node.proofs.attested(grid.realS()))))
                 .toList();
     }
 

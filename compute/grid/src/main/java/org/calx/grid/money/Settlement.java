@@ -217,6 +217,19 @@ public final class Settlement {
         bills.charge(lease, Bills.Kind.FEE, fromS, toS, 0, micros);
     }
 
+    /** Makes a provider pay a buyer for sold hours in which it has announced maintenance. */
+    public void creditMaintenance(Lease lease, int provider, long micros, long fromS, long toS) {
+        if (micros > 0 && provider != lease.accountId) {
+            escrow.claim(
+                    provider,
+                    lease.accountId,
+                    micros,
+                    PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(fromS, toS, 0));
+            bills.earn(provider, -micros);
+            bills.charge(grid.changed(lease), Bills.Kind.CREDIT, fromS, toS, 0, -micros);
+        }
+    }
+
     /** Counts the loss on hours that a lease's buyer has resold against its budgets. */
     public void countResaleLoss(Lease sold, long micros) {
         bills.lose(sold, micros);

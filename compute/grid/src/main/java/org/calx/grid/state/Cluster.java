@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.calx.grid.internal.OfferCalendar;
 import org.calx.grid.protocol.Enrolment.Price;
 
 /** The machines behind one agent: one engine, one region and one interconnect. */
@@ -33,6 +34,9 @@ public final class Cluster extends Document {
 
     /** How the price of unsold hours falls, by model. */
     public Map<String, Fall> falls = new TreeMap<>();
+
+    /** When its nodes are for rent. */
+    public OfferCalendar calendar = new OfferCalendar();
 
     /** By name. */
     public final transient Map<String, Node> nodes = new TreeMap<>();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.calx.fleet.health.NodeTwin;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.GpuProofs;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -43,6 +44,9 @@ public final class Node extends Document {
 
     /** When the grade was measured that a failed check has voided; 0 if none has. */
     public long voidedGradeS;
+
+    /** What its GPUs have proved of their identity. */
+    public GpuProofs proofs = new GpuProofs();
 
     public transient Cluster cluster;
     public transient long seenS;
@@ -118,6 +122,21 @@ public final class Node extends Document {
                 && twin.state(nowS) != NodeTwin.State.DEGRADED
                 && gradeExpiresS() > realS
                 && spec.grade().gradeClass().compareTo(minGrade) <= 0;
+    }
+
+    /** Whether its provider offers it for a new lease with this end. */
+    public boolean isListed(long untilS) {
+        return untilS <= cluster.calendar.endS(spec.name());
+    }
+
+    /** Whether maintenance is announced for any part of an interval. */
+    public boolean hasMaintenance(long fromS, long toS) {
+        return cluster.calendar.hasMaintenance(spec.name(), fromS, toS);
+    }
+
+    /** Whether it is listed throughout an interval, without maintenance. */
+    public boolean isOffered(long fromS, long toS) {
+        return isListed(toS) && !hasMaintenance(fromS, toS);
     }
 
     /** The units that are free throughout an interval. @param preempting whether spot leases count as free */

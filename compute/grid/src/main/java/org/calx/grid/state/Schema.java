@@ -124,7 +124,8 @@ public final class Schema {
             RESALES,
             SAMPLES,
             RENTALS,
-            DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "hedge_request"));
+            DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "hedge_request"),
+            "CREATE TABLE gpu_identity (uuid TEXT PRIMARY KEY, device TEXT NOT NULL UNIQUE);");
 
     private Schema() {}
 }

@@ -52,6 +52,7 @@ public record Settings(
             "supervision-config",
             "default-image",
             "default-gpu-image",
+            "attestation-roots",
             "files-folder",
             "files-limit-gib",
             "relay-address",

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.client.AgentClient;
@@ -206,6 +207,32 @@ public record Provider(Tools tools, Path folder) {
         Membership membership = Membership.load(folder);
         try (HttpRpc rpc = new HttpRpc(membership.url())) {
             return new AgentClient(rpc).setPrice(new Enrolment.SetPrice(membership.secret(), price));
+        }
+    }
+
+    /** The gateway of the venue that the cluster has joined. */
+    public String venueUrl() {
+        return Membership.load(folder).url();
+    }
+
+    /**
+     * Calls one of the venue's methods for agents.
+     *
+     * @param method its name after {@code public/grid.agent_}
+     * @param params makes its parameters from the cluster's secret
+     */
+    public <T> T callVenue(String method, Function<String, Object> params, Class<T> result) {
+        Membership membership = Membership.load(folder);
+        try (HttpRpc rpc = new HttpRpc(membership.url())) {
+            return rpc.call("public/grid.agent_" + method, params.apply(membership.secret()), result);
+        }
+    }
+
+    /** Has this machine's GPUs prove their identity as those of a registered node, with one check for each that gives a report. */
+    public List<Check> attest(String node) {
+        Membership membership = Membership.load(folder);
+        try (HttpRpc rpc = new HttpRpc(membership.url())) {
+            return new Attester(rpc, membership.secret(), node, Nvml.SYSTEM).attest();
         }
     }
 

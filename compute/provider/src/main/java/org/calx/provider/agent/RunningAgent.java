@@ -17,6 +17,7 @@ import org.calx.grid.client.HttpRpc;
 import org.calx.grid.protocol.Syncing;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.local.LocalEngine;
 
 /** An agent on its own thread. A lock keeps a second one out of its folder. */
 public final class RunningAgent implements AutoCloseable {
@@ -58,9 +59,15 @@ public final class RunningAgent implements AutoCloseable {
                 folder,
                 membership.joined().heartbeatS(),
                 InstantSource.system());
+        Optional<Thread> attester = Optional.of(new Attester(rpc, membership.secret(), LocalEngine.NODE, Nvml.SYSTEM))
+                .filter(_ -> engine instanceof LocalEngine
+                        && engine.nodes().getFirst().gpus() > 0)
+                .map(Attester::start);
         try (agent;
                 RelayLink relay = new RelayLink(membership.url(), link, engine, session -> sshd(engine, session))) {
             serve(agent, relay, engine, provider, site, vacate);
+        } finally {
+            attester.ifPresent(Thread::interrupt);
         }
     }
 

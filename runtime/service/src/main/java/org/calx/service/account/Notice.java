@@ -37,7 +37,9 @@ public record Notice(
         /** Cash has moved into the default fund, or back. */
         FUND_CONTRIBUTION,
         /** Its subject is a product. Providers get the state {@code new}, and a request's owner the others. */
-        HEDGE_REQUEST
+        HEDGE_REQUEST,
+        /** Its subject is a lease, and its deadline the start of the maintenance. */
+        MAINTENANCE
     }
 
     /** With nothing else. */

@@ -50,7 +50,10 @@ public final class ComputeFacts {
             long gradeMeasuredS,
 
             @Field(value = "When it expires.", unit = "s") long gradeExpiresS,
-            @Field("Its GPUs.") List<String> uuids) {}
+            @Field("Its GPUs.") List<String> uuids,
+
+            @Field("Those that have proved their identity within the last hour, in small letters.")
+            Optional<List<String>> attested) {}
 
     /** The compute market's machines. */
     public record MachineList(
@@ -60,7 +63,13 @@ public final class ComputeFacts {
             Optional<List<Machine>> nodes) {}
 
     /** A working node in a {@link TitleStatement}. */
-    public record GradedNode(String model, String grade, long gradeExpiresS, List<String> uuids, boolean simulated) {}
+    public record GradedNode(
+            String model,
+            String grade,
+            long gradeExpiresS,
+            List<String> uuids,
+            boolean simulated,
+            Optional<List<String>> attested) {}
 
     /** The text of the signed statement with which a provider registers titles. */
     public record TitleStatement(int account, long issuedS, List<GradedNode> nodes) {

@@ -8,7 +8,7 @@ public interface Collateral {
     /** What the compute market says of a title's GPUs, from best to worst. */
     enum MachineState {
         WORKING,
-        /** Its grade has expired. */
+        /** Its grade has expired, or a GPU that once attested no longer does. */
         UNGRADED,
         /** It has failed or fallen silent. */
         DOWN,

@@ -18,6 +18,7 @@ import org.calx.finance.state.Books;
 public final class Machines {
     private final Books books;
     private final List<Node> nodes;
+    private final Set<String> attested;
     private final List<Title> titles;
     private final Map<String, Title> titleOf = new HashMap<>();
     private final Map<String, Node> nodeOf = new HashMap<>();
@@ -47,6 +48,16 @@ public final class Machines {
 
     /** Reads all titles. */
     public Machines(Books books, List<Node> nodes) {
+        this(books, nodes, Set.of());
+    }
+
+    /**
+     * The same with the GPUs that have proved their identity.
+     *
+     * @param attested their UUIDs, in small letters
+     */
+    public Machines(Books books, List<Node> nodes, Set<String> attested) {
+        this.attested = attested;
         this.books = books;
         this.nodes = nodes;
         titles = books.open(Title.class);
@@ -108,10 +119,17 @@ public final class Machines {
         for (Title title : spares.isEmpty() ? List.<Title>of() : titlesIn(node)) {
             List<String> uuids = new ArrayList<>(title.uuids);
             for (int index = 0; index < uuids.size() && !spares.isEmpty(); index++) {
-                if (!nodeOf.containsKey(uuids.get(index))) {
+                boolean needsProof = title.attestable.contains(uuids.get(index));
+                String spare = spares.stream()
+                        .filter(uuid -> !needsProof || attested.contains(uuid))
+                        .findFirst()
+                        .orElse(null);
+                if (spare != null && !nodeOf.containsKey(uuids.get(index))) {
+                    spares.remove(spare);
+                    title.attestable.remove(uuids.get(index));
                     titleOf.remove(uuids.get(index));
                     books.sql.update("DELETE FROM gpu WHERE uuid = ?", uuids.get(index));
-                    uuids.set(index, spares.remove());
+                    uuids.set(index, spare);
                     assign(uuids.get(index), title);
                 }
             }
@@ -129,6 +147,11 @@ public final class Machines {
                 .map(nodeOf::get)
                 .filter(node -> node != null && isHome(title, node))
                 .toList();
+        List<String> proven = title.uuids.stream()
+                .filter(uuid -> attested.contains(uuid) && isHome(title, nodeOf.get(uuid)))
+                .toList();
+        title.attestable.addAll(proven);
+        title.attestedGpus = proven.size();
         List<Object> before = List.of(title.state, title.idleGpus, title.gradeExpiresS);
         title.idleGpus = title.gpus()
                 - (int) homes.stream()

@@ -48,6 +48,12 @@ public final class Title extends Document {
     /** False if it changed hands before earlier owners were recorded. */
     public boolean earlierOwnersKnown;
 
+    /** Its GPUs that have ever proved their identity. Only an attested GPU can take the place of one. */
+    public TreeSet<String> attestable = new TreeSet<>();
+
+    /** How many of its GPUs have proved their identity within the last hour. */
+    public int attestedGpus;
+
     int gpus() {
         return uuids.size();
     }

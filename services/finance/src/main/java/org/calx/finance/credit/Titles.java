@@ -2,7 +2,9 @@ package org.calx.finance.credit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.finance.api.Collateral.MachineState;
@@ -51,25 +53,29 @@ public record Titles(Books books) {
                         node.gradeExpiresS(),
                         node.uuids()))
                 .toList();
+        Set<String> attested = statement.nodes().stream()
+                .flatMap(node -> node.attested().orElse(List.of()).stream())
+                .collect(Collectors.toSet());
         Books.require(
-                new Machines(books, nodes).register(accountId, statement.issuedS()) || nodes.isEmpty(),
+                new Machines(books, nodes, attested).register(accountId, statement.issuedS()) || nodes.isEmpty(),
                 "the titles to all GPUs in the statement belong to other accounts");
     }
 
     /** The machines behind an account's titles, or behind a loan that it can see. */
     public List<MachineView> machines(int accountId, MachinesOf which) {
-        return which
-                .loanId()
+        return visible(accountId, which).stream().map(Title::machines).toList();
+    }
+
+    /** The account's titles, or those behind a loan that it can see. */
+    public List<Title> visible(int accountId, MachinesOf which) {
+        return which.loanId()
                 .map(id -> pledgedTo(books.get(
                         Facility.class,
                         id,
                         loan -> loan.accountId == accountId
                                 || loan.counterparty == accountId
                                 || loan.isOpen() && loan.isPublic())))
-                .orElseGet(() -> books.owned(Title.class, accountId))
-                .stream()
-                .map(Title::machines)
-                .toList();
+                .orElseGet(() -> books.owned(Title.class, accountId));
     }
 
     /** @throws ApiException if any pledged GPU has left the venue, or none works */

@@ -67,6 +67,7 @@ final class MailTexts {
                         "compute/leases/{id}",
                         "Spot lease {id} was preempted\nIts machines went to a standard lease. You are not billed for time without machines.",
                         "竞价租约 {id} 已被抢占\n其机器已分配给标准租约。没有机器的时间不计费。");
+            case MAINTENANCE -> maintenance(state);
             case JOB_ENDED -> job(state);
             case INSTALMENT_DUE -> instalment(state);
             case NEW_KEY ->
@@ -125,6 +126,18 @@ final class MailTexts {
                         "home",
                         "Default fund: {amount} {currency} collected\nIt was taken from your free cash. It does not count as margin, and can be lost in another member's default.",
                         "违约基金：已扣缴 {amount} {currency}\n该款项从您的可用资金中扣缴，不计入保证金，并可能用于弥补其他会员的违约损失。");
+    }
+
+    private static Text maintenance(String state) {
+        return "cancelled".equals(state)
+                ? new Text(
+                        "compute/leases/{id}",
+                        "Maintenance of lease {id} is called off\nIts machines stay up at {due}.",
+                        "租约 {id} 的维护已取消\n其机器在 {due} 不会停机。")
+                : new Text(
+                        "compute/leases/{id}",
+                        "Maintenance of lease {id}\nIts machines may be down from {due}. Save your work before then. Time without machines is not billed, and the lease's page has the details.",
+                        "租约 {id} 将进行维护\n其机器可能从 {due} 起停机，请提前保存工作。没有机器的时间不计费，详情见租约页面。");
     }
 
     private static Text job(String state) {

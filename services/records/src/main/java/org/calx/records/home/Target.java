@@ -58,7 +58,12 @@ record Target(
 
     boolean wants(Notice.Topic topic) {
         // A contribution changes the cash that covers margin, so it goes where margin calls go.
-        Notice.Topic chosen = topic == Notice.Topic.FUND_CONTRIBUTION ? Notice.Topic.MARGIN_CALL : topic;
+        Notice.Topic chosen =
+                switch (topic) {
+                    case FUND_CONTRIBUTION -> Notice.Topic.MARGIN_CALL;
+                    case MAINTENANCE -> Notice.Topic.PREEMPTION;
+                    default -> topic;
+                };
         return state == TargetState.ACTIVE
                 && kinds.stream().anyMatch(kind -> kind.name().equals(chosen.name()));
     }

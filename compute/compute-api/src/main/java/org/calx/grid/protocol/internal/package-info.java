@@ -1,2 +1,2 @@
-/** The connections of the relay, which carries SSH and jobs' ports between buyers and agents. Not a supported Java API. */
+/** The connections of the relay, and further messages of providers. Not a supported Java API. */
 package org.calx.grid.protocol.internal;

@@ -44,6 +44,11 @@ public final class FinanceApi {
                 .with("reference", reference);
     }
 
+    /** Lists how many GPUs of the account's titles, or of a loan's collateral, have proved their identity. Optional: loan_id. */
+    public static Request<List<AttestedTitle>> getAttestedTitles() {
+        return Request.of("private/finance.get_attested_titles", new TypeReference<List<AttestedTitle>>() {});
+    }
+
     /** Lists the state and grade of the machines behind the account's titles, or behind a loan's collateral. Optional: loan_id. */
     public static Request<List<MachineView>> getMachines() {
         return Request.of("private/finance.get_machines", new TypeReference<List<MachineView>>() {});

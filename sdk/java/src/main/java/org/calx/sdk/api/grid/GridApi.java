@@ -475,6 +475,87 @@ public final class GridApi {
         return Request.of("private/grid.get_barred_countries", new TypeReference<List<String>>() {});
     }
 
+    /** Lists how long machines are on offer, their announced maintenance, and how many GPUs are attested. */
+    public static Request<List<Listing>> getListings() {
+        return Request.of("public/grid.get_listings", new TypeReference<List<Listing>>() {});
+    }
+
+    /** Returns whether a cluster and its nodes are for rent, and if not, why. */
+    public static Request<ClusterOffer> getClusterOffer(long clusterId) {
+        return Request.of("private/grid.get_cluster_offer", ClusterOffer.class).with("cluster_id", clusterId);
+    }
+
+    /** Lists or unlists a cluster or node, or ends its offer at a date. */
+    public static Request<ClusterOffer> setClusterOffer(long clusterId, OfferTerms terms) {
+        return Request.of("private/grid.set_cluster_offer", ClusterOffer.class)
+                .with("cluster_id", clusterId)
+                .with("terms", terms);
+    }
+
+    /** Announces maintenance. */
+    public static Request<ClusterOffer> announceMaintenance(long clusterId, Downtime downtime, BigDecimal maxCredit) {
+        return Request.of("private/grid.announce_maintenance", ClusterOffer.class)
+                .with("cluster_id", clusterId)
+                .with("downtime", downtime)
+                .with("max_credit", maxCredit);
+    }
+
+    /** Calls maintenance off, unless a lease that it concerned has ended since. */
+    public static Request<ClusterOffer> cancelMaintenance(long clusterId, long maintenanceId) {
+        return Request.of("private/grid.cancel_maintenance", ClusterOffer.class)
+                .with("cluster_id", clusterId)
+                .with("maintenance_id", maintenanceId);
+    }
+
+    /** Returns whether a cluster and its nodes are for rent, and if not, why. */
+    public static Request<ClusterOffer> agentGetOffer(String secret) {
+        return Request.of("public/grid.agent_get_offer", ClusterOffer.class).with("secret", secret);
+    }
+
+    /** Lists or unlists a cluster or node, or ends its offer at a date. */
+    public static Request<ClusterOffer> agentSetOffer(String secret, OfferTerms terms) {
+        return Request.of("public/grid.agent_set_offer", ClusterOffer.class)
+                .with("secret", secret)
+                .with("terms", terms);
+    }
+
+    /** Announces maintenance in a time for which no buyer is due a credit. */
+    public static Request<ClusterOffer> agentAnnounceMaintenance(String secret, Downtime downtime) {
+        return Request.of("public/grid.agent_announce_maintenance", ClusterOffer.class)
+                .with("secret", secret)
+                .with("downtime", downtime);
+    }
+
+    /** Calls maintenance off, unless a lease that it concerned has ended since. */
+    public static Request<ClusterOffer> agentCancelMaintenance(String secret, long maintenanceId) {
+        return Request.of("public/grid.agent_cancel_maintenance", ClusterOffer.class)
+                .with("secret", secret)
+                .with("maintenance_id", maintenanceId);
+    }
+
+    /** Starts the attestation of a node's GPUs. */
+    public static Request<Nonce> agentGetNonce(String secret, String node) {
+        return Request.of("public/grid.agent_get_nonce", Nonce.class)
+                .with("secret", secret)
+                .with("node", node);
+    }
+
+    /** Proves a GPU's identity for an hour, with its certificates and its signed report of the node's nonce. */
+    public static Request<AttestedGpu> agentAttest(
+            String secret, String node, String uuid, String certificates, String report) {
+        return Request.of("public/grid.agent_attest", AttestedGpu.class)
+                .with("secret", secret)
+                .with("node", node)
+                .with("uuid", uuid)
+                .with("certificates", certificates)
+                .with("report", report);
+    }
+
+    /** Unties a UUID from its device, after a wrong or dishonest pairing. */
+    public static Request<String> forgetAttestation(String uuid) {
+        return Request.of("private/grid.forget_attestation", String.class).with("uuid", uuid);
+    }
+
     /** Places a standing bid. Optional: node_gpus, expires_s, all_or_nothing, grade, region, one_interconnect. */
     public static Request<LeaseOrder> buy(
             String requestId, String model, long gpus, long startS, long hours, BigDecimal price) {

@@ -1,0 +1,151 @@
+package org.calx.grid;
+
+import static org.calx.grid.internal.OfferCalendar.ALL_NODES;
+import static org.calx.grid.internal.OfferCalendar.UNLISTED_S;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.internal.Availability.ClusterOffer;
+import org.calx.grid.protocol.internal.Availability.Listing;
+import org.calx.grid.protocol.internal.Availability.MaintenanceView;
+import org.calx.grid.protocol.internal.Availability.NodeOffer;
+import org.calx.grid.protocol.internal.Availability.OfferTerms;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Node;
+import org.calx.grid.state.Texts;
+import org.calx.service.method.ApiException;
+
+/** Sets and shows whether machines are listed, and until when. */
+record Listings(Grid grid) {
+    /** A time beyond this is one in milliseconds. */
+    private static final long MAX_END_S = Instant.parse("2200-01-01T00:00:00Z").getEpochSecond();
+
+    void set(Cluster cluster, OfferTerms terms) {
+        String node = nodeName(cluster, terms.node());
+        if (terms.endS().isPresent() && !terms.listed()) {
+            throw ApiException.invalid("terms.end_s", "needs listed to be true");
+        }
+        if (terms.endS().filter(endS -> endS <= grid.nowS() || endS > MAX_END_S).isPresent()) {
+            throw ApiException.invalid("terms.end_s", "must be a future time in seconds; unlist to stop at once");
+        }
+        grid.changed(cluster)
+                .calendar
+                .endsS
+                .keySet()
+                .removeIf(name -> !name.isEmpty() && !cluster.nodes.containsKey(name));
+        cluster.calendar.endsS.remove(node);
+        (terms.listed() ? terms.endS() : Optional.of(UNLISTED_S))
+                .ifPresent(endS -> cluster.calendar.endsS.put(node, endS));
+        // Waiting bids look again when a node changes.
+        cluster.nodes.values().stream().findFirst().ifPresent(grid::changed);
+    }
+
+    /**
+     * The key of a node, or of all, in the cluster's calendar.
+     *
+     * @throws ApiException if the cluster has no such node
+     */
+    static String nodeName(Cluster cluster, Optional<String> node) {
+        if (node.isPresent() && !cluster.nodes.containsKey(node.get())) {
+            throw GridErrors.NOT_FOUND.because("the cluster has no node " + node.get());
+        }
+        return node.orElse(ALL_NODES);
+    }
+
+    ClusterOffer view(Cluster cluster) {
+        long endS = cluster.calendar.endS(ALL_NODES);
+        return new ClusterOffer(
+                cluster.id,
+                endS != UNLISTED_S,
+                date(endS),
+                List.copyOf(cluster.features),
+                maintenance(cluster),
+                cluster.nodes.values().stream().map(this::view).toList());
+    }
+
+    private NodeOffer view(Node node) {
+        long endS = node.cluster.calendar.endsS.getOrDefault(node.spec.name(), Long.MAX_VALUE);
+        return new NodeOffer(
+                node.spec.name(),
+                node.silent ? NodeState.FAILED : node.state,
+                Optional.ofNullable(whyWithdrawn(node)),
+                endS != UNLISTED_S,
+                date(endS),
+                node.spec.units(),
+                node.proofs.attested(grid.realS()).size());
+    }
+
+    private String whyWithdrawn(Node node) {
+        long endS = node.cluster.calendar.endS(node.spec.name());
+        if (node.silent) {
+            return "its agent is silent";
+        } else if (node.isDown() || node.state == NodeState.DRAINING) {
+            return Optional.ofNullable(node.health)
+                    .flatMap(health -> health.reason().map(Texts::line))
+                    .orElse("its agent says so");
+        } else if (endS <= grid.nowS()) {
+            return endS == UNLISTED_S ? "it is unlisted" : "its offer has ended";
+        } else if (node.hasMaintenance(grid.nowS(), grid.nowS() + 1)) {
+            return "it is under maintenance";
+        } else if (node.isVoided() || node.gradeExpiresS() <= grid.realS()) {
+            return "it has no valid grade";
+        } else if (node.mixedOwners || node.reclaimed) {
+            return "another account has title to its GPUs";
+        } else if (!node.isSellable(GradeClass.C, grid)) {
+            return "its readings are unusual";
+        } else if (!grid.maySell(node.accountId)) {
+            return "the account owes money, or is restricted";
+        }
+        return node.cluster.prices.keySet().stream().anyMatch(node.spec.model()::equalsIgnoreCase)
+                ? null
+                : "its model has no price";
+    }
+
+    /** One row for each cluster and model that is on offer. */
+    List<Listing> all() {
+        return grid.clusters.open().stream()
+                .filter(cluster -> grid.maySell(cluster.accountId))
+                .flatMap(cluster -> cluster.prices.keySet().stream().map(model -> listing(cluster, model)))
+                .filter(listing -> listing.units() > 0)
+                .toList();
+    }
+
+    private Listing listing(Cluster cluster, String model) {
+        List<Node> nodes = cluster.pool(model).nodes.stream()
+                .filter(node -> node.isSellable(GradeClass.C, grid) && node.isListed(grid.nowS() + 1))
+                .toList();
+        return new Listing(
+                cluster.name,
+                cluster.region,
+                model,
+                nodes.stream().mapToInt(node -> node.spec.units()).sum(),
+                nodes.stream()
+                        .mapToInt(node -> node.proofs.attested(grid.realS()).size())
+                        .sum(),
+                date(nodes.stream()
+                        .mapToLong(node -> cluster.calendar.endS(node.spec.name()))
+                        .max()
+                        .orElse(0)),
+                maintenance(cluster));
+    }
+
+    private List<MaintenanceView> maintenance(Cluster cluster) {
+        return cluster.calendar.maintenance.stream()
+                .filter(window -> window.toS() > grid.nowS())
+                .map(window -> new MaintenanceView(
+                        window.id(),
+                        Optional.of(window.node()).filter(name -> !name.isEmpty()),
+                        window.fromS(),
+                        window.toS()))
+                .toList();
+    }
+
+    private static Optional<Long> date(long endS) {
+        return Optional.of(endS).filter(_ -> endS != UNLISTED_S && endS != Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,56 @@
+package org.calx.finance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.calx.finance.Venue.BORROWER;
+import static org.calx.finance.Venue.LENDER;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.calx.finance.api.Collateral.MachineState;
+import org.calx.finance.api.Lending.TitleView;
+import org.calx.finance.credit.Machines;
+import org.junit.jupiter.api.Test;
+
+class AttestedTitlesTest extends VenueTestBase {
+    private List<String> titled() {
+        return venue.list(BORROWER, "get_titles", TitleView.class).getFirst().uuids();
+    }
+
+    /** What the compute market's answer does. */
+    private void follow(List<String> uuids, Set<String> attested) {
+        Machines.Node node = new Machines.Node(
+                1, BORROWER, "H100", true, MachineState.WORKING, "A", venue.nowS, Long.MAX_VALUE, uuids);
+        ((FinanceService) venue.finance.service).transact(books -> {
+            new Machines(books, List.of(node), attested).follow(venue.nowS);
+            return null;
+        });
+    }
+
+    private int seenByLender(String method, String field) {
+        return venue.call(LENDER, method, Venue.json("{'loan_id': 1}"))
+                .path(0)
+                .path(field)
+                .asInt();
+    }
+
+    @Test
+    void aPledgedAttestedGpuIsReplacedOnlyByAnAttestedOne() {
+        venue.enrol(1);
+        venue.lend("");
+        venue.isGridReachable = false;
+        List<String> uuids = new ArrayList<>(titled());
+        assertThat(seenByLender("get_attested_titles", "attested_gpus")).isZero();
+        follow(uuids, Set.copyOf(uuids));
+        assertThat(seenByLender("get_attested_titles", "attested_gpus")).isEqualTo(8);
+
+        String taken = uuids.set(0, "claimed");
+        follow(uuids, Set.copyOf(uuids.subList(1, 8)));
+        assertThat(titled()).contains(taken);
+        assertThat(seenByLender("get_machines", "working_gpus")).isEqualTo(7);
+
+        follow(uuids, Set.copyOf(uuids));
+        assertThat(titled()).contains("claimed").doesNotContain(taken);
+        assertThat(seenByLender("get_machines", "working_gpus")).isEqualTo(8);
+    }
+}

@@ -1,0 +1,155 @@
+import { Ask, List, usePolled } from '../../kit';
+import { useTranslated } from '../../sections/section';
+import { OFFER_TEXTS } from './offerTexts';
+import type { Cluster } from './types';
+import { SLOW_MS, useGrid } from './useGrid';
+
+interface Maintenance {
+  maintenance_id: number;
+  node?: string;
+  start_s: number;
+  end_s: number;
+}
+
+interface NodeOffer {
+  name: string;
+  withdrawn?: string;
+  listed: boolean;
+  end_s?: number;
+  units: number;
+  attested_gpus: number;
+}
+
+interface ClusterOffer {
+  listed: boolean;
+  end_s?: number;
+  maintenance: Maintenance[];
+  nodes: NodeOffer[];
+}
+
+interface Listing {
+  provider: string;
+  region: string;
+  model: string;
+  units: number;
+  attested_gpus: number;
+  end_s?: number;
+  maintenance: Maintenance[];
+}
+
+const NODES_SHOWN = 200;
+
+const seconds = (typed: string) => Date.parse(`${typed}Z`) / 1000;
+const dated = (timeS: number) => new Date(timeS * 1000).toISOString().slice(0, 'yyyy-mm-dd hh:mm'.length).replace('T', ' ');
+
+/** Whether a provider's cluster is for rent, with its end date and maintenance. */
+export function ClusterTerms({ cluster, currency }: { cluster: Cluster; currency: string }) {
+  const { t, call, span, mayProvide } = useGrid();
+  const o = useTranslated(OFFER_TEXTS);
+  const { cluster_id } = cluster;
+  const { value, error } = usePolled<ClusterOffer>('private/grid.get_cluster_offer', { cluster_id });
+  const state = ({ listed, end_s }: { listed: boolean; end_s?: number }) => {
+    if (!listed) return o.unlisted;
+    return end_s === undefined ? o.listed : o.listedUntil(dated(end_s));
+  };
+  const nodes = value?.nodes.toSorted((a, b) => Number(!a.withdrawn) - Number(!b.withdrawn)).slice(0, NODES_SHOWN);
+  return (
+    <>
+      <List<NodeOffer>
+        title={value ? `${o.offer}: ${state(value)}` : o.offer}
+        actions={mayProvide && <ListingDialogs clusterId={cluster_id} />}
+        answer={{ value: nodes, error }}
+        rowKey={({ name }) => name}
+        empty={t.noNodes}
+        columns={[
+          { key: 'name', head: t.node, start: true, cell: ({ name }) => name },
+          { key: 'offer', head: o.offer, start: true, cell: (node) => (node.withdrawn ? `${o.withdrawn}: ${node.withdrawn}` : state(node)) },
+          { key: 'attested', head: o.attested, cell: (node) => `${node.attested_gpus} / ${node.units}` },
+        ]}
+      />
+      <List<Maintenance>
+        title={o.maintenance}
+        actions={mayProvide && <AnnounceDialog clusterId={cluster_id} currency={currency} />}
+        answer={{ value: value?.maintenance, error }}
+        rowKey={({ maintenance_id }) => maintenance_id}
+        empty={o.noMaintenance}
+        rowActions={(window) =>
+          mayProvide && (
+            <Ask small label={o.callOff} description={span(window)} onSubmit={() => call('cancel_maintenance', { cluster_id, maintenance_id: window.maintenance_id })} />
+          )
+        }
+        columns={[
+          { key: 'node', head: t.node, start: true, cell: ({ node }) => node ?? o.allNodes },
+          { key: 'when', head: t.when, start: true, cell: span },
+        ]}
+      />
+    </>
+  );
+}
+
+function ListingDialogs({ clusterId }: { clusterId: number }) {
+  const { call } = useGrid();
+  const o = useTranslated(OFFER_TEXTS);
+  const set = (node: string, terms: object) => call('set_cluster_offer', { cluster_id: clusterId, terms: { node: node || undefined, ...terms } });
+  return (
+    <>
+      <Ask
+        small
+        label={o.list}
+        description={o.listNote}
+        fields={[
+          { name: 'end', label: o.endDate, type: 'datetime-local', required: false },
+          { name: 'node', label: o.node, required: false },
+        ]}
+        onSubmit={({ node, end }) => set(node, { listed: true, end_s: end ? seconds(end) : undefined })}
+      />
+      <Ask small label={o.unlist} description={o.unlistNote} fields={[{ name: 'node', label: o.node, required: false }]} onSubmit={({ node }) => set(node, { listed: false })} />
+    </>
+  );
+}
+
+function AnnounceDialog({ clusterId, currency }: { clusterId: number; currency: string }) {
+  const { call, allow } = useGrid();
+  const o = useTranslated(OFFER_TEXTS);
+  return (
+    <Ask
+      small
+      label={o.announce}
+      description={o.announceNote}
+      fields={[
+        { name: 'from', label: o.from, type: 'datetime-local' },
+        { name: 'until', label: o.until, type: 'datetime-local' },
+        { name: 'node', label: o.node, required: false },
+        { name: 'credit', label: `${o.maxCredit} (${currency})`, number: 'decimal', defaultValue: 0 },
+      ]}
+      onSubmit={async ({ from, until, node, credit }) => {
+        if (Number(credit) > 0) await allow(Number(credit));
+        const downtime = { node: node || undefined, start_s: seconds(from), end_s: seconds(until) };
+        await call('announce_maintenance', { cluster_id: clusterId, downtime, max_credit: Number(credit) });
+      }}
+    />
+  );
+}
+
+/** What a buyer should know of a model's providers beyond the price. Without anything to say, it shows nothing. */
+export function ListingsPanel({ model }: { model: string }) {
+  const { t, span } = useGrid();
+  const o = useTranslated(OFFER_TEXTS);
+  const all = usePolled<Listing[]>('public/grid.get_listings', {}, SLOW_MS).value ?? [];
+  const rows = all.filter((row) => row.model === model).map((row, place) => ({ ...row, place }));
+  if (!rows.some((row) => row.attested_gpus > 0 || row.end_s !== undefined || row.maintenance.length > 0)) return null;
+  return (
+    <List<Listing & { place: number }>
+      title={o.terms}
+      answer={{ value: rows }}
+      rowKey={({ place }) => place}
+      empty={t.noOffers}
+      columns={[
+        { key: 'provider', head: t.cluster, start: true, cell: (row) => `${row.provider}, ${row.region}` },
+        { key: 'attested', head: o.attested, cell: (row) => `${row.attested_gpus} / ${row.units}` },
+        { key: 'ends', head: o.ends, cell: ({ end_s }) => end_s !== undefined && dated(end_s) },
+        { key: 'maintenance', head: o.maintenance, start: true, cell: (row) => row.maintenance.map(span).join(', ') },
+      ]}
+    />
+  );
+}
