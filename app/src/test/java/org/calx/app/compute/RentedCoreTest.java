@@ -53,6 +53,7 @@ import org.calx.provider.engine.local.Machine;
 import org.calx.provider.grade.Measurement;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.NoParams;
+import org.calx.testkit.process.LocalRegistry;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.InProcessVenue;
 import org.junit.jupiter.api.AfterAll;
@@ -262,7 +263,7 @@ class RentedCoreTest {
                         && Files.exists(Path.of("/usr/share/doc/busybox-static")),
                 "needs: apt-get install podman runc busybox-static");
         String file = "resources: {cores: 1}\nimage: " + registry.publish(home)
-                + "\ncommand: cat /marker; echo $FROM_IMAGE $USER $(ls /sys/class/net); touch /marker 2>/dev/null || echo closed\n";
+                + "\ncommand: cat /marker; echo $FROM_IMAGE $USER $(ls /sys/class/net); touch /marker && echo open\n";
 
         assertThat(run(
                         file,
@@ -271,7 +272,7 @@ class RentedCoreTest {
                         "CALX_REGISTRY_PASSWORD"))
                 .as("%s%s", out, err)
                 .isZero();
-        assertThat(out.toString(UTF_8)).isEqualTo("the buyer's image\nyes calx lo\nclosed\n");
+        assertThat(out.toString(UTF_8)).isEqualTo("the buyer's image\nyes root lo\nopen\n");
 
         assertThat(run(file, Map.of()))
                 .as("the cached image needs its login too")

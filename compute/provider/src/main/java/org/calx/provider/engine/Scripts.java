@@ -8,7 +8,8 @@ final class Scripts {
      */
     static final String RUN = """
             job=$1; shift; parts=$*
-            export HOME="$PWD" CALX_NODE_RANK="${SLURM_NODEID:-${CALX_NODE_RANK:-0}}"
+            export HOME="${CALX_HOME:-$PWD}" CALX_NODE_RANK="${SLURM_NODEID:-${CALX_NODE_RANK:-0}}"
+            [ -n "$CALX_HOME" ] || PATH=$HOME/.local/bin:$PATH
             set -- ${CALX_NODE_IPS:-127.0.0.1}
             CALX_NODE_IPS=$(printf '%s\\n' "$@")
             USER=$(id -un 2>/dev/null) || USER=calx
@@ -40,24 +41,25 @@ final class Scripts {
               if [ -f "$job/folder.tar" ]; then
                 # Files that an earlier job's folder brought may have been deleted at home since.
                 [ ! -f .calx-folder ] || grep -v '/$' .calx-folder | tr '\\n' '\\0' | xargs -0 rm -f --
-                tar -xf "$job/folder.tar" && tar -tf "$job/folder.tar" >.calx-folder || return
+                tar -xof "$job/folder.tar" && tar -tf "$job/folder.tar" >.calx-folder || return
               fi
               [ ! -f "$job/volumes" ] || while read -r name path; do
                 [ ! -f "$job/volume-$name.tar" ] || rm -rf "./$path" || return
                 mkdir -p "./$path" || return
-                [ ! -f "$job/volume-$name.tar" ] || tar -xf "$job/volume-$name.tar" -C "./$path" || return
+                [ ! -f "$job/volume-$name.tar" ] || tar -xof "$job/volume-$name.tar" -C "./$path" || return
               done <"$job/volumes" || return
               [ ! -f "$job/inputs" ] || while read -r name path; do
                 [ -L "./$path" ] || [ ! -e "./$path" ] || { echo "the input $path is in the working folder already" >&2; return 1; }
                 mkdir -p "$(dirname "./$path")" && ln -sfn "$job/s3/$name" "./$path" || return
               done <"$job/inputs" || return
-              [ ! -f "$job/checkpoint.tar" ] || tar -xf "$job/checkpoint.tar" || return
+              [ ! -f "$job/checkpoint.tar" ] || tar -xof "$job/checkpoint.tar" || return
               [ ! -d "$job/s3/checkpoint" ] || cp -R "$job/s3/checkpoint/." . || return
               [ ! -f "$job/outputs" ] || cat "$job/attempt" >.calx-restored
             }
             for part in $parts; do
               if [ "$part" = folder ]; then
                 unpack || exit
+                [ ! -f /.calx/link.sh ] || sh /.calx/link.sh
               elif [ "$part" = ready ]; then
                 cat "$job/attempt" >.calx-ready || exit
               elif [ "$part" = await ]; then
@@ -81,6 +83,7 @@ final class Scripts {
             while { [ -n "$stopped" ] || [ $status = 143 ]; } && [ $((tenths -= 1)) -gt 0 ] && kill -0 -1 2>/dev/null; do
               sleep 0.1
             done
+            [ ! -f /.calx/gather.sh ] || sh /.calx/gather.sh
             exit $status
             """;
 

@@ -41,6 +41,11 @@ public record ImagePull(JobKey job, Path folder) {
         return Optional.of(lastLine());
     }
 
+    /** What Podman and Apptainer pull. Both reject a tag beside a digest, which alone decides. */
+    public static String address(String image) {
+        return "docker://" + image.replaceFirst(":[^:/@]+@", "@");
+    }
+
     /** How far it is, while it runs. */
     public Optional<String> progress() {
         return run().hasStarted() && !run().read(0, 0).hasEnded()

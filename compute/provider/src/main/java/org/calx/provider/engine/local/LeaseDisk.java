@@ -17,28 +17,40 @@ record LeaseDisk(Tools tools, Path folder) {
 
     /** A sparse file beside the folder, which is formatted once and survives a restart of the machine. */
     void mountDisk(long bytes) {
-        Path image = folder.resolveSibling("disk.img");
-        if (!Files.exists(image)) {
-            String next = image + ".next";
+        mount(bytes, "^has_journal", "");
+    }
+
+    /** The same with a journal, so that it is whole after a power failure. Deleted files give their space back. */
+    void mountLasting(long bytes) {
+        mount(bytes, "has_journal", ",discard");
+    }
+
+    Path image() {
+        return folder.resolveSibling("disk.img");
+    }
+
+    /** What the sparse file takes of the machine's disk. */
+    long allocatedBytes() {
+        return Files.exists(image())
+                ? Long.parseLong(tools.run("du", "-B1", image().toString()).split("\t")[0])
+                : 0;
+    }
+
+    private void mount(long bytes, String feature, String options) {
+        if (!Files.exists(image())) {
+            String next = image() + ".next";
+            Disk.delete(Path.of(next));
             tools.run("truncate", "-s", Long.toString(bytes), next);
-            tools.run(
-                    "mkfs.ext4",
-                    "-q",
-                    "-F",
-                    "-m",
-                    "0",
-                    "-O",
-                    "^has_journal",
-                    "-E",
-                    "nodiscard,lazy_itable_init=1",
-                    next);
-            tools.run("mv", next, image.toString());
+            // A new sparse file reads as zeros, so nothing needs to be initialised.
+            String lazy = "nodiscard,lazy_itable_init=1,lazy_journal_init=1";
+            tools.run("mkfs.ext4", "-q", "-F", "-m", "0", "-O", feature, "-E", lazy, next);
+            tools.run("mv", next, image().toString());
         }
         tools.run(
                 "mount",
                 "-o",
-                "loop,nosuid,nodev,noinit_itable",
-                image.toString(),
+                "loop,nosuid,nodev,noinit_itable" + options,
+                image().toString(),
                 Disk.folder(folder, "rwx------").toString());
     }
 

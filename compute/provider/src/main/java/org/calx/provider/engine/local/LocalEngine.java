@@ -1,17 +1,19 @@
 package org.calx.provider.engine.local;
 
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
@@ -29,7 +31,7 @@ import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Scratch;
 import org.calx.provider.engine.Trial;
-import org.calx.provider.engine.local.Tenancy.Holding;
+import org.calx.provider.engine.local.LastingDisks.Label;
 
 /**
  * Rents out this machine. Each lease gets its own cores, memory limit, user id and scratch file system, and runs each job
@@ -39,14 +41,13 @@ public final class LocalEngine implements Engine {
     /** The name of the only node. */
     public static final String NODE = "local";
 
-    /** Above the ranges of useradd, subordinate ids and systemd's containers; such a user needs no entry in passwd. */
-    private static final int FIRST_UID = 1_950_000_000;
-
     private final Tools tools;
     private final Path folder;
     private final Machine machine;
     private final long diskBytes;
     private final Podman podman;
+    private final LastingDisks disks;
+    private final Ports ports = new Ports();
     private final boolean root = Machine.isRoot();
 
     /** Null unless jobs may connect to the internet. */
@@ -64,6 +65,7 @@ public final class LocalEngine implements Engine {
         this.tools = tools;
         this.folder = folder.toAbsolutePath().normalize();
         this.machine = machine;
+        disks = new LastingDisks(tools, podman, this.folder);
     }
 
     /** Whether jobs can run at all. */
@@ -83,28 +85,21 @@ public final class LocalEngine implements Engine {
 
     @Override
     public Set<String> features() {
-        return Map.of(
-                        Syncing.FILES,
-                        true,
-                        Syncing.RANKS,
-                        true,
-                        Syncing.S3,
-                        true,
-                        Syncing.VOLUMES,
-                        true,
-                        Syncing.PARTS,
-                        true,
+        Set<String> features =
+                new HashSet<>(Set.of(Syncing.FILES, Syncing.RANKS, Syncing.S3, Syncing.VOLUMES, Syncing.PARTS));
+        Map.of(
                         Syncing.IMAGE,
                         podman.isUsable(machine),
                         Syncing.SSH,
                         Sshd.isUsable(tools),
                         Syncing.NETWORK,
-                        blocked != null)
-                .entrySet()
-                .stream()
-                .filter(Map.Entry::getValue)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+                        blocked != null,
+                        Syncing.DISKS,
+                        root && diskBytes > 0,
+                        Syncing.PORTS,
+                        root)
+                .forEach((feature, isOffered) -> features.addAll(isOffered ? Set.of(feature) : Set.of()));
+        return features;
     }
 
     @Override
@@ -157,33 +152,12 @@ public final class LocalEngine implements Engine {
         } else {
             outbound(lease.leaseId()).close();
         }
-        Path etc = Disk.folder(home(lease.leaseId()).resolve("etc"), "rwxr-xr-x");
-        Sandbox.etc(holding.uid() == null ? Machine.uid() : holding.uid())
-                .forEach((name, text) -> Disk.writePublic(etc.resolve(name), text));
     }
 
     private Holding allocate(Assignment lease) {
-        Set<Integer> taken = held().stream()
-                .flatMap(id -> holding(id).stream())
-                .flatMap(other -> other.units().stream())
-                .collect(Collectors.toSet());
-        int wanted = lease.slots().stream().mapToInt(Slot::units).sum();
-        List<Integer> units = IntStream.range(0, machine.units())
-                .filter(unit -> !taken.contains(unit))
-                .limit(wanted)
-                .boxed()
-                .toList();
-        if (wanted == 0 || units.size() < wanted) {
-            throw new ToolException(
-                    "lease " + lease.leaseId() + " needs " + wanted + " units; " + units.size() + " are free");
-        }
-        // The folder keeps apart the users and cgroups of several agents on one machine.
-        int agent = Math.floorMod(folder.hashCode(), 10_000);
-        Cgroup cgroup = Cgroup.named("calx-" + Integer.toHexString(folder.hashCode()) + "-" + lease.leaseId());
-        Holding holding = new Holding(
-                units,
-                root ? FIRST_UID + agent * 4096 + units.getFirst() : null,
-                root && cgroup.isAvailable() ? cgroup : null);
+        List<Holding> others =
+                held().stream().flatMap(id -> holding(id).stream()).toList();
+        Holding holding = Holding.allocate(lease, machine, others, folder);
         Disk.folder(folder, "rwx------");
         Disk.save(Disk.folder(home(lease.leaseId()), "rwx------").resolve("holding.json"), holding);
         return holding;
@@ -200,6 +174,9 @@ public final class LocalEngine implements Engine {
 
     @Override
     public void release(long leaseId) {
+        Tenancy.idleRun(home(leaseId)).stop();
+        holding(leaseId).ifPresent(_ -> attempts(leaseId).forEach(tenancy(leaseId)::clear));
+        disks.release(leaseId);
         holding(leaseId).map(Holding::cgroup).ifPresent(Cgroup::remove);
         outbound(leaseId).close();
         Disk.list(home(leaseId).resolve("pulls")).forEach(pull -> new ImagePull(null, pull).kill());
@@ -216,6 +193,15 @@ public final class LocalEngine implements Engine {
 
     @Override
     public boolean submit(Assignment lease, Job job, String image) {
+        return start(lease, job, image, null);
+    }
+
+    @Override
+    public boolean submit(Assignment lease, Job job, String image, DiskOrder disk) {
+        return root && diskBytes > 0 ? start(lease, job, image, disk) : Engine.super.submit(lease, job, image, disk);
+    }
+
+    private boolean start(Assignment lease, Job job, String image, DiskOrder disk) {
         LocalRun run = run(job.key());
         if (run.hasStarted()) {
             return true;
@@ -229,17 +215,44 @@ public final class LocalEngine implements Engine {
         if (Files.exists(folder.resolve("drained")) || free.size() < wanted) {
             return false;
         }
-        Optional<String> imageId = image == null
-                ? Optional.empty()
-                : pull(job.key()).advance(tools, login -> podman.pull(image, login), job, image);
-        if (image != null && imageId.isEmpty()) {
+        if (disk != null && !disks.isFree(disk, lease.tenant())) {
             return false;
         }
-        if (imageId.filter(id -> !id.matches("[0-9a-f]{64}")).isPresent()) {
-            throw new InvalidJobException("cannot pull the image " + image + ": " + imageId.get());
+        Optional<Label> label = disk == null ? Optional.empty() : disks.label(disk.diskId());
+        String imageId = label.map(Label::imageId).orElse(null);
+        if (label.isEmpty() && image != null) {
+            imageId = pull(job.key())
+                    .advance(tools, login -> podman.pull(image, login), job, image)
+                    .orElse(null);
+            if (imageId == null) {
+                return false;
+            }
+            if (!imageId.matches("[0-9a-f]{64}")) {
+                throw new InvalidJobException("cannot pull the image " + image + ": " + imageId);
+            }
         }
-        tenancy.start(job, run, free.subList(0, wanted), imageId.orElse(null));
+        if (disk != null) {
+            long sizeBytes = disk.sizeBytes() > 0 ? disk.sizeBytes() : diskBytes / machine.units() * wanted;
+            disks.attach(disk.diskId(), new Label(lease.tenant(), sizeBytes, imageId, job.key()));
+            run.assignDisk(disk.diskId());
+        }
+        tenancy.start(job, run, free.subList(0, wanted), imageId);
         return true;
+    }
+
+    @Override
+    public List<StoredDisk> disks() {
+        return disks.list();
+    }
+
+    @Override
+    public boolean deleteDisk(long diskId) {
+        return disks.delete(diskId);
+    }
+
+    @Override
+    public SocketChannel connect(JobKey job, int port) throws IOException {
+        return ports.connect(run(job), port);
     }
 
     private Stream<LocalRun> live(long leaseId) {
@@ -269,6 +282,14 @@ public final class LocalEngine implements Engine {
                         publicKey);
     }
 
+    @Override
+    public ProcessBuilder sshd(JobKey job, String publicKey) {
+        if (!run(job).isRunning()) {
+            throw new ToolException("job " + job.jobId() + " is not running");
+        }
+        return tenancy(job.leaseId()).sshd(Optional.of(run(job)), publicKey);
+    }
+
     private ImagePull pull(JobKey job) {
         return new ImagePull(job, home(job.leaseId()).resolve("pulls").resolve(job.name()));
     }
@@ -285,11 +306,12 @@ public final class LocalEngine implements Engine {
 
     @Override
     public ProcessBuilder packer(JobKey job) {
-        return tenancy(job.leaseId()).packer(job);
+        return tenancy(job.leaseId()).packer(run(job));
     }
 
     @Override
     public void clear(JobKey job) {
+        holding(job.leaseId()).ifPresent(_ -> tenancy(job.leaseId()).clear(job));
         scratch(job.leaseId()).clear(job);
     }
 
@@ -305,16 +327,17 @@ public final class LocalEngine implements Engine {
 
     private List<Run> runs(long leaseId) {
         int units = holding(leaseId).map(holding -> holding.units().size()).orElse(0);
-        List<Run> runs = new ArrayList<>();
-        for (Path entry : Disk.list(home(leaseId))) {
-            JobKey.parse(entry.getFileName().toString())
-                    .map(this::run)
-                    .filter(LocalRun::hasStarted)
-                    .ifPresent(run -> runs.add(run.read(
-                            run.units().map(List::size).orElse(units),
-                            Instant.now().getEpochSecond())));
-        }
-        return runs;
+        long nowS = Instant.now().getEpochSecond();
+        return attempts(leaseId)
+                .map(this::run)
+                .filter(LocalRun::hasStarted)
+                .map(run -> run.read(run.units().map(List::size).orElse(units), nowS))
+                .toList();
+    }
+
+    private Stream<JobKey> attempts(long leaseId) {
+        return Disk.list(home(leaseId)).stream()
+                .flatMap(entry -> JobKey.parse(entry.getFileName().toString()).stream());
     }
 
     @Override

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -48,6 +51,9 @@ record LocalRun(JobKey job, Path folder) {
     /** From SIGTERM to SIGKILL. */
     private static final long GRACE_S = 30;
 
+    private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(30);
+
     boolean hasStarted() {
         return Files.exists(folder.resolve("start"));
     }
@@ -84,6 +90,46 @@ record LocalRun(JobKey job, Path folder) {
     /** Empty for a run of an older agent, which had its whole lease. */
     Optional<List<Integer>> units() {
         return Disk.load(folder.resolve("units.json"), Integer[].class).map(List::of);
+    }
+
+    /** Notes the lasting disk that it gets. */
+    void assignDisk(long diskId) {
+        Disk.save(Disk.folder(folder, "rwx------").resolve("disk.json"), diskId);
+    }
+
+    Optional<Long> diskId() {
+        return Disk.load(folder.resolve("disk.json"), Long.class);
+    }
+
+    boolean isRunning() {
+        return supervisor().isPresent() && !Files.exists(folder.resolve("end"));
+    }
+
+    /** The same as {@link #first}, once that has a child. Before, a sandbox may still see the host's files. */
+    Optional<ProcessHandle> started() {
+        return first().filter(process -> process.children().findAny().isPresent());
+    }
+
+    /** @throws ToolException unless it has {@link #started} within seconds */
+    ProcessHandle awaitStart() {
+        await(() -> started().isPresent() || !isRunning());
+        return started()
+                .orElseThrow(() ->
+                        new ToolException(isRunning() ? "the job is still starting; try again" : "the job has ended"));
+    }
+
+    /** Kills all its processes, and waits some seconds for their end. */
+    void stop() {
+        first().ifPresent(ProcessHandle::destroyForcibly);
+        kill();
+        await(() -> !isRunning());
+    }
+
+    private static void await(BooleanSupplier condition) {
+        long deadlineNs = System.nanoTime() + MAX_WAIT.toNanos();
+        while (!condition.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
     }
 
     /** Whether it is a container of Podman's. */

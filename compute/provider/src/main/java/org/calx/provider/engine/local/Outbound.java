@@ -72,6 +72,8 @@ record Outbound(Tools tools, Path folder) {
                         "tap0"),
                 "");
         tools.run(List.of("nsenter", "--net=" + file, "ip", "-4", "-batch", "-"), rules.toString());
+        // The namespace is the host's, so a container's root has no right to low ports in it.
+        tools.attempt(List.of("nsenter", "--net=" + file, "tee", "/proc/sys/net/ipv4/ip_unprivileged_port_start"), "0");
         Disk.write(folder.resolve("net.ready"), "");
     }
 

@@ -30,7 +30,9 @@ public final class Sandbox {
                 + " --unshare-cgroup-try --hostname calx --new-session --die-with-parent --proc /proc --dev /dev"
                 + " --perms 1777 --tmpfs /tmp --perms 1777 --tmpfs /dev/shm --perms 0755 --dir /etc"
                 + " --perms 0755 --dir /sys --perms 0755 --dir /sys/kernel --setenv PATH " + PATH
-                + " --setenv LANG C.UTF-8"));
+                // The system's packages are read-only here, so pip cannot break them, and may install into the home
+                // folder.
+                + " --setenv LANG C.UTF-8 --setenv PIP_BREAK_SYSTEM_PACKAGES 1"));
         network.ifPresent(namespace -> {
             command.remove("--unshare-net");
             command.addAll(0, List.of("nsenter", "--net=" + namespace));
@@ -48,7 +50,7 @@ public final class Sandbox {
                 "hosts",
                 "127.0.0.1 localhost calx\n::1 localhost\n",
                 "passwd",
-                "calx:x:" + uid + ":" + uid + "::/work:/bin/bash\n",
+                "calx:x:" + uid + ":" + uid + "::/work:" + Login.SHELL + "\n",
                 "group",
                 "calx:x:" + uid + ":\n",
                 "resolv.conf",
@@ -101,7 +103,8 @@ public final class Sandbox {
         return Stream.of(
                         words("nsenter --target " + pid + " --mount --uts --ipc --net --pid --root --wd"),
                         become(uid, gpus),
-                        List.of("env", "PATH=" + PATH),
+                        words("env PATH=" + PATH + " LANG=C.UTF-8 PIP_BREAK_SYSTEM_PACKAGES=1 CALX_LEASE_FOLDER=/lease"
+                                + " CALX_GPUS_PER_NODE=" + gpus.size()),
                         program)
                 .flatMap(List::stream)
                 .toList();

@@ -3,9 +3,12 @@ package org.calx.provider.engine.local;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Job;
@@ -15,9 +18,8 @@ import org.calx.provider.engine.Scratch;
 /** A held lease on this machine, and the commands that run as its tenant. @param home the lease's folder */
 record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding holding) {
     private static final long MIB = 1 << 20;
-
-    /** @param units positions in the machine's GPUs or cores @param uid null without root @param cgroup likewise */
-    record Holding(List<Integer> units, Integer uid, Cgroup cgroup) {}
+    private static final List<String> INIT = Sandbox.words("/bin/sh /calx/init.sh /calx");
+    private static final List<String> PACK = Sandbox.words("/bin/sh /calx/pack.sh /calx");
 
     Scratch scratch() {
         return new Scratch(
@@ -39,7 +41,7 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
             run.start(tools, container(run, units, imageId));
             return;
         }
-        List<String> program = new ArrayList<>(Sandbox.words("/bin/sh /calx/init.sh /calx"));
+        List<String> program = new ArrayList<>(INIT);
         if (units.size() < holding.units().size()) {
             program.addAll(
                     0,
@@ -50,9 +52,16 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
                             "-c",
                             machine.coresOf(units).stream().map(String::valueOf).collect(Collectors.joining(","))));
         }
-        run.start(
-                tools.only("PATH"),
-                limited(sandbox(scratch().files(job.key()), scratch().work(job.key()), units, program)));
+        startSandbox(run, scratch().files(job.key()), units, program);
+    }
+
+    private void startSandbox(LocalRun run, Path files, List<Integer> units, List<String> program) {
+        Workspace space = workspace(run);
+        login(run).create();
+        List<String> command = sandbox(run, files, space, units);
+        command.addAll(Sandbox.become(space.uid(), machine.gpusOf(units)));
+        command.addAll(program);
+        run.start(tools.only("PATH"), limited(command));
     }
 
     private List<String> container(LocalRun run, List<Integer> units, String imageId) {
@@ -63,70 +72,152 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
                         .orElseThrow(() -> new ToolException(
                                 "no CDI file has " + machine.gpus().get(unit))))
                 .toList();
-        List<String> command = podman.run(
-                scratch().files(run.job()),
-                scratch().work(run.job()),
-                run.pidFile(),
-                new Podman.Limits(
-                        holding.uid(),
-                        cores,
-                        memoryBytes(units),
-                        machine.maxProcesses() * cores.size(),
-                        gpus,
-                        Vendor.groups(machine.gpusOf(units)),
-                        new Outbound(tools, home).namespace()));
+        Workspace space = workspace(run);
+        Podman.Limits limits = new Podman.Limits(
+                space.ids(),
+                cores,
+                memoryBytes(units),
+                machine.maxProcesses() * cores.size(),
+                gpus,
+                Vendor.groups(machine.gpusOf(units)),
+                new Outbound(tools, home).namespace());
+        Image image = podman.inspect(imageId);
+        if (run.diskId().isEmpty()) {
+            podman.pin(run.job().name(), imageId);
+        }
+        Layer layer = layer(run, space);
+        layer.mount(image, space.layer(), !tools.environment().containsKey(Layer.NO_ID_MAPPING));
+        Path scripts = login(run).create();
+        ImageAdditions additions = new ImageAdditions(layer.root(), image, space.ids());
+        additions.writeLayer(limits.groupsInside());
+        additions.writeScripts(scripts);
+        List<String> command = podman.run(run, image, limits);
+        Stream.of(
+                        scratch().files(run.job()) + ":/calx:ro",
+                        scripts + ":" + Login.FOLDER + ":ro",
+                        Login.server(tools, podman.store().resolveSibling("ssh")) + ":" + Login.SERVER_FOLDER + ":ro",
+                        space.work() + ":/work",
+                        space.shared() + ":/lease")
+                .forEach(volume -> command.addAll(List.of("--volume", volume)));
+        limits.network()
+                .map(layer::mountSys)
+                .ifPresent(sys -> command.addAll(List.of("--volume", sys + ":/sys:ro,nosuid,nodev,noexec")));
         command.addAll(List.of(
-                "--volume",
-                scratch().work() + ":/lease",
                 "--env",
                 "CALX_LEASE_FOLDER=/lease",
                 "--env",
                 "CALX_FIRST_UNIT=" + (units.equals(holding.units()) ? 0 : units.getFirst()),
-                imageId,
-                "/calx/init.sh",
-                "/calx"));
+                "--rootfs",
+                layer.root().toString(),
+                ImageAdditions.ENTER));
+        command.addAll(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "sh"));
+        command.addAll(INIT);
         return command;
     }
 
-    ProcessBuilder packer(JobKey job) {
-        return tools.only("PATH")
-                .builder(sandbox(
-                        scratch().files(job),
-                        scratch().work(job),
-                        List.of(),
-                        Sandbox.words("/bin/sh /calx/pack.sh /calx")));
+    private Workspace workspace(LocalRun run) {
+        LastingDisks disks = new LastingDisks(tools, podman, home.getParent());
+        return run.diskId().flatMap(disks::open).orElseGet(() -> {
+            if (run.diskId().isPresent()) {
+                // Its disk has been deleted, and the lease's files are not its outputs.
+                scratch().separate(run.job());
+            }
+            IdRange ids = holding.uid() == null
+                    ? null
+                    : new IdRange(holding.uid(), IdRange.claim(home, List.of(home.getParent(), disks.folder())));
+            return new Workspace(scratch().work(run.job()), scratch().work(), storage(run.job()), holding.uid(), ids);
+        });
     }
 
-    /** In a running job, so that its processes and ports are in reach; on an idle lease, in a sandbox of its own. */
+    private Path storage(JobKey job) {
+        return scratch().folder().resolve(job.name() + ".layer");
+    }
+
+    private Layer layer(LocalRun run, Workspace space) {
+        return new Layer(tools, podman.mounts(run.job()), space.ids());
+    }
+
+    private Login login(LocalRun run) {
+        return new Login(tools, run.folder().resolve("login"));
+    }
+
+    /** Removes an ended job's container, and its writable layer unless that is on a lasting disk. */
+    void clear(JobKey job) {
+        podman.stop(job);
+        if (storage(job).toFile().exists()) {
+            podman.unpin(job.name());
+            new Scratch(tools, storage(job), holding.uid().toString()).wipe();
+        }
+    }
+
+    /** It runs this machine's programs, never the image's, where a tenant's links lead to none of this machine's data. */
+    ProcessBuilder packer(LocalRun run) {
+        Workspace space = workspace(run);
+        List<String> command = sandbox(run, scratch().files(run.job()), space, List.of());
+        if (run.hasImage()) {
+            // As root of the tenant's id range, so that it reads what any user of the image has written.
+            Path users = layer(run, space).userNamespace(0, 0);
+            command.addAll(0, List.of("sh", "-c", "exec \"$@\" 9<\"$0\"", users.toString()));
+            command.addAll(Sandbox.words("nsenter --user=/proc/self/fd/9 --"));
+        } else {
+            command.addAll(Sandbox.become(space.uid(), List.of()));
+        }
+        command.addAll(PACK);
+        return tools.only("PATH").builder(command);
+    }
+
+    /** In a running job, so that its processes and ports are in reach; without one, in the sandbox that the lease's logins share. */
     ProcessBuilder sshd(Optional<LocalRun> running, String publicKey) {
-        Path files = running.map(run -> scratch().files(run.job()))
-                .orElse(scratch().folder().resolve("idle"));
-        List<String> server = List.of("/bin/sh", "/calx/ssh/serve.sh", Sshd.stage(tools, files, publicKey));
-        if (running.isEmpty()) {
-            return tools.only("PATH").builder(limited(sandbox(files, scratch().work(), holding.units(), server)));
+        LocalRun run = running.orElseGet(this::idle);
+        long first = run.awaitStart().pid();
+        boolean isOlder = !login(run).exists();
+        List<String> server = isOlder
+                ? List.of(
+                        "/bin/sh",
+                        "/calx/ssh/serve.sh",
+                        Sshd.stage(tools, scratch().files(run.job()), publicKey))
+                : login(run).command(publicKey);
+        if (run.hasImage()) {
+            // The image's programs must never run as the host's root, as setpriv does at first.
+            return tools.builder(Stream.concat(podman.exec(run.job(), isOlder).stream(), server.stream())
+                    .toList());
         }
-        long first = running.get()
-                .first()
-                .orElseThrow(() -> new ToolException("the job is just starting or ending; try again"))
-                .pid();
-        if (running.get().hasImage()) {
-            // The image's programs must never run as root, as setpriv does at first.
-            return tools.builder(
-                    Stream.concat(podman.exec(files).stream(), server.stream()).toList());
-        }
+        List<Path> gpus = machine.gpusOf(run.units().orElse(holding.units()));
         return tools.only()
                 .with("PATH", "/usr/bin:/bin")
-                .builder(limited(Sandbox.enter(first, holding.uid(), machine.gpusOf(holding.units()), server)));
+                .builder(limited(Sandbox.enter(first, workspace(run).uid(), gpus, server)));
     }
 
-    private List<String> sandbox(Path files, Path work, List<Integer> units, List<String> program) {
-        List<Path> gpus = machine.gpusOf(units);
+    /** It starts with the first login, and lasts as long as the lease. */
+    private LocalRun idle() {
+        LocalRun run = idleRun(home);
+        if (!run.isRunning()) {
+            new Scratch(tools, run.folder(), null).wipe();
+            Scratch files = new Scratch(tools, Disk.folder(run.folder(), "rwx------"), null);
+            files.stage(new Job(new JobOrder(0, 0, run.job().leaseId(), "idle", "", "", Map.of(), 0, "", 0), null, 0));
+            run.assign(holding.units());
+            startSandbox(run, files.files(run.job()), holding.units(), List.of("sleep", "infinity"));
+        }
+        return run;
+    }
+
+    /** The sandbox of an idle lease's logins. Its folder has no job's name, so it is not accounted. */
+    static LocalRun idleRun(Path home) {
+        return new LocalRun(new JobKey(Long.parseLong(home.getFileName().toString()), 0, 0), home.resolve("idle"));
+    }
+
+    /** The command up to the program, which would run as the agent's user. */
+    private List<String> sandbox(LocalRun run, Path files, Workspace space, List<Integer> units) {
+        Path etc = Disk.folder(Disk.folder(run.folder(), "rwx------").resolve("etc"), "rwxr-xr-x");
+        if (Disk.list(etc).isEmpty()) {
+            Sandbox.etc(space.uid() == null ? Machine.uid() : space.uid())
+                    .forEach((name, text) -> Disk.writePublic(etc.resolve(name), text));
+        }
         List<String> command =
-                Sandbox.command(files, work, home.resolve("etc"), gpus, new Outbound(tools, home).namespace());
+                Sandbox.command(files, space.work(), etc, machine.gpusOf(units), new Outbound(tools, home).namespace());
+        command.addAll(List.of("--ro-bind-try", login(run).folder().toString(), Login.FOLDER));
         command.addAll(List.of(
-                "--bind", scratch().work().toString(), "/lease", "--setenv", "CALX_LEASE_FOLDER", "/lease", "--"));
-        command.addAll(Sandbox.become(holding.uid(), gpus));
-        command.addAll(program);
+                "--bind", space.shared().toString(), "/lease", "--setenv", "CALX_LEASE_FOLDER", "/lease", "--"));
         return command;
     }
 

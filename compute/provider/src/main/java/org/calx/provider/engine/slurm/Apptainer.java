@@ -36,7 +36,7 @@ record Apptainer(Tools tools, Path folder) {
                                 "--authfile",
                                 login.toString(),
                                 files.resolve("image.sif").toString(),
-                                "docker://" + image),
+                                ImagePull.address(image)),
                         job,
                         image)
                 .isPresent();

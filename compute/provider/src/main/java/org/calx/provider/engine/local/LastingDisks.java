@@ -1,0 +1,155 @@
+package org.calx.provider.engine.local;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.calx.provider.Disk;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine.DiskOrder;
+import org.calx.provider.engine.Engine.StoredDisk;
+import org.calx.provider.engine.InvalidJobException;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.Scratch;
+
+/**
+ * The disks that outlive leases. Each is a file system in a sparse file, with a working folder and an image's writable layer.
+ *
+ * @param leases the folder of the leases, beside which the disks are kept
+ */
+record LastingDisks(Tools tools, Podman podman, Path leases) {
+    private static final long MIN_SIZE_BYTES = 16 << 20;
+    private static final long MIB = 1 << 20;
+
+    /**
+     * What is noted beside a disk.
+     *
+     * @param imageId null if its jobs run in the sandbox
+     * @param job the one that has it, or had it last
+     */
+    record Label(String tenant, long sizeBytes, String imageId, JobKey job) {}
+
+    Path folder() {
+        return leases.resolveSibling("disks");
+    }
+
+    Optional<Label> label(long diskId) {
+        return Disk.load(home(diskId).resolve("label.json"), Label.class);
+    }
+
+    /**
+     * Whether a job may have a disk now.
+     *
+     * @throws InvalidJobException if it never may
+     */
+    boolean isFree(DiskOrder order, String tenant) {
+        Optional<Label> label = label(order.diskId());
+        if (label.filter(found -> !found.tenant().equals(tenant)).isPresent()) {
+            throw new InvalidJobException("disk " + order.diskId() + " is another tenant's");
+        }
+        if (order.mustExist()
+                && (label.isEmpty() || !Files.exists(volume(order.diskId()).image()))) {
+            throw new InvalidJobException("disk " + order.diskId() + " is no longer on its node");
+        }
+        return label.filter(this::isAttached).isEmpty();
+    }
+
+    /**
+     * Gives a free disk to a job, and creates it if need be.
+     *
+     * @param wanted of an existing disk, only the job counts
+     */
+    void attach(long diskId, Label wanted) {
+        Optional<Label> before = label(diskId);
+        long freeBytes = Disk.freeBytes(folder());
+        if (before.isEmpty() && (wanted.sizeBytes() < MIN_SIZE_BYTES || wanted.sizeBytes() > freeBytes)) {
+            throw new InvalidJobException("a disk of " + wanted.sizeBytes() / MIB + " MiB does not fit: the node takes "
+                    + MIN_SIZE_BYTES / MIB + " to " + freeBytes / MIB + " MiB");
+        }
+        before.ifPresent(label -> podman.stop(label.job()));
+        Label label = before.orElse(wanted);
+        Disk.folder(folder(), "rwx------");
+        Disk.save(
+                Disk.folder(home(diskId), "rwx------").resolve("label.json"),
+                new Label(label.tenant(), label.sizeBytes(), label.imageId(), wanted.job()));
+        if (label.imageId() != null && !Files.exists(volume(diskId).image())) {
+            podman.pin(pinName(diskId), label.imageId());
+        }
+    }
+
+    /** Mounts a disk if need be. Empty if it has been deleted. */
+    Optional<Workspace> open(long diskId) {
+        return label(diskId).map(label -> {
+            LeaseDisk volume = volume(diskId);
+            if (!volume.isMounted()) {
+                volume.mountLasting(label.sizeBytes());
+            }
+            int firstId = IdRange.claim(home(diskId), List.of(leases, folder()));
+            IdRange ids = new IdRange(firstId + IdRange.IDS, firstId);
+            Scratch scratch = new Scratch(tools, volume.folder(), ids.userId() + ":" + ids.userId());
+            scratch.create();
+            return new Workspace(scratch.work(), scratch.work(), volume.folder().resolve("layer"), ids.userId(), ids);
+        });
+    }
+
+    /** Unmounts the disks that a lease's jobs had last. */
+    void release(long leaseId) {
+        ids().stream()
+                .filter(id -> label(id)
+                        .filter(label -> label.job().leaseId() == leaseId)
+                        .isPresent())
+                .forEach(id -> volume(id).unmount());
+    }
+
+    List<StoredDisk> list() {
+        return ids().stream()
+                .flatMap(id -> label(id).stream()
+                        .map(label -> new StoredDisk(
+                                id,
+                                label.tenant(),
+                                LocalEngine.NODE,
+                                label.sizeBytes(),
+                                volume(id).allocatedBytes(),
+                                isAttached(label))))
+                .toList();
+    }
+
+    /** @return false while a job runs on it */
+    boolean delete(long diskId) {
+        Optional<Label> label = label(diskId);
+        if (label.filter(this::isAttached).isPresent()) {
+            return false;
+        }
+        label.ifPresent(found -> podman.stop(found.job()));
+        volume(diskId).unmount();
+        label.map(Label::imageId).ifPresent(_ -> podman.unpin(pinName(diskId)));
+        Disk.delete(volume(diskId).image());
+        new Scratch(tools, home(diskId), null).wipe();
+        return true;
+    }
+
+    private boolean isAttached(Label label) {
+        JobKey job = label.job();
+        return new LocalRun(job, leases.resolve(Long.toString(job.leaseId())).resolve(job.name())).isRunning();
+    }
+
+    private List<Long> ids() {
+        return Disk.list(folder()).stream()
+                .map(entry -> entry.getFileName().toString())
+                .filter(name -> name.matches("-?\\d{1,19}"))
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    private static String pinName(long diskId) {
+        return "disk-" + diskId;
+    }
+
+    private Path home(long diskId) {
+        return folder().resolve(Long.toString(diskId));
+    }
+
+    private LeaseDisk volume(long diskId) {
+        return new LeaseDisk(tools, home(diskId).resolve("files"));
+    }
+}

@@ -1,0 +1,77 @@
+package org.calx.provider.engine.local;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import org.calx.provider.engine.JobKey;
+
+/** Connects to ports of running jobs. A socket stays in the network namespace in which it was created. Thread-safe. */
+final class Ports {
+    /** Some servers bind "localhost" only as IPv6. */
+    private static final List<InetAddress> LOOPBACK =
+            List.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1"));
+
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
+
+    /** Finding a job's first process reads all of {@code /proc}, which is too slow for each connection. */
+    private final Map<JobKey, ProcessHandle> firsts = new ConcurrentHashMap<>();
+
+    SocketChannel connect(LocalRun run, int port) throws IOException {
+        if (port < 1 || port > 65_535) {
+            throw new IOException("there is no port " + port);
+        }
+        ProcessHandle first = firsts.get(run.job());
+        if (first == null || !first.isAlive()) {
+            firsts.values().removeIf(process -> !process.isAlive());
+            first = run.started().orElseThrow(() -> new IOException("the job is not running"));
+            firsts.put(run.job(), first);
+        }
+        ProcessHandle process = first;
+        CompletableFuture<SocketChannel> result = new CompletableFuture<>();
+        Thread.ofPlatform().daemon().name("calx-port").start(() -> {
+            try {
+                SocketChannel channel = connectInside(process, port);
+                if (!result.complete(channel)) {
+                    channel.close();
+                }
+            } catch (IOException | RuntimeException e) {
+                result.completeExceptionally(e);
+            }
+        });
+        try {
+            return result.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        } catch (InterruptedException e) {
+            result.cancel(false);
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    private static SocketChannel connectInside(ProcessHandle first, int port) throws IOException {
+        Linux.enterNetwork(Path.of("/proc/" + first.pid() + "/ns/net"));
+        // Its number may have gone to another process meanwhile.
+        if (!first.isAlive()) {
+            throw new IOException("the job is not running");
+        }
+        for (InetAddress address : LOOPBACK) {
+            SocketChannel channel = SocketChannel.open();
+            try {
+                channel.socket().setTcpNoDelay(true);
+                channel.socket().connect(new InetSocketAddress(address, port), CONNECT_TIMEOUT_MS);
+                return channel;
+            } catch (IOException refused) {
+                channel.close();
+            }
+        }
+        throw new IOException("nothing in the job listens on port " + port);
+    }
+}
