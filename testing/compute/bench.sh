@@ -27,6 +27,22 @@ for _ in $(seq "$rentals"); do
 done
 echo
 
+# From the command that starts a stopped instance until a login has run. The configuration is written once, as a user does.
+await is_free
+calx compute start box --image "$registry/train:1" --cores 1 --disk 1 --yes >run.log 2>&1
+calx compute ssh-config box -i key >box.conf
+printf instance_s
+for _ in $(seq "$rentals"); do
+  calx compute stop box >run.log
+  await is_free
+  begun=$EPOCHREALTIME
+  calx compute start box --yes --detach >run.log 2>&1
+  ssh -n -F box.conf calx-box true
+  printf ' %s' "$(since "$begun")"
+done
+echo
+calx compute delete box --yes >run.log 2>&1
+
 # The job waits behind one that never ends, so that the agent fetches nothing meanwhile.
 await is_free
 lease=$(calx compute rent --model CPU --cores 1 --hours 1 --yes --json 2>run.log | jq .lease_id)

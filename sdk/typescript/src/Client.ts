@@ -1,6 +1,6 @@
 import type { Channels, exchange, Methods } from './api/index.js';
 import type { ChannelEvents } from './ChannelHub.js';
-import { compare } from './decimal.js';
+import { add, compare } from './decimal.js';
 import { channelShape, resultShape, withDecimals } from './json.js';
 import { LocalBook } from './LocalBook.js';
 import { turnPage } from './paging.js';
@@ -133,8 +133,10 @@ export class Client {
     const { agent_id, currency } = await this.call('public/grid.get_info');
     const holds = await this.call('private/calx.get_holds');
     const allowed = holds.find((hold) => hold.agent_id === agent_id && hold.currency === currency)?.allowance ?? 0;
-    if (compare(allowed, total) < 0)
-      await this.call('private/calx.set_allowance', { agent_id, currency, amount: total });
+    // A venue of an earlier release has no renewals.
+    const renewals = await this.call('private/grid.get_renewal_allowance').catch(() => ({ amount: 0 }));
+    const amount = add(total, renewals.amount);
+    if (compare(allowed, amount) < 0) await this.call('private/calx.set_allowance', { agent_id, currency, amount });
     let lease = await this.call('private/grid.rent', { ...demand, max_price: price, request_id: randomId() });
     for (let polls = 0; polls < MAX_POLLS && lease.state === 'pending'; polls++) {
       await backOff(polls);

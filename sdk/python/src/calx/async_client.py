@@ -10,6 +10,7 @@ from typing_extensions import Self
 from calx.api import exchange, grid
 from calx.book import BookBuilder
 from calx.connection import Connection
+from calx.errors import ApiError
 from calx.gateway import Gateway
 from calx.operations import Operations
 from calx.paging import turn_page
@@ -52,13 +53,19 @@ class AsyncClient(Operations):
 
         The lease's state is `rejected` if the cash could not be held.
         """
-        steps, result = rental({"model": model, "gpus": gpus, "hours": hours, "max_price": max_price} | terms), None
-        while True:
-            try:
-                step = steps.send(result)
-            except StopIteration as end:
-                return end.value
-            result = await (self.send(step) if isinstance(step, Request) else asyncio.sleep(step))
+        steps = rental({"model": model, "gpus": gpus, "hours": hours, "max_price": max_price} | terms)
+        step = next(steps)
+        try:
+            while True:
+                try:
+                    result = await (self.send(step) if isinstance(step, Request) else asyncio.sleep(step))
+                except ApiError as error:
+                    step = steps.throw(error)
+                else:
+                    step = steps.send(result)
+        except StopIteration as end:
+            lease: grid.LeaseView = end.value
+            return lease
 
     async def subscribe(self, *channels: str) -> MessageStream:
         """Subscribes at once. The stream yields a `Message` for each notification, and a `Gap` after a reconnection."""

@@ -16,7 +16,7 @@ from calx.errors import CalxError
 from calx.gateway import Gateway
 from calx.operations import Operations
 from calx.paging import turn_page
-from calx.renting import rental
+from calx.renting import perform, rental
 from calx.request import Price, R, Request
 from calx.retry import Retry
 from calx.streams import Gap, Message, Stream
@@ -69,16 +69,9 @@ class Client(Operations):
 
         The lease's state is `rejected` if the cash could not be held.
         """
-        steps, result = rental({"model": model, "gpus": gpus, "hours": hours, "max_price": max_price} | terms), None
-        while True:
-            try:
-                step = steps.send(result)
-            except StopIteration as end:
-                return end.value
-            if isinstance(step, Request):
-                result = self.send(step)
-            else:
-                time.sleep(step)
+        return perform(
+            rental({"model": model, "gpus": gpus, "hours": hours, "max_price": max_price} | terms), self.send
+        )
 
     def subscribe(self, *channels: str) -> "BlockingStream[Message | Gap]":
         """Subscribes at once. The stream yields a `Message` for each notification, and a `Gap` after a reconnection."""

@@ -9,27 +9,41 @@ import secrets
 import subprocess
 import sys
 import tarfile
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from decimal import Decimal
 from typing import Any
 
-from calx import serving
+from calx import instance_commands, login, serving
 from calx.api import grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
+from calx.instances import Instances
 from calx.jobs import Jobs
-from calx.ssh import Ssh, lease_of
+from calx.renting import is_unknown_method
+from calx.request import R, Request
+from calx.ssh import Ssh, target_of
+
+# How long a call waits for a venue that is restarting.
+_PATIENCE_S = 60
+_BY_NAME = ("logs", "autostop", "renew", "ssh", "ssh-config", "forward", "tunnel")
 
 
 def main(arguments: list[str] | None = None) -> int:
-    """Runs a command with the key in `CLIENT_ID` and `CLIENT_SECRET`, and returns its exit code."""
+    """Runs a command with the stored login, or the key in `CLIENT_ID` and `CLIENT_SECRET`, and returns its exit code."""
     words = sys.argv[1:] if arguments is None else arguments
     end = words.index("--") if words[:1] == ["ssh"] and "--" in words else len(words)
     options = _parser().parse_args(words[:end])
     try:
+        if options.command in ("login", "logout"):
+            print(login.log_in(options.url) if options.command == "login" else login.log_out(options.url))
+            return 0
+        options.url = options.url or login.default_url()
+        client_id, secret = login.key(options.url)
+        if client_id is None and options.command not in ("prices", "templates", "ssh-config"):
+            raise CalxError(f"run calx-compute login {options.url}, or set CLIENT_ID and CLIENT_SECRET to your API key")
         if options.command in ("ssh", "ssh-config", "cp"):
             return _openssh(options, words[end + 1 :])
-        with Client(options.url, os.environ.get("CLIENT_ID"), os.environ.get("CLIENT_SECRET")) as client:
+        with Client(options.url, client_id, secret, timeout_s=_PATIENCE_S) as client:
             return _call(client, options)
     except ApiError as error:
         data = error.data if isinstance(error.data, dict) else {}
@@ -46,21 +60,26 @@ def _parser() -> argparse.ArgumentParser:
 
     def add(name: str, summary: str, *numbers: str) -> Callable[..., argparse.Action]:
         command = commands.add_parser(name, help=summary)
-        command.add_argument("--url", default=os.environ.get("CALX_URL", "http://127.0.0.1:8080"))
+        command.add_argument("--url", help="the venue (default: $CALX_URL, or that of your login)")
         for number in numbers:
-            command.add_argument(number, type=int)
+            is_named = name in _BY_NAME and number in ("lease", "job")
+            command.add_argument(number, type=instance_commands.target if is_named else int)
         if name in ("run", "rent", "release"):
             command.add_argument("--yes", "-y", action="store_true", help="do not ask")
         if name in ("ssh", "ssh-config", "forward", "cp", "tunnel"):
             command.add_argument("--identity", "-i", help="your private SSH key")
         return command.add_argument
 
+    commands.add_parser("login", help="store an API key for a venue").add_argument("url")
+    commands.add_parser("logout", help="remove a stored API key").add_argument("url", nargs="?")
+    instance_commands.add_commands(add)
     run = add("run", "run a job file, stream its output, and exit with its exit code")
     run("file")
     run("--lease", type=int, help="run on this lease instead of renting the file's resources")
     run("--hours", type=float, help="rent the file's resources for at most this long")
     run("--env", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
     run("--secret", action="append", default=[], help="the NAME of a secret, or NAME=VALUE")
+    run("--budget", type=instance_commands.amount, help="renew up to this cost (default without hours: a week's rent)")
     run("--detach", action="store_true", help="return once the job is submitted")
     add("logs", "print a job's output", "job")("--follow", "-f", action="store_true", help="stream until the job ends")
     outputs = add("outputs", "download or delete a job's outputs", "job")
@@ -76,7 +95,7 @@ def _parser() -> argparse.ArgumentParser:
     rent("--max-price", type=float)
     add("list", "list your latest leases and jobs, or show one lease, as JSON")("lease", type=int, nargs="?")
     add("release", "end a lease and its jobs", "lease")
-    add("autostop", "release a lease after so many idle minutes; 0 keeps it", "lease", "minutes")
+    add("autostop", "release a lease, or stop an instance, after so many idle minutes; 0 keeps it", "lease", "minutes")
     add("check", "repeat the benchmark on a lease", "lease")
     add("volumes", "list your volumes, as JSON")("--delete", help="delete this volume first")
     add("bill", "print a month's bill as CSV in the FOCUS 1.2 format")("--month")
@@ -95,7 +114,11 @@ def _call(client: Client, options: argparse.Namespace) -> int:
     jobs = Jobs(client, options.url)
     match options.command:
         case "run":
-            return _run(jobs, options)
+            return _run(client, jobs, options)
+        case command if command in instance_commands.COMMANDS:
+            instance_commands.call(client, options, lambda lines: _confirm_lines(options, lines))
+        case "logs" if isinstance(options.job, str):
+            return _logs(jobs, Instances(client).get(options.job).get("job_id", 0), options.follow)
         case "logs":
             return _logs(jobs, options.job, options.follow)
         case "check":
@@ -136,6 +159,8 @@ def _result(client: Client, options: argparse.Namespace) -> object:
             if fee := client.send(grid.get_lease(lease_id=options.lease))["release_fee"]:
                 _confirm(options, f"Releasing lease {options.lease} now costs a fee of {fee}.")
             return client.send(grid.release(lease_id=options.lease))
+        case "autostop" if isinstance(options.lease, str):
+            return client.send(grid.set_instance_autostop(name=options.lease, idle_minutes=options.minutes))
         case "autostop":
             idle: dict[str, Any] = {"idle_minutes": options.minutes} if options.minutes else {}
             return client.send(grid.set_autostop(lease_id=options.lease, **idle))
@@ -146,7 +171,21 @@ def _result(client: Client, options: argparse.Namespace) -> object:
         case _ if options.lease is not None:
             return client.send(grid.get_lease(lease_id=options.lease))
         case _:
-            return {"leases": client.send(grid.get_leases())["leases"], "jobs": client.send(grid.get_jobs())["jobs"]}
+            return {
+                "leases": client.send(grid.get_leases())["leases"],
+                "jobs": client.send(grid.get_jobs())["jobs"],
+                "instances": _if_known(client, grid.get_instances()) or [],
+                "costs": _if_known(client, grid.get_costs()),
+            }
+
+
+def _if_known(client: Client, request: Request[R]) -> R | None:
+    try:
+        return client.send(request)
+    except ApiError as error:
+        if is_unknown_method(error):
+            return None
+        raise
 
 
 def _bill(client: Client, query: dict[str, Any]) -> None:
@@ -159,10 +198,14 @@ def _bill(client: Client, query: dict[str, Any]) -> None:
         writer = csv.DictWriter(sys.stdout, list(rows[0]), lineterminator="\n")
         writer.writeheader()
         writer.writerows(reversed(rows))
+    if (costs := _if_known(client, grid.get_costs())) and costs["accrued"]:
+        info = client.send(grid.get_info())
+        window = f"Usage is billed after its dispute window of {info['dispute_window_s'] // 60} minutes."
+        _say(f"{costs['accrued']} {info['currency']} more has accrued. {window}")
 
 
 def _openssh(options: argparse.Namespace, rest: list[str]) -> int:
-    ssh = Ssh(options.url, lease_of(options.paths) if options.command == "cp" else options.lease, options.identity)
+    ssh = Ssh(options.url, target_of(options.paths) if options.command == "cp" else options.lease, options.identity)
     match options.command:
         case "ssh-config":
             print(ssh.config())
@@ -174,8 +217,15 @@ def _openssh(options: argparse.Namespace, rest: list[str]) -> int:
     return subprocess.call(command)
 
 
-def _offer(quote: grid.Quote) -> str:
-    return f"At {quote['provider']} for {quote['price']} each per hour; at most {quote['total']} in all"
+def _offer(quote: grid.Quote, is_renewed: bool = False) -> str:
+    total = f"{quote['total']} is held now" if is_renewed else f"at most {quote['total']} in all"
+    return f"At {quote['provider']} for {quote['price']} each per hour; {total}"
+
+
+def _confirm_lines(options: argparse.Namespace, lines: Sequence[str]) -> bool:
+    for line in lines[:-1]:
+        _say(line)
+    return _confirm(options, lines[-1])
 
 
 def _confirm(options: argparse.Namespace, what: str) -> bool:
@@ -187,11 +237,23 @@ def _confirm(options: argparse.Namespace, what: str) -> bool:
     return True
 
 
-def _run(jobs: Jobs, options: argparse.Namespace) -> int:
+def _run(client: Client, jobs: Jobs, options: argparse.Namespace) -> int:
     names = [variable for variable in options.env + options.secret if "=" not in variable]
     for name in names:
         if name not in os.environ:
             raise CalxError(f"--env {name}: this shell has no such variable; export it first")
+    limits: list[str] = []
+
+    def renew(terms: grid.RenewalTerms) -> bool:
+        currency = client.send(grid.get_info())["currency"]
+        limits.append(instance_commands.limit(terms["budget"], terms["hours"], currency))
+        return True
+
+    def confirm(quote: grid.Quote) -> bool:
+        return _confirm_lines(
+            options, [*(limits or ["Limit: the job ends with its hours"]), _offer(quote, bool(limits))]
+        )
+
     job = jobs.run(
         options.file,
         lease_id=options.lease,
@@ -199,7 +261,9 @@ def _run(jobs: Jobs, options: argparse.Namespace) -> int:
         env=dict(variable.split("=", 1) for variable in options.env if "=" in variable),
         secrets={name: os.environ[name] for name in names}
         | dict(variable.split("=", 1) for variable in options.secret if "=" in variable),
-        confirm=lambda quote: _confirm(options, _offer(quote)),
+        confirm=confirm,
+        renew=renew,
+        budget=options.budget,
     )
     print(f"job {job['job_id']} on lease {job['lease_id']}", file=sys.stdout if options.detach else sys.stderr)
     return 0 if options.detach else _logs(jobs, job["job_id"], True)

@@ -15,11 +15,11 @@ from pathlib import Path
 from ssl import SSLContext
 from typing import Any
 
-from calx.api import exchange, grid
+from calx.api import grid
 from calx.archives import Store, files
 from calx.client import Client
-from calx.errors import CalxError
-from calx.renting import MAX_ALLOWANCE_ROUNDS, lacks_allowance
+from calx.errors import ApiError, CalxError
+from calx.renting import MAX_ALLOWANCE_ROUNDS, allow, is_unknown_method, lacks_allowance
 
 _POLL_S = 0.2
 _ZIP_PIECE_BYTES = 32 * 1024
@@ -43,22 +43,49 @@ class Jobs:
         env: Mapping[str, str] | None = None,
         secrets: Mapping[str, str] | None = None,
         confirm: Callable[[grid.Quote], bool] = lambda _: True,
+        renew: Callable[[grid.RenewalTerms], bool] | None = None,
+        budget: Decimal | None = None,
     ) -> grid.JobView:
-        """Uploads a job file's folder and submits it. `confirm` sees the quote of the machines that it would rent."""
+        """Uploads a job file's folder and submits it. `confirm` sees the quote of the machines that it would rent.
+
+        With `budget`, or with `renew` for a file without hours, its lease renews. `renew` sees the terms first.
+        """
         path = Path(file)
         given = {"lease_id": lease_id, "hours": hours, "env": dict(env or {}), "secrets": dict(secrets or {})}
         task: dict[str, Any] = {name: value for name, value in given.items() if value is not None}
         task["file"] = _text(path)
         plan = self._client.send(grid.plan_job(**task))
         quote = plan.get("quote")
-        if quote and not confirm(quote):
+        terms = self._renewal(task, budget) if renew or budget is not None else None
+        if (terms and renew and not renew(terms)) or (quote and not confirm(quote)):
             raise CalxError("nothing was done")
         if "folder" in plan:
             folder = (path.parent if plan["is_beside_file"] else Path()) / Path(plan["folder"]).expanduser()
             task |= self._upload(folder) if plan["takes_tar"] else self._upload_zip(folder)
         if not quote:
             return self._client.send(grid.run_job(request_id=tokens.token_hex(8), **task))
-        return self._rent(task | {"max_price": quote["price"]}, quote["total"])
+        job = self._rent(task | {"max_price": quote["price"]}, quote["total"])
+        if terms:
+            self._renew(job["lease_id"], terms["budget"])
+        return job
+
+    def _renewal(self, task: dict[str, Any], budget: Decimal | None) -> grid.RenewalTerms | None:
+        limit: dict[str, Any] = {} if budget is None else {"budget": budget}
+        try:
+            return self._client.send(grid.plan_renewal(**task, **limit)).get("terms")
+        except ApiError as error:
+            if limit or not is_unknown_method(error):
+                raise
+            return None
+
+    def _renew(self, lease_id: int, budget: Decimal) -> None:
+        try:
+            self._client.send(grid.set_renewal(lease_id=lease_id, budget=budget))
+        except ApiError as error:
+            # A short job's lease may be over already.
+            if error.name != "wrong_state":
+                raise
+        allow(self._client, Decimal(0))
 
     def logs(self, job_id: int, follow: bool = True) -> Iterator[bytes | grid.JobView]:
         """Yields a job's output, and the job whenever its message changes, before waiting for its outputs, and at last."""
@@ -117,14 +144,10 @@ class Jobs:
             time.sleep(_POLL_S)
 
     def _rent(self, task: dict[str, Any], total: Decimal) -> grid.JobView:
-        info = self._client.send(grid.get_info())
-        agent: dict[str, Any] = {"agent_id": info["agent_id"], "currency": info["currency"]}
         rounds = 0
         while True:
             rounds += 1
-            holds = self._client.send(exchange.get_holds())
-            if not any(agent.items() <= hold.items() and hold["allowance"] >= total for hold in holds):
-                self._client.send(exchange.set_allowance(amount=total, **agent))
+            allow(self._client, total)
             job = self._client.send(grid.run_job(request_id=tokens.token_hex(8), **task))
             while (lease := self._client.send(grid.get_lease(lease_id=job["lease_id"])))["state"] == "pending":
                 time.sleep(_POLL_S)

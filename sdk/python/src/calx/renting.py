@@ -2,13 +2,22 @@
 
 import itertools
 import secrets
-from collections.abc import Generator
-from typing import Any
+import time
+from collections.abc import Callable, Generator
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from calx.api import exchange, grid
+from calx.errors import ApiError
 from calx.request import Request
 from calx.retry import backoff_s
 
+if TYPE_CHECKING:
+    from calx.client import Client
+
+T = TypeVar("T")
+
+_METHOD_NOT_FOUND = -32601
 _MAX_POLLS = 20
 MAX_ALLOWANCE_ROUNDS = 64
 
@@ -16,13 +25,9 @@ MAX_ALLOWANCE_ROUNDS = 64
 def rental(demand: dict[str, Any]) -> Generator[Request[Any] | float, Any, grid.LeaseView]:
     """Yields a request to get its result, or seconds to wait, so that both clients can run it."""
     quote = yield Request("public/grid.get_quote", demand)
-    info = yield grid.get_info()
-    agent = {"agent_id": info["agent_id"], "currency": info["currency"]}
     pauses_s = itertools.islice(backoff_s(), MAX_ALLOWANCE_ROUNDS)
     while True:
-        holds = yield exchange.get_holds()
-        if not any(agent.items() <= hold.items() and hold["allowance"] >= quote["total"] for hold in holds):
-            yield exchange.set_allowance(amount=quote["total"], **agent)
+        yield from _allowing(quote["total"])
         request_id = secrets.token_hex(8)
         lease = yield Request("private/grid.rent", demand | {"max_price": quote["price"], "request_id": request_id})
         for delay_s in itertools.islice(backoff_s(), _MAX_POLLS):
@@ -34,6 +39,46 @@ def rental(demand: dict[str, Any]) -> Generator[Request[Any] | float, Any, grid.
         if not lacks_allowance(lease) or pause_s is None:
             return lease
         yield pause_s
+
+
+def _allowing(needed: Decimal) -> Generator[Request[Any], Any, None]:
+    info = yield grid.get_info()
+    agent = {"agent_id": info["agent_id"], "currency": info["currency"]}
+    amount = needed
+    try:
+        amount += (yield grid.get_renewal_allowance())["amount"]
+    except ApiError as error:
+        if not is_unknown_method(error):
+            raise
+    holds = yield exchange.get_holds()
+    if not any(agent.items() <= hold.items() and hold["allowance"] >= amount for hold in holds):
+        yield exchange.set_allowance(amount=amount, **agent)
+
+
+def allow(client: "Client", needed: Decimal) -> None:
+    """Raises the compute market's allowance to this amount beyond what renewals need, unless it is that high."""
+    perform(_allowing(needed), client.send)
+
+
+def perform(steps: Generator[Any, Any, T], send: Callable[[Request[Any]], Any]) -> T:
+    """Runs steps such as those of `rental` on this thread. A rejection is raised in the steps."""
+    try:
+        step = next(steps)
+        while True:
+            try:
+                result = send(step) if isinstance(step, Request) else time.sleep(step)
+            except ApiError as error:
+                step = steps.throw(error)
+            else:
+                step = steps.send(result)
+    except StopIteration as end:
+        value: T = end.value
+        return value
+
+
+def is_unknown_method(error: ApiError) -> bool:
+    """Whether the venue has no such method, as one of an earlier release."""
+    return error.code == _METHOD_NOT_FOUND
 
 
 def lacks_allowance(lease: grid.LeaseView) -> bool:

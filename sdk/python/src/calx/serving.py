@@ -10,6 +10,7 @@ from calx.api import grid
 from calx.client import Client
 from calx.errors import CalxError
 from calx.forward import Forward
+from calx.instance_commands import lease_of
 from calx.ssh import Ssh
 
 _MAX_PORT = 65_535
@@ -49,4 +50,4 @@ def _forward(client: Client, options: argparse.Namespace, say: Callable[[str], N
         arguments = ["-N", "-oExitOnForwardFailure yes", f"-L{local}:localhost:{options.port}"]
         return subprocess.call(Ssh(options.url, options.lease, options.identity).command(arguments))
 
-    return Forward(client, options.url, options.lease, options.port, options.job, say).run(local, ssh)
+    return Forward(client, options.url, lease_of(client, options.lease), options.port, options.job, say).run(local, ssh)

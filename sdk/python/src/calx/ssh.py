@@ -12,14 +12,15 @@ from ssl import SSLContext
 from calx.api import grid
 from calx.client import Client
 from calx.errors import CalxError
+from calx.instances import Instances
 from calx.relay import open_stream
 from calx.tunnel import TunnelLink, read_ahead
 
 
 class Ssh:
-    """The command lines that reach a lease. They need `CLIENT_ID` and `CLIENT_SECRET` in their environment."""
+    """The command lines that reach a lease, or an instance by its name. They need a stored login or an exported key."""
 
-    def __init__(self, url: str, lease_id: int, identity: str | None = None) -> None:
+    def __init__(self, url: str, lease_id: int | str, identity: str | None = None) -> None:
         usual = [Path.home() / ".ssh" / name for name in ("id_ed25519", "id_ecdsa", "id_rsa")]
         keys = [key for key in ([Path(identity)] if identity else usual) if Path(f"{key}.pub").is_file()]
         if not keys:
@@ -59,7 +60,9 @@ class Ssh:
     def connect(self, client: Client, ssl: SSLContext | None = None) -> None:
         """Joins standard input and output to the lease's SSH server, as a `ProxyCommand`."""
         public_key = Path(f"{self._key}.pub").read_text(encoding="utf-8")
-        ticket = client.send(grid.open_ssh(lease_id=self._lease_id, public_key=public_key))["ticket"]
+        target = self._lease_id
+        lease_id = target if isinstance(target, int) else Instances(client).running_lease(target)
+        ticket = client.send(grid.open_ssh(lease_id=lease_id, public_key=public_key))["ticket"]
         try:
             stream = open_stream(self._url, ticket, client.send(grid.get_relay())["port"], ssl)
         except (CalxError, OSError):
@@ -99,6 +102,18 @@ class Ssh:
 def _print(block: bytes) -> None:
     sys.stdout.buffer.write(block)
     sys.stdout.buffer.flush()
+
+
+def target_of(paths: Sequence[str]) -> int | str:
+    """The one lease, or the name of the one instance, that a copy goes to or comes from."""
+    names = {found[1] for path in paths if (found := re.match(r"([a-z][a-z0-9-]*):", path))}
+    if not names:
+        return lease_of(paths)
+    name = names.pop()
+    if names or any(re.match(r"[1-9]\d*:", path) for path in paths):
+        raise CalxError("a copy goes to or from one instance; write a local path with a colon as ./PATH")
+    lease_of([re.sub(f"^{name}:", "1:", path) for path in paths])
+    return name
 
 
 def lease_of(paths: Sequence[str]) -> int:

@@ -4,6 +4,7 @@ import { BookView } from './BookView';
 import { OpenRequests } from '../hedge/requests/OpenRequests';
 import { ConvertView } from './ConvertView';
 import { FleetView } from './FleetView';
+import { InstancePage, InstancesPage } from './InstancesPage';
 import { LeasePage } from './LeasePage';
 import { LeasesPage } from './LeasesPage';
 import { RentPage } from './RentPage';
@@ -24,6 +25,7 @@ export function ComputeView() {
     );
   }
   if (page === 'leases') return id ? <LeasePage key={id} leaseId={Number(id)} info={info} /> : <LeasesPage {...info} />;
+  if (page === 'instances') return id ? <InstancePage key={id} name={id} {...info} /> : <InstancesPage {...info} />;
   if (page === 'provide') return <FleetView {...info} />;
   return (
     <Page title={title} lead={lead}>

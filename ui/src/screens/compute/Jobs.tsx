@@ -63,7 +63,7 @@ export function Jobs({ leaseId, mayRun }: { leaseId: number; mayRun: boolean }) 
 }
 
 /** The end of a job's output, as it arrives. */
-function JobOutput({ jobId }: { jobId: number }) {
+export function JobOutput({ jobId }: { jobId: number }) {
   const { l } = useGrid();
   const { api } = useExchange();
   const [text, setText] = useState('');

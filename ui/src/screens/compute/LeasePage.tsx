@@ -10,6 +10,8 @@ import { useGrid } from './useGrid';
 const HOUR_S = 3_600;
 
 const isLive = ({ state }: Lease) => state === 'running' || state === 'reserved';
+/** An instance's disk is a lease too, which changes only with its instance. */
+const hasMachines = (lease: Lease) => isLive(lease) && lease.model !== 'disk';
 
 /** One lease: its cost, jobs, GPU use and history, and how to connect. */
 export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: number; info: Info }) {
@@ -54,11 +56,11 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
       />
       <Columns aside="end">
         <Stack>
-          <Jobs leaseId={leaseId} mayRun={mayTrade && isLive(lease)} />
+          <Jobs leaseId={leaseId} mayRun={mayTrade && hasMachines(lease)} />
           <Usage leaseId={leaseId} />
         </Stack>
         <Stack>
-          {isLive(lease) && <Connect leaseId={leaseId} />}
+          {hasMachines(lease) && <Connect leaseId={leaseId} />}
           <Panel title={l.details}>
             <Facts
               items={[
@@ -109,7 +111,7 @@ function Actions({ lease, nowS, currency }: { lease: Lease; nowS: number; curren
           onSubmit={({ from, to, reason }) => call('dispute', { ...id, from_s: seconds(from), to_s: seconds(to), reason })}
         />
       )}
-      {isLive(lease) && (
+      {hasMachines(lease) && (
         <>
           <Ask label={l.replace} description={l.askReplace} onSubmit={() => call('replace', id)} />
           <Ask

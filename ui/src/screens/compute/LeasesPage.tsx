@@ -1,5 +1,7 @@
 import { Ask, Button, LinkButton, Meter, Money, Page, Stats, useAction, usePolled } from '../../kit';
 import { saveTable } from '../hedge/saveTable';
+import { useTranslated } from '../../sections/section';
+import { INSTANCE_TEXTS } from './instanceTexts';
 import { LeaseTable } from './LeaseTable';
 import type { Info, Spending } from './types';
 import { useGrid } from './useGrid';
@@ -14,6 +16,8 @@ export function LeasesPage({ currency }: Info) {
   const { t, format, call, mayTrade } = useGrid();
   const { run, busy, fault } = useAction();
   const spending = usePolled<Spending>('private/grid.get_spending').value;
+  const i = useTranslated(INSTANCE_TEXTS);
+  const accrued = usePolled<{ accrued: number }>('private/grid.get_costs').value?.accrued;
   const { billed = 0, held = 0, budget } = spending ?? {};
 
   const saveBill = async () => {
@@ -51,6 +55,7 @@ export function LeasesPage({ currency }: Info) {
       <Stats
         items={[
           { label: t.billedThisMonth, value: <Money value={spending?.billed} currency={currency} /> },
+          { label: i.accrued, value: <Money value={accrued} currency={currency} />, note: i.accruedNote },
           { label: t.held, value: <Money value={spending?.held} currency={currency} />, note: t.heldNote },
           {
             label: t.budget,

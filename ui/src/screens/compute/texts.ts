@@ -78,6 +78,7 @@ const en = {
   sales: 'Leases sold',
   pages: {
 rent: { title: 'Rent GPUs', lead: 'By the hour, from every provider at this venue. You pay for metered time, and never more than the quote.' },
+instances: { title: 'Instances', lead: 'A machine to work on. Stop it to end the bill for its GPUs, and find your files when you start it again.' },
 leases: { title: 'Your leases', lead: 'Open a lease to run jobs on it, follow their output and connect.' },
 book: { title: 'Lease book', lead: 'Bid for a later window at your own price, or sell hours that you will not use.' },
 convert: { title: 'From hedge to machine', lead: 'Turn a month’s futures into a lease at the price that you locked in, plus a provider’s basis.' },
@@ -199,6 +200,7 @@ const zh: typeof en = {
   sales: '已售租约',
   pages: {
 rent: { title: '租用 GPU', lead: '按小时向本场所的任一服务商租用。按计量时间付费，且不超过报价。' },
+instances: { title: '实例', lead: '可随时启停的工作机。停止后 GPU 不再计费，再次启动时文件仍在。' },
 leases: { title: '我的租约', lead: '打开租约即可运行作业、查看输出并连接机器。' },
 book: { title: '租约订单簿', lead: '按自己的价格求购未来时段，或卖出用不到的机时。' },
 convert: { title: '套保转租约', lead: '将某月的期货转为租约，价格为锁定价加服务商的基差。' },

@@ -11,6 +11,8 @@ import type { Info, Provided } from './types';
 /** For series that gain a point an hour or so. */
 export const SLOW_MS = 10_000;
 
+const MONEY_DECIMALS = 6;
+
 /** The section's texts, formats and commands. The lease book's words are `b`, and those of a lease's page `l`. */
 export function useGrid() {
   const t = useTranslated(TEXTS);
@@ -38,8 +40,10 @@ export function useGrid() {
     span: ({ start_s, end_s }: { start_s: number; end_s: number }) => `${time(start_s)} – ${time(end_s)}`,
     provider: ({ provider, simulated }: Provided) => (simulated ? `${provider} (${t.simulated})` : provider),
     call: <T>(method: string, params: object = {}) => api.call<T>(`private/grid.${method}`, params),
-    /** Lets the service hold this much, unless it already may. */
-    allow: async (amount: number) => {
+    /** Lets the service hold this much beyond what renewals need, unless it already may. */
+    allow: async (needed: number) => {
+      const renewals = await api.call<{ amount: number }>('private/grid.get_renewal_allowance', {});
+      const amount = Number((needed + renewals.amount).toFixed(MONEY_DECIMALS));
       const { agent_id, currency } = await api.call<Info>('public/grid.get_info', {});
       const holds = await api.call<(Info & { allowance: number })[]>('private/calx.get_holds', {});
       if (!holds.some((hold) => hold.agent_id === agent_id && hold.currency === currency && hold.allowance >= amount)) {

@@ -5,6 +5,7 @@ export default {
   title: { en: 'Compute', zh: '算力' },
   pages: {
     rent: { en: 'Rent', zh: '租用' },
+    instances: { en: 'Instances', zh: '实例' },
     leases: { en: 'Your leases', zh: '我的租约' },
     book: { en: 'Lease book', zh: '租约订单簿' },
     convert: { en: 'From hedge to machine', zh: '套保转租约' },

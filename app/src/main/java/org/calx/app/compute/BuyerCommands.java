@@ -120,8 +120,8 @@ final class BuyerCommands {
 
     @Command(name = "logs", description = "Print a job's output.")
     static final class LogsCommand extends GridCall {
-        @Parameters(paramLabel = "JOB", description = "The job's number.")
-        private long job;
+        @Parameters(paramLabel = "JOB", description = "The job's number, or an instance's name.")
+        private String job;
 
         @Option(
                 names = {"--follow", "-f"},
@@ -130,7 +130,11 @@ final class BuyerCommands {
 
         @Override
         void run() {
-            exitCode = buyer().logs(job, follow);
+            exitCode = buyer().logs(
+                            StartCommands.isName(job)
+                                    ? instances().get(job).jobId().orElse(0L)
+                                    : Long.parseLong(job),
+                            follow);
         }
     }
 

@@ -1,7 +1,7 @@
 package org.calx.app.compute;
 
 import java.time.DateTimeException;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -11,6 +11,7 @@ import org.calx.grid.cli.BookCommands;
 import org.calx.grid.cli.Buyer;
 import org.calx.grid.cli.ConversionCommands;
 import org.calx.grid.cli.CreditCommands;
+import org.calx.grid.cli.InstanceCommands;
 import org.calx.grid.cli.JobCommands;
 import org.calx.grid.cli.Keeper;
 import org.calx.grid.cli.Seller;
@@ -24,7 +25,7 @@ import org.calx.grid.client.RpcException;
 import org.calx.table.TimeForm;
 import picocli.CommandLine.Option;
 
-/** A command that calls a venue's compute market. The API key comes from the environment, which other users cannot read. */
+/** A command that calls a venue's compute market. The API key comes from the environment or the stored login, which other users cannot read. */
 abstract class GridCall implements Callable<Integer> {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     static final Runnable PAUSE = () -> LockSupport.parkNanos(POLL_NS);
@@ -32,7 +33,7 @@ abstract class GridCall implements Callable<Integer> {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "The venue's gateway (default: $CALX_URL, or http://127.0.0.1:8080).")
+            description = "The venue's gateway (default: $CALX_URL, that of your login, or http://127.0.0.1:8080).")
     private String url;
 
     @Option(names = "--json", description = "Print the result as JSON.")
@@ -55,11 +56,16 @@ abstract class GridCall implements Callable<Integer> {
     @Override
     public Integer call() {
         String venue = venue();
-        String clientId = System.getenv("CLIENT_ID");
-        try (HttpRpc http = new HttpRpc(venue, clientId, System.getenv("CLIENT_SECRET"))) {
+        Logins.Key key = Optional.ofNullable(System.getenv("CLIENT_ID"))
+                .map(id -> new Logins.Key(id, System.getenv("CLIENT_SECRET")))
+                .or(() -> Logins.read().key(venue))
+                .orElse(new Logins.Key(null, null));
+        try (HttpRpc http = new HttpRpc(venue, key.clientId(), key.clientSecret())) {
             rpc = (method, params) -> {
-                if (clientId == null && method.startsWith("private/")) {
-                    throw new UserError(ExitCode.USAGE, "set CLIENT_ID and CLIENT_SECRET to your API key");
+                if (key.clientId() == null && method.startsWith("private/")) {
+                    throw new UserError(
+                            ExitCode.USAGE,
+                            "run calx compute login " + venue + ", or set CLIENT_ID and CLIENT_SECRET to your API key");
                 }
                 return http.call(method, params);
             };
@@ -67,7 +73,7 @@ abstract class GridCall implements Callable<Integer> {
             run();
             return exitCode;
         } catch (RpcException e) {
-            if (e.error().toLowerCase(Locale.ROOT).matches("method.not.found")) {
+            if (e.isUnknownMethod()) {
                 throw new UserError(
                         ExitCode.UNAVAILABLE,
                         "the venue at " + venue + " has no compute market, or it has not started yet",
@@ -84,7 +90,20 @@ abstract class GridCall implements Callable<Integer> {
     }
 
     String venue() {
-        return url != null ? url : System.getenv().getOrDefault("CALX_URL", "http://127.0.0.1:8080");
+        return Optional.ofNullable(url)
+                .or(() -> Optional.ofNullable(System.getenv("CALX_URL")))
+                // An exported key is not meant for the venue of a stored login.
+                .or(() -> System.getenv("CLIENT_ID") == null ? Logins.read().url() : Optional.empty())
+                .orElse("http://127.0.0.1:8080");
+    }
+
+    InstanceCommands instances() {
+        return new InstanceCommands(rpc, PAUSE, terminal());
+    }
+
+    /** The lease that an argument names: by its number, or by the name of the instance that runs on it. */
+    long leaseOf(String target) {
+        return StartCommands.isName(target) ? instances().runningLease(target) : Long.parseLong(target);
     }
 
     /** Joins standard input and output to a lease's SSH server. */

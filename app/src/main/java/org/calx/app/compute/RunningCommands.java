@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.api.Publishing.OpenPort;
+import org.calx.grid.api.Instancing;
 import org.calx.grid.api.Tasks;
 import org.calx.grid.cli.JobCommands;
 import org.calx.grid.cli.PortForward;
@@ -52,6 +53,12 @@ final class RunningCommands {
         @Option(names = "--secret", paramLabel = "NAME[=VALUE]", description = "A secret, also if it has a value.")
         private List<String> secrets = new ArrayList<>();
 
+        @Option(
+                names = "--budget",
+                paramLabel = "AMOUNT",
+                description = "Renew the lease up to this cost (default without hours: a week's rent).")
+        private BigDecimal budget;
+
         @Option(names = "--detach", description = "Return once the job is submitted.")
         private boolean detach;
 
@@ -65,7 +72,8 @@ final class RunningCommands {
                     environment.put(parts[0], parts[1]);
                 }
             }
-            exitCode = jobs().run(
+            exitCode = jobs().withBudget(Optional.ofNullable(budget))
+                    .run(
                             file,
                             new JobCommands.Options(
                                     Optional.ofNullable(lease), Optional.ofNullable(hours), env, environment, detach));
@@ -105,26 +113,24 @@ final class RunningCommands {
                 description = "Your private SSH key (default: the first of the usual ones in ~/.ssh).")
         private Path identity;
 
-        abstract long lease();
+        /** A lease's number, or an instance's name. */
+        abstract String target();
 
         SshCommands ssh() {
+            return ssh(leaseOf(target()));
+        }
+
+        /** The proxy gets the target as it was given, since an instance has a new lease after each start. */
+        SshCommands ssh(long leaseId) {
             Path key = SshCommands.identity(Optional.ofNullable(identity));
             Path launcher = Path.of(System.getProperty("calx.root", ""), "calx").toAbsolutePath();
             String calx = System.getProperty("calx.root") != null && Files.isRegularFile(launcher)
                     ? launcher.toString()
                     : "calx";
             return new SshCommands(
-                    lease(),
+                    leaseId,
                     key,
-                    List.of(
-                            calx,
-                            "compute",
-                            "tunnel",
-                            Long.toString(lease()),
-                            "--url",
-                            venue(),
-                            "--identity",
-                            key.toString()));
+                    List.of(calx, "compute", "tunnel", target(), "--url", venue(), "--identity", key.toString()));
         }
 
         void exec(List<String> command) {
@@ -142,7 +148,9 @@ final class RunningCommands {
         }
     }
 
-    @Command(name = "ssh", description = "Log in to a lease with OpenSSH: into its job, if one runs.")
+    @Command(
+            name = "ssh",
+            description = "Log in with OpenSSH to an instance, or to a lease: into its job, if one runs.")
     static final class SshCommand extends LeaseSshCall {
         @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "After --, options of ssh and a command.")
         private List<String> arguments = new ArrayList<>();
@@ -180,7 +188,7 @@ final class RunningCommands {
             if (Math.min(port, local) < 1 || Math.max(port, local) > MAX_PORT) {
                 throw new UserError(ExitCode.USAGE, "a port is from 1 to " + MAX_PORT);
             }
-            OpenPort wanted = new OpenPort(lease(), Optional.ofNullable(job), port);
+            OpenPort wanted = new OpenPort(leaseOf(target()), Optional.ofNullable(job), port);
             exitCode = new PortForward(rpc(), venue(), wanted, PAUSE, terminal()).run(local, () -> {
                 exec(ssh().command(
                                 List.of("-N", "-o", "ExitOnForwardFailure yes", "-L", local + ":localhost:" + port)));
@@ -195,7 +203,11 @@ final class RunningCommands {
     static final class SshConfigCommand extends LeaseSshCall {
         @Override
         void run() {
-            terminal().result(Map.of("host", ssh().host(), "config", ssh().config()), ssh()::config);
+            SshCommands ssh = ssh(
+                    StartCommands.isName(target()) ? instances().get(target()).diskLeaseId() : leaseOf(target()));
+            String host = "calx-" + target();
+            String config = ssh.config().replaceFirst(ssh.host(), host);
+            terminal().result(Map.of("host", host, "config", config), () -> config);
         }
     }
 
@@ -211,11 +223,11 @@ final class RunningCommands {
 
     /** One whose first argument is the lease. */
     abstract static class LeaseSshCall extends SshCall {
-        @Parameters(index = "0", paramLabel = "LEASE", description = "The lease's number.")
-        private long lease;
+        @Parameters(index = "0", paramLabel = "LEASE", description = "The lease's number, or an instance's name.")
+        private String lease;
 
         @Override
-        long lease() {
+        String target() {
             return lease;
         }
     }
@@ -225,17 +237,35 @@ final class RunningCommands {
         @Parameters(
                 arity = "2..*",
                 paramLabel = "PATH",
-                description = "Sources, then the target. A path in a lease is LEASE:PATH.")
+                description = "Sources, then the target. A remote path is LEASE:PATH or INSTANCE:PATH.")
         private List<String> paths;
 
         @Override
-        long lease() {
-            return SshCommands.leaseOf(paths);
+        String target() {
+            return instance().orElseGet(() -> Long.toString(SshCommands.leaseOf(paths)));
+        }
+
+        private Optional<String> instance() {
+            return paths.stream()
+                    .filter(path -> path.matches("(?s)" + Instancing.NAME + ":.*"))
+                    .map(path -> path.substring(0, path.indexOf(':')))
+                    .findFirst();
         }
 
         @Override
         void run() {
-            exec(ssh().copy(paths));
+            SshCommands ssh = ssh();
+            String prefix = target() + ":";
+            List<String> numbered = paths.stream()
+                    .map(path -> path.startsWith(prefix) ? ssh.leaseId() + ":" + path.substring(prefix.length()) : path)
+                    .toList();
+            if (numbered.stream().anyMatch(path -> path.matches("(?s)" + Instancing.NAME + ":.*"))
+                    || SshCommands.leaseOf(numbered) != ssh.leaseId()) {
+                throw new UserError(
+                        ExitCode.USAGE,
+                        "a copy goes to or from one instance; write a local path with a colon as ./PATH");
+            }
+            exec(ssh.copy(numbered));
         }
     }
 
@@ -252,20 +282,24 @@ final class RunningCommands {
 
     @Command(
             name = "autostop",
-            description =
-                    "Release a lease, for the usual fee, once it has had no job and no SSH connection for some time.")
+            description = "Release an idle lease for the usual fee, or stop an idle instance and keep its disk.")
     static final class AutostopCommand extends GridCall {
-        @Parameters(index = "0", paramLabel = "LEASE", description = "The lease's number.")
-        private long lease;
+        @Parameters(index = "0", paramLabel = "LEASE", description = "The lease's number, or an instance's name.")
+        private String lease;
 
         @Parameters(index = "1", paramLabel = "MINUTES", description = "How long it may be idle; 0 to keep it.")
         private int minutes;
 
         @Override
         void run() {
+            if (StartCommands.isName(lease)) {
+                instances().autostop(lease, minutes);
+                return;
+            }
             buyer().act(
                             "set_autostop",
-                            new Tasks.Autostop(lease, Optional.of(minutes).filter(given -> given != 0)));
+                            new Tasks.Autostop(
+                                    leaseOf(lease), Optional.of(minutes).filter(given -> given != 0)));
         }
     }
 

@@ -173,6 +173,7 @@ record BookMethods(GridService service, ServiceMethods<Grid> methods) {
                         .filter(lease -> lease.isLive()
                                 && lease.holder() == lease.accountId
                                 && lease.origin != Lease.Origin.AUCTION
+                                && lease.origin != Lease.Origin.DISK
                                 && lease.origin != Lease.Origin.JOB)
                         .map(service::view)
                         .toList());

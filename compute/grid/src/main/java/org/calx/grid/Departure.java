@@ -7,6 +7,7 @@ import java.util.Set;
 import org.calx.grid.job.JobQueue;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
 import org.calx.service.Erasure;
 
@@ -25,6 +26,9 @@ record Departure(Grid grid) {
         grid.clusters.open().stream()
                 .filter(cluster -> cluster.accountId == accountId)
                 .forEach(cluster -> found.add("cluster " + cluster.id));
+        grid.instances.open().stream()
+                .filter(instance -> instance.accountId == accountId && instance.isKept())
+                .forEach(instance -> found.add("the instance whose disk is lease " + instance.diskLeaseId));
         Account account = grid.accounts.get(accountId);
         if (account != null) {
             account.orders.forEach(order -> found.add("lease order " + order.id));
@@ -70,6 +74,13 @@ record Departure(Grid grid) {
             job.areOutputsDeleted = true;
             job.sealedSecrets = null;
             job.logBytes = 0;
+        }
+        for (long id : ids("instance", accountId)) {
+            Instance instance = grid.changed(grid.instances.find(id).orElseThrow());
+            instance.forget();
+            instance.name = "erased";
+            instance.image = "";
+            instance.message = null;
         }
         for (long id : ids("cluster", accountId)) {
             grid.changed(grid.cluster(id)).name = "cluster-" + id;

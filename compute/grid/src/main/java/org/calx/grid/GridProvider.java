@@ -12,6 +12,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.internal.DefaultImages;
+import org.calx.grid.instance.Templates;
 import org.calx.grid.internal.Rentals;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.relay.RelaySettings;
@@ -122,6 +123,7 @@ public final class GridProvider implements ServiceProvider {
         service.grid.hasIndexFloors = config.yes("index-floors", true);
         service.grid.defaultImages = DefaultImages.read(config);
         service.grid.vat = Vat.read(config);
+        InstanceMethods.configure(service.grid, config);
         api.data((verb, path, ticket, body) ->
                 (path.startsWith("tunnel/") ? service.tunnels : files).handle(verb, path, ticket, body));
         ServiceMethods<Grid> methods = new ServiceMethods<>(runtime, api, service::transact);
@@ -131,6 +133,8 @@ public final class GridProvider implements ServiceProvider {
         new TaskMethods(service, methods).declare();
         new EndpointMethods(service, methods).declare();
         new BatchMethods(service, methods).declare();
+        new InstanceMethods(service, methods).declare();
+        new RenewalMethods(service, methods).declare();
         new DeliveryMethods(service, methods).declare();
         new TransferMethods(service, methods).declare();
         new SellerMethods(service, methods).declare();
@@ -153,6 +157,9 @@ public final class GridProvider implements ServiceProvider {
                         "dispute_fee",
                         "contest",
                         "set_autostop",
+                        "stop_instance",
+                        "set_instance_autostop",
+                        "delete_instance",
                         "delete_volume",
                         "cancel_job",
                         "rotate_endpoint_token",
@@ -191,8 +198,9 @@ public final class GridProvider implements ServiceProvider {
     public void check(ConfigFile config) {
         Vat.read(config);
         DefaultImages.read(config);
-        Settings.of(config);
         RelaySettings.of(config);
+        InstanceMethods.storagePriceMicros(config, Settings.of(config));
+        Templates.of(config);
         config.yes("index-floors", true);
         GpuVerifier.trusting(config.optionalPath(GpuVerifier.ROOTS_KEY));
         config.yes("real-time", false);

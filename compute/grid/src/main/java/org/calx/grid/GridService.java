@@ -16,6 +16,8 @@ import org.calx.grid.green.CarbonCredits;
 import org.calx.grid.green.Certificates;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.serve.Endpoints;
+import org.calx.grid.instance.InstanceWatch;
+import org.calx.grid.instance.Instances;
 import org.calx.grid.job.FileStore;
 import org.calx.grid.job.Folders;
 import org.calx.grid.job.IdleLeases;
@@ -28,6 +30,7 @@ import org.calx.grid.market.BookViews;
 import org.calx.grid.market.Conversions;
 import org.calx.grid.market.Fleets;
 import org.calx.grid.market.Forwards;
+import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.JobRentals;
 import org.calx.grid.market.LeaseBook;
 import org.calx.grid.market.Leases;
@@ -38,6 +41,7 @@ import org.calx.grid.market.Offers;
 import org.calx.grid.market.Plans;
 import org.calx.grid.market.Pricing;
 import org.calx.grid.market.Registry;
+import org.calx.grid.market.Renewals;
 import org.calx.grid.market.Repairs;
 import org.calx.grid.market.Resales;
 import org.calx.grid.market.UsageHistory;
@@ -101,6 +105,9 @@ final class GridService implements Service, AutoCloseable {
     final Disputes disputes;
     final MarketHistory marketHistory;
     final UsageHistory usageHistory;
+    final Renewals renewals;
+    final Instances instances;
+    final InstanceWatch instanceWatch;
     private final Lifecycle lifecycle;
     private final Forwards forwards;
 
@@ -145,7 +152,15 @@ final class GridService implements Service, AutoCloseable {
         bookViews = new BookViews(grid, matcher, book);
         conversions = new Conversions(grid, matcher, leases, escrow);
         hedgeRequests = new HedgeRequests(grid);
-        escrow.onAnswer(Escrow.Kind.LEASE, lifecycle::onHold);
+        renewals = new Renewals(grid, leases, pricing);
+        InstanceRentals rentals = new InstanceRentals(grid, matcher, leases, settlement);
+        instances = new Instances(grid, rentals, renewals, jobs, secrets);
+        instanceWatch = new InstanceWatch(grid, instances, rentals);
+        escrow.onAnswer(Escrow.Kind.LEASE, (hold, reason) -> {
+            lifecycle.onHold(hold, reason);
+            renewals.onHold(hold, reason);
+            instanceWatch.onHold(hold, reason);
+        });
         escrow.onAnswer(Escrow.Kind.BOND, fleets::onHold);
         escrow.onAnswer(Escrow.Kind.CERTIFICATES, certificates::onHold);
     }
@@ -243,6 +258,8 @@ final class GridService implements Service, AutoCloseable {
         tunnels.doWork();
         endpoints.doWork();
         idleLeases.doWork();
+        instanceWatch.doWork();
+        renewals.doWork();
         disputes.doWork();
         marketHistory.doWork();
         usageHistory.doWork();

@@ -49,6 +49,7 @@ record Overview(Grid grid) {
                 usage(accountId),
                 leases.stream()
                         .filter(lease -> lease.state == LeaseState.RUNNING && lease.endS - grid.nowS() <= ENDING_SOON_S)
+                        .filter(lease -> lease.renewal == null || lease.renewal.problem != null)
                         .map(lease -> new Attention(
                                 Concern.LEASE_ENDING,
                                 Optional.of(lease.id),

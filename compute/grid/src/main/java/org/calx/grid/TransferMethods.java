@@ -66,6 +66,7 @@ record TransferMethods(GridService service, ServiceMethods<Grid> methods) {
         }
         if (!lease.isLive()
                 || lease.tier == Tier.SPOT
+                || lease.origin == Lease.Origin.DISK
                 || lease.origin == Lease.Origin.JOB
                 || lease.origin == Lease.Origin.AUCTION) {
             throw WRONG_STATE.because(

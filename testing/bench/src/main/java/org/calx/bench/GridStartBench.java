@@ -82,6 +82,7 @@ final class GridStartBench implements Callable<Integer> {
             throw new IllegalStateException("the measurement failed; testing/compute/rig.sh names what it needs");
         }
         double[] sorted = Arrays.stream(all.get("start_s")).sorted().toArray();
+        double[] logins = Arrays.stream(all.get("instance_s")).sorted().toArray();
         double sshMib = uploadMib / 4;
         System.out.println(
                 new JsonLine()
@@ -89,7 +90,7 @@ final class GridStartBench implements Callable<Integer> {
                         .put("unit", "s")
                         .put("p50", sorted[sorted.length / 2])
                         .put("max", sorted[sorted.length - 1])
-                        .put("each", all.get("start_s"))
+                        .put("each", all.get("start_s")).put("instance", new JsonLine().put("p50", logins[logins.length / 2]).put("max", logins[logins.length - 1]))
                         .put(
                                 "upload",
                                 new JsonLine()

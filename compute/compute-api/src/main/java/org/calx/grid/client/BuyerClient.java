@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.calx.grid.api.Billing.Bill;
 import org.calx.grid.api.Billing.GetBill;
+import org.calx.grid.api.Renewing.RenewalAllowance;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Info;
 import org.calx.grid.api.Renting.LeaseId;
@@ -64,8 +65,11 @@ public final class BuyerClient {
         return rpc.call("public/grid.get_quote", demand, Quote.class);
     }
 
-    /** Raises the service's allowance to this amount, unless it is that high already. */
-    public void allow(BigDecimal amount) {
+    /** Raises the service's allowance to this amount beyond what renewals need, unless it is that high already. */
+    public void allow(BigDecimal needed) {
+        BigDecimal amount = needed.add(callIfKnown("get_renewal_allowance", new NoParams(), RenewalAllowance.class)
+                .map(RenewalAllowance::amount)
+                .orElse(BigDecimal.ZERO));
         Info info = info();
         boolean enough = rpc.list("private/calx.get_holds", new NoParams(), JsonNode.class).stream()
                 .anyMatch(hold -> hold.path("agent_id").asInt() == info.agentId()
@@ -76,6 +80,18 @@ public final class BuyerClient {
                     "private/calx.set_allowance",
                     Map.of("agent_id", info.agentId(), "currency", info.currency(), "amount", amount),
                     JsonNode.class);
+        }
+    }
+
+    /** Calls a method as {@link #call} does. @return empty if the venue is of a release without it */
+    public <T> Optional<T> callIfKnown(String name, Object params, Class<T> result) {
+        try {
+            return Optional.of(call(name, params, result));
+        } catch (RpcException e) {
+            if (e.isUnknownMethod()) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 

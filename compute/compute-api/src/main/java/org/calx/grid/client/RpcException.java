@@ -1,5 +1,6 @@
 package org.calx.grid.client;
 
+import java.util.Locale;
 import java.util.Set;
 
 /** A call that was rejected or got no answer. The message is one line for the user. */
@@ -26,5 +27,10 @@ public final class RpcException extends RuntimeException {
     /** Whether the same call may succeed later. */
     public boolean isTransient() {
         return TRANSIENT.contains(error);
+    }
+
+    /** Whether the venue has no such method, as one of an earlier release. */
+    public boolean isUnknownMethod() {
+        return error().toLowerCase(Locale.ROOT).matches("method.not.found");
     }
 }

@@ -23,6 +23,7 @@ import org.calx.grid.api.Billing.SetBudget;
 import org.calx.grid.api.Billing.Spending;
 import org.calx.grid.api.Green.MatchEnergy;
 import org.calx.grid.api.Green.Matched;
+import org.calx.grid.api.Instancing.InstanceView;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseId;
@@ -223,9 +224,12 @@ public final class Buyer {
                 client.call("get_leases", LATEST, LeasePage.class).leases().reversed();
         List<JobView> jobs =
                 client.call("get_jobs", LATEST, JobPage.class).jobs().reversed();
+        CostsSoFar costs = CostsSoFar.of(client);
+        List<InstanceView> instances = costs.instances();
         terminal.result(
-                Map.of("leases", leases, "jobs", jobs),
-                () -> (leases.isEmpty() ? "No leases." : LeaseTable.of(leases))
+                Map.of("leases", leases, "jobs", jobs, "instances", instances, "costs", costs.costs()),
+                () -> (instances.isEmpty() ? "" : InstanceCommands.tabulate(instances) + "\n\n")
+                        + (leases.isEmpty() ? "No leases." : LeaseTable.of(leases, costs) + costs.warnings())
                         + (jobs.isEmpty()
                                 ? ""
                                 : "\n\n"
@@ -244,7 +248,7 @@ public final class Buyer {
     private void show(LeaseView lease) {
         terminal.result(
                 lease,
-                () -> LeaseTable.of(List.of(lease))
+                () -> LeaseTable.of(List.of(lease), CostsSoFar.of(client))
                         + (lease.nodes().isEmpty()
                                 ? ""
                                 : lease.nodes().stream()
@@ -347,7 +351,9 @@ public final class Buyer {
     /** Prints a month's bill as FOCUS CSV. */
     public void bill(Optional<String> month) {
         List<Map<String, String>> rows = client.bill(month);
-        terminal.result(Map.of("rows", rows), () -> Stream.concat(
+        CostsSoFar costs = CostsSoFar.of(client);
+        costs.accrued().ifPresent(terminal.err()::println);
+        terminal.result(Map.of("rows", rows, "accrued", costs.costs().accrued()), () -> Stream.concat(
                         Stream.of(Focus.COLUMNS),
                         rows.stream()
                                 .map(row -> Focus.COLUMNS.stream().map(row::get).toList()))

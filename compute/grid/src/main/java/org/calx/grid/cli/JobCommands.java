@@ -40,6 +40,7 @@ public final class JobCommands {
     private final BuyerClient client;
     private final Buyer buyer;
     private long movedBytes;
+    private Optional<BigDecimal> budget = Optional.empty();
 
     /** @param pause waits between two polls */
     public JobCommands(Rpc rpc, DataLink data, Runnable pause, Terminal terminal) {
@@ -62,6 +63,12 @@ public final class JobCommands {
             Map<String, String> environment,
             boolean detach) {}
 
+    /** Sets the most that a job's renewing lease costs; empty for the venue's default. */
+    public JobCommands withBudget(Optional<BigDecimal> amount) {
+        budget = amount;
+        return this;
+    }
+
     /** Submits a job, and unless detached streams its output. @return as {@link Buyer#logs} */
     public int run(Path file, Options options) {
         Task task = task(file, options);
@@ -76,20 +83,19 @@ public final class JobCommands {
         Optional<Path> folder = plan.folder()
                 .map(written -> resolve(
                         written, plan.isBesideFile() ? file.toAbsolutePath().getParent() : Path.of("")));
-        plan.quote()
-                .ifPresent(quote ->
-                        buyer.confirm(plan.demand().orElseThrow(), quote, "Billed while the job runs, at most"));
+        JobRenewal renewal = JobRenewal.plan(client, task, budget);
+        plan.quote().ifPresent(quote -> buyer.confirm(plan.demand().orElseThrow(), quote, renewal.describe()));
         Optional<String> archive = folder.filter(_ -> plan.takesTar()).map(this::upload);
         Optional<String> zip =
                 folder.filter(_ -> !plan.takesTar()).map(JobFolder::zip).map(client::upload);
         return buyer.start(
                 plan.quote(),
                 options.detach(),
-                () -> client.call(
+                () -> renewal.apply(client.call(
                         "run_job",
                         new RunTask(
                                 UUID.randomUUID().toString(), task, plan.quote().map(Quote::price), archive, zip),
-                        JobView.class));
+                        JobView.class)));
     }
 
     /** Repeats the benchmark on a lease. @return 0 if every node meets its grade */

@@ -11,9 +11,9 @@ import org.calx.grid.api.Renting.LeaseView;
 final class LeaseTable {
     private LeaseTable() {}
 
-    static String of(List<LeaseView> leases) {
+    static String of(List<LeaseView> leases, CostsSoFar costs) {
         return table(
-                "LEASE,STATE,TIER,MACHINES,START,END,PRICE,HELD,BILLED,PROVIDER",
+                "LEASE,STATE,TIER,MACHINES,START,END,PRICE,HELD,BILLED,COST SO FAR,PROVIDER",
                 leases,
                 lease -> List.of(
                         lease.leaseId(),
@@ -25,6 +25,7 @@ final class LeaseTable {
                         lease.price(),
                         lease.held(),
                         lease.billed(),
+                        costs.of(lease),
                         provider(lease.provider(), lease.simulated())));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.market.Leases;
 import org.calx.grid.money.UserBudgets;
+import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 
@@ -31,24 +32,32 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
                 && (lease.origin == Lease.Origin.RENT || lease.origin == Lease.Origin.BID);
     }
 
+    /** An instance is a job that always runs, so only connections show that it is used. */
+    private static boolean isRunning(Lease lease) {
+        return lease.jobs.stream().anyMatch(job -> job.state == JobState.RUNNING);
+    }
+
     /** Call it every second. A restart of the service starts the idle time again. */
     public void doWork() {
         long nowS = grid.nowS();
         for (Lease lease :
                 grid.leases.open().stream().filter(each -> each.idleLimitS > 0).toList()) {
             if (lease.usedS == 0
-                    || !isReleasable(lease)
+                    || (lease.instanceId == 0 ? !isReleasable(lease) || !lease.jobs.isEmpty() : !isRunning(lease))
                     || lease.resale != null
                     || !lease.offers.isEmpty()
-                    || !lease.jobs.isEmpty()
                     || tunnels.isConnected(lease)) {
                 lease.usedS = nowS;
             } else if (nowS - Math.max(lease.usedS, lease.startS) >= lease.idleLimitS && nowS < lease.endS) {
                 grid.transact(() -> {
-                    grid.note(
-                            lease,
-                            "idle for " + Duration.ofSeconds(lease.idleLimitS).toMinutes() + " minutes");
-                    leases.release(lease);
+                    String reason =
+                            "idle for " + Duration.ofSeconds(lease.idleLimitS).toMinutes() + " minutes";
+                    if (lease.instanceId == 0) {
+                        grid.note(lease, reason);
+                        leases.release(lease);
+                    } else {
+                        leases.end(lease, reason);
+                    }
                     return null;
                 });
             }

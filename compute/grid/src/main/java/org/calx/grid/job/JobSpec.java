@@ -127,6 +127,15 @@ public record JobSpec(
                 .spec();
     }
 
+    /** Whether a valid file limits its lease with {@code resources.hours}. */
+    public static boolean statesHours(String text) {
+        return Optional.ofNullable(JobYaml.fields(JobYaml.root(text), "the file", KEYS, UNSUPPORTED)
+                        .get("resources"))
+                .filter(node -> JobYaml.fields(node, "resources", RESOURCE_KEYS, UNSUPPORTED_RESOURCES)
+                        .containsKey("hours"))
+                .isPresent();
+    }
+
     /** What a cluster must support to run it; see {@link Syncing}. */
     public Set<String> needs() {
         Set<String> needs = new TreeSet<>();

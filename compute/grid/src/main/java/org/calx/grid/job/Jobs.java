@@ -111,7 +111,10 @@ public final class Jobs {
     }
 
     static Lease usable(Lease lease) {
-        if (lease.isOver() || lease.origin == Lease.Origin.JOB || lease.origin == Lease.Origin.AUCTION) {
+        if (lease.isOver()
+                || lease.origin == Lease.Origin.JOB
+                || lease.origin == Lease.Origin.AUCTION
+                || lease.origin == Lease.Origin.DISK) {
             throw GridErrors.WRONG_STATE.because(
                     "lease " + lease.id + (lease.isOver() ? " is over" : " takes no more jobs"));
         }
@@ -121,7 +124,8 @@ public final class Jobs {
         return lease;
     }
 
-    static Map<String, String> environment(Map<String, String> env) {
+    /** The variables, sorted. @throws ApiException if a name or a value cannot be that of a variable */
+    public static Map<String, String> environment(Map<String, String> env) {
         env.forEach((name, value) -> {
             if (!name.matches("[A-Za-z_]\\w*")) {
                 throw ApiException.invalid(
@@ -216,6 +220,10 @@ public final class Jobs {
                 && grid.leases.get(job.leaseId).preemptedS > 0
                 && report.exitCode().isEmpty()) {
             return new JobAck(job.attemptBytes);
+        }
+        job.hasRun |= report.state() == JobState.RUNNING;
+        if (Restarts.restart(grid, job, report)) {
+            return new JobAck(report.logOffset() + data.length);
         }
         job.sealedSecrets = report.state().isFinal() ? null : job.sealedSecrets;
         if (job.isOpen() && report.state().isFinal()) {

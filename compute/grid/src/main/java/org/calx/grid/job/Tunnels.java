@@ -122,6 +122,7 @@ public final class Tunnels implements DataHandler {
         return lease != null
                 && lease.state == LeaseState.RUNNING
                 && lease.preemptedS == 0
+                && lease.origin != Lease.Origin.DISK
                 && lease.origin != Lease.Origin.AUCTION;
     }
 

@@ -123,6 +123,11 @@ public final class Leases {
         return origin + " " + requestId;
     }
 
+    /** @throws ApiException if holding this much more would exceed a monthly budget */
+    public void checkBudget(int buyer, long micros) {
+        bills.checkBudget(buyer, micros);
+    }
+
     void checkLimits(int buyer, long micros) {
         bills.checkBudget(buyer, micros);
         Account account = grid.accounts.get(buyer);
@@ -199,7 +204,9 @@ public final class Leases {
         bills.checkBudget(lease.accountId, added.totalMicros());
         hold(lease, added.totalMicros());
         lease.pendingEndS = request.endS();
-        lease.pricesMicros.put(lease.endS, added.priceMicros());
+        if (added.priceMicros() != lease.priceMicros()) {
+            lease.pricesMicros.put(lease.endS, added.priceMicros());
+        }
         added.placements().forEach(placement -> placement.toS = request.endS());
     }
 
@@ -221,6 +228,7 @@ public final class Leases {
             throw GridErrors.WRONG_STATE.because("a lease that was converted from futures cannot be extended");
         }
         if (lease.origin == Lease.Origin.DELIVERY
+                || lease.units == 0
                 || lease.resale != null
                 || lease.pendingEndS > 0
                 || placements.isEmpty()
@@ -243,7 +251,9 @@ public final class Leases {
         if (!free) {
             throw GridErrors.NO_CAPACITY.because("the nodes of lease " + lease.id + " are not free for that time");
         }
-        long priceMicros = matcher.priceMicros(cluster, lease.model, lease.tier, lease.endS, request.endS());
+        long priceMicros = lease.renewal != null
+                ? lease.renewal.priceMicros
+                : matcher.priceMicros(cluster, lease.model, lease.tier, lease.endS, request.endS());
         if (request.maxPrice()
                 .filter(max -> Amounts.micros("max_price", max) < priceMicros)
                 .isPresent()) {
@@ -308,6 +318,10 @@ public final class Leases {
     }
 
     static void requireLive(Lease lease) {
+        if (lease.origin == Lease.Origin.DISK) {
+            throw GridErrors.WRONG_STATE.because(
+                    "lease " + lease.id + " is an instance's disk; stop or delete the instance");
+        }
         if (!lease.isLive() || lease.origin == Lease.Origin.AUCTION) {
             throw GridErrors.WRONG_STATE.because("lease " + lease.id + " is "
                     + (lease.isLive()

@@ -85,6 +85,12 @@ public final class Lifecycle {
         if (nowS < lease.startS - LEAD_S) {
             return lease.startS - LEAD_S;
         }
+        if (lease.origin == Lease.Origin.DISK) {
+            if (lease.state == LeaseState.RESERVED) {
+                new LeaseStates(grid).move(lease, LeaseState.RUNNING);
+            }
+            return Math.min(lease.endS, settlement.advance(lease));
+        }
         if (lease.preemptedS > 0) {
             repairs.resume(lease, leases);
             return Math.min(settlement.advance(lease), nowS + RETRY_RESUME_S);

@@ -28,6 +28,7 @@ import org.calx.grid.protocol.Signatures;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Digests;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Texts;
 import org.calx.model.PublicKey;
@@ -333,6 +334,13 @@ public final class Registry {
             throw GridErrors.WRONG_STATE.because(
                     "node " + node.spec.name() + " has lease " + node.bookings.getFirst().lease.id);
         });
+        for (Instance instance : grid.instances.open()) {
+            if (instance.isKept() && nodes.contains(grid.nodes.get(instance.nodeId))) {
+                throw GridErrors.WRONG_STATE.because(
+                        "node " + grid.nodes.get(instance.nodeId).spec.name() + " keeps a buyer's disk under lease "
+                                + instance.diskLeaseId + "; unlist it, and remove it when that lease has ended");
+            }
+        }
         for (Node node : nodes) {
             grid.changed(node).removed = true;
             grid.detach(node);

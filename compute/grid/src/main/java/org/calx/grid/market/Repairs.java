@@ -97,6 +97,10 @@ public final class Repairs {
 
     /** A node of the same cluster that has room for the rest of a placement, and is neither the lease's nor taken. */
     private Optional<Node> spare(Lease lease, Placement old, Collection<Node> taken) {
+        if (lease.instanceId != 0) {
+            // Its disk stays on its node.
+            return Optional.empty();
+        }
         long nowS = grid.nowS();
         Want want = new Want(
                 lease.model,

@@ -41,7 +41,9 @@ public final class UsageHistory {
         lookedS = nowS;
         dueS.keySet().removeIf(id -> grid.leases.get(id) == null);
         List<Lease> due = grid.leases.open().stream()
-                .filter(lease -> lease.state == LeaseState.RUNNING && dueS.getOrDefault(lease.id, 0L) <= nowS)
+                .filter(lease -> lease.state == LeaseState.RUNNING
+                        && lease.origin != Lease.Origin.DISK
+                        && dueS.getOrDefault(lease.id, 0L) <= nowS)
                 .toList();
         if (due.isEmpty()) {
             return;

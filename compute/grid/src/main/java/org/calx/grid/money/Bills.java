@@ -237,7 +237,10 @@ GROUP BY model, kind ORDER BY model, kind DESC""",
                 Optional.of(BigDecimal.valueOf(unitS)
                                 .divide(BigDecimal.valueOf(Amounts.HOUR_S), 6, RoundingMode.HALF_EVEN))
                         .filter(_ -> isTime),
-                Optional.of(Enrolment.CPU.equals(model) ? "core-hour" : "GPU-hour")
+                Optional.of(
+                                Enrolment.CPU.equals(model)
+                                        ? "core-hour"
+                                        : Lease.DISK_MODEL.equals(model) ? "GB-hour" : "GPU-hour")
                         .filter(_ -> isTime),
                 micros);
     }

@@ -12,6 +12,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Lease;
 import org.calx.grid.state.Settings;
 import org.calx.service.Vat;
 
@@ -144,7 +145,23 @@ public final class Focus {
                         "Adjustment",
                         charge.micros() < 0 ? "Refund of the fee" : "Fee for releasing the lease early");
         }
+        if (Lease.DISK_MODEL.equals(charge.model())) {
+            storage(row, charge);
+        }
         return row;
+    }
+
+    private static void storage(Map<String, String> row, Bills.Charge charge) {
+        row.put("ServiceCategory", "Storage");
+        row.put("ServiceSubcategory", "Block Storage");
+        row.put("ServiceName", "Instance disk");
+        if (!row.get("PricingUnit").isEmpty()) {
+            row.put("PricingUnit", "GB-Hours");
+            row.put("ConsumedUnit", "GB-Hours");
+        }
+        if (charge.kind() == Bills.Kind.USAGE) {
+            row.put("ChargeDescription", "Time in which the disk was kept");
+        }
     }
 
     private static void usage(Map<String, String> row, Bills.Charge charge, String description) {

@@ -38,6 +38,9 @@ public final class Cluster extends Document {
     /** When its nodes are for rent. */
     public OfferCalendar calendar = new OfferCalendar();
 
+    /** What instances' disks cost for a GB and a month; null for the venue's default. */
+    public Long storagePriceMicros;
+
     /** By name. */
     public final transient Map<String, Node> nodes = new TreeMap<>();
 

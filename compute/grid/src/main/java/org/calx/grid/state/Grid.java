@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.Renting.Activity;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Note;
@@ -39,6 +40,12 @@ public final class Grid {
     /** Whether rentals need a min volume and number of parties to reach the prices folder. */
     public boolean hasIndexFloors = true;
 
+    /** What instances' disks cost for a GB and a month, unless their provider has set a price. */
+    public long storagePriceMicros;
+
+    /** The starting points for instances. */
+    public List<Template> templates = List.of();
+
     public final Settings settings;
     public final CountryBars bars;
     public final Relations relations = new Relations(this);
@@ -55,6 +62,7 @@ public final class Grid {
     public final Table<BasisQuote> quotes = new Table<>(this, "basis_quote", BasisQuote.class);
     public final Table<Conversion> conversions = new Table<>(this, "conversion", Conversion.class);
     public final Table<HedgeRequest> hedgeRequests = new Table<>(this, "hedge_request", HedgeRequest.class);
+    public final Table<Instance> instances = new Table<>(this, "instance", Instance.class);
 
     /** Leases with standing offers that have changed since the book last looked. */
     public final Set<Lease> changedOffers = new LinkedHashSet<>();
@@ -71,8 +79,8 @@ public final class Grid {
     /** The latest public events, newest first. They are not stored. */
     public final List<Activity> activity = new ArrayList<>();
 
-    private final List<Table<?>> tables =
-            List.of(accounts, clusters, nodes, leases, jobs, auctions, orders, quotes, conversions, hedgeRequests);
+    private final List<Table<?>> tables = List.of(
+            accounts, clusters, nodes, leases, jobs, auctions, orders, quotes, conversions, hedgeRequests, instances);
     private final List<Runnable> loaders = new ArrayList<>();
     private final Set<Document> changed = new LinkedHashSet<>();
     private final GridClock clock;
@@ -233,7 +241,10 @@ public final class Grid {
     public void book(Lease lease, Placement placement) {
         placement.lease = lease;
         placement.node = nodes.get(placement.nodeId);
-        if (placement.node != null && !lease.isOver() && placement.toS > Math.max(nowS(), placement.fromS)) {
+        if (placement.node != null
+                && lease.origin != Lease.Origin.DISK
+                && !lease.isOver()
+                && placement.toS > Math.max(nowS(), placement.fromS)) {
             placement.node.bookings.add(placement);
             placement.node.cluster.leases.add(lease);
         }
@@ -303,7 +314,7 @@ public final class Grid {
         changed(job).state = state;
         job.message = message;
         job.endedS = nowS();
-        if (!job.isCheck) {
+        if (!job.isCheck && job.instanceId == 0) {
             Notice ended = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(state.name());
             Notices.add(runtime, sql(), job.accountId, "job " + job.id, ended);
         }

@@ -139,6 +139,18 @@ public final class Job extends Document {
 
     transient Map<String, String> secrets;
 
+    /** The instance of which it is one start; 0 for none. */
+    public long instanceId;
+
+    /** How many requests its instance's URLs had had at the last look. */
+    public transient long seenRequests;
+
+    /** Whether any attempt has been reported as running. */
+    public boolean hasRun;
+
+    /** How often it has started again after its node had lost it soon after a start. */
+    public int quickRestarts;
+
     /** Whether it was cancelled only because its lease ended. */
     public boolean isCutShort;
 

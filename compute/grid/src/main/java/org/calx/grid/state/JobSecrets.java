@@ -35,6 +35,16 @@ public final class JobSecrets {
         }
     }
 
+    /** Replaces a numbered instance's secrets. */
+    public void seal(Instance instance, Map<String, String> secrets) {
+        instance.sealedSecrets = secrets.isEmpty() ? null : seal("instance " + instance.id, secrets);
+    }
+
+    /** Empty if the key is not the one that sealed them. */
+    public Optional<Map<String, String>> open(Instance instance) {
+        return instance.sealedSecrets == null ? Optional.of(Map.of()) : open("instance " + instance.id, instance.sealedSecrets);
+    }
+
     /** Encrypts values, which only the same purpose opens. */
     public String seal(String purpose, Map<String, String> secrets) {
         return Base64.getEncoder().encodeToString(vault().seal(purpose, ApiJson.MAPPER.writeValueAsString(secrets)));

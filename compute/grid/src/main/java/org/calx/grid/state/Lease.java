@@ -21,6 +21,9 @@ public final class Lease extends Document {
     /** How often a buyer may swap nodes, beyond once for each unit. */
     public static final int MAX_PLACEMENTS = 100;
 
+    /** The model of a disk's lease. Those of machines are in upper case. */
+    public static final String DISK_MODEL = "disk";
+
     static final int MAX_NOTES = 20;
 
     public LeaseState state = LeaseState.PENDING;
@@ -105,6 +108,12 @@ public final class Lease extends Document {
     /** It is released after this long without a job or an SSH connection; 0 for never. */
     public long idleLimitS;
 
+    /** Null unless it is extended while it has a job. */
+    public Renewal renewal;
+
+    /** The instance whose machines or disk it pays for; 0 for none. */
+    public long instanceId;
+
     /** When it was last in use, as far as this process knows. */
     public transient long usedS;
 
@@ -173,7 +182,10 @@ public final class Lease extends Document {
         DELIVERY,
 
         /** Converted from futures. */
-        HEDGE
+        HEDGE,
+
+        /** Pays for an instance's disk, with a unit for each GB. It books no machines. */
+        DISK
     }
 
     /** An earlier holder of resold hours. */

@@ -125,7 +125,8 @@ public final class Schema {
             SAMPLES,
             RENTALS,
             DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "hedge_request"),
-            "CREATE TABLE gpu_identity (uuid TEXT PRIMARY KEY, device TEXT NOT NULL UNIQUE);");
+            "CREATE TABLE gpu_identity (uuid TEXT PRIMARY KEY, device TEXT NOT NULL UNIQUE);",
+            DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "instance"));
 
     private Schema() {}
 }

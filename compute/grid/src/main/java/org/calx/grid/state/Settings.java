@@ -59,6 +59,8 @@ public record Settings(
             "relay-max-streams",
             "relay-mib-per-s",
             "endpoint-url",
+            "storage-price",
+            "templates-file",
             Vault.KEY_FILE,
             "certificate-registries");
 

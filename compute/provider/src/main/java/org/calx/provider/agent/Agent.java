@@ -41,6 +41,7 @@ final class Agent implements AutoCloseable {
     private final Journal journal;
     private final Nodes nodes;
     private final Jobs jobs;
+    private final InstanceDisks disks;
     private final Deliveries deliveries;
     private final Outputs outputs;
     private final Sessions sessions;
@@ -68,7 +69,8 @@ final class Agent implements AutoCloseable {
         journalFile = folder.resolve("journal.json");
         journal = Disk.load(journalFile, Journal.class).orElseGet(Journal::new);
         nodes = new Nodes(engine, probe, journal, folder, heartbeatS);
-        jobs = new Jobs(engine, link, folder);
+        disks = new InstanceDisks(engine, link, journal.meter());
+        jobs = new Jobs(engine, link, folder, disks);
         deliveries = new Deliveries(engine, journal);
         sessions = new Sessions(engine, link);
         outputs = new Outputs(engine, link, folder, clock);
@@ -141,6 +143,9 @@ final class Agent implements AutoCloseable {
                 link.api().sync(new Syncing.Sync(link.secret(), revision, deliveries.faults(), features));
         Work.Update update = synced.update();
         journal.clock().observe(before, update.nowS(), clock.instant());
+        if (features.contains(Syncing.DISKS)) {
+            disks.sync(update.plan().isPresent(), update.nowS());
+        }
         revision = update.revision();
         if (update.plan()
                 .filter(next ->

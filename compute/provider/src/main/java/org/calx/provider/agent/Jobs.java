@@ -45,12 +45,14 @@ final class Jobs implements AutoCloseable {
     private final Engine engine;
     private final Link link;
     private final Path downloads;
+    private final InstanceDisks disks;
     private final StorageRules rules;
     private final Leftovers leftovers;
     private final Background fetching = new Background();
     private final Map<JobKey, Reported> reported = new HashMap<>();
 
-    Jobs(Engine engine, Link link, Path folder) {
+    Jobs(Engine engine, Link link, Path folder, InstanceDisks disks) {
+        this.disks = disks;
         this.engine = engine;
         this.link = link;
         leftovers = new Leftovers(folder);
@@ -79,7 +81,10 @@ final class Jobs implements AutoCloseable {
             }
             Job job = new Job(order, folder, priority);
             Optional<String> image = Optional.ofNullable(details).flatMap(Syncing.Details::image);
-            boolean isTaken = image.isPresent() ? engine.submit(lease, job, image.get()) : engine.submit(lease, job);
+            boolean isTaken = disks.of(order.jobId())
+                    .map(disk -> disks.submit(lease, job, image.orElse(null), disk))
+                    .orElseGet(() ->
+                            image.isPresent() ? engine.submit(lease, job, image.get()) : engine.submit(lease, job));
             if (!isTaken && image.isPresent()) {
                 engine.waiting(key).ifPresent(wait -> explain(key, wait.reason()));
             }

@@ -39,7 +39,9 @@ public record Notice(
         /** Its subject is a product. Providers get the state {@code new}, and a request's owner the others. */
         HEDGE_REQUEST,
         /** Its subject is a lease, and its deadline the start of the maintenance. */
-        MAINTENANCE
+        MAINTENANCE,
+        /** A lease cannot renew, an instance has stopped, or its disk ends. Its subject is the lease, or that of the disk. */
+        RENTAL_ENDING
     }
 
     /** With nothing else. */
@@ -63,6 +65,11 @@ public record Notice(
     /** The same with an amount that has no deadline. */
     public Notice withAmount(Money paid) {
         return new Notice(kind, subject, state, Optional.of(paid.decimal()), currency, dueS);
+    }
+
+    /** The same with a deadline, and nothing to pay. */
+    public Notice by(long timeS) {
+        return new Notice(kind, subject, state, amount, currency, Optional.of(timeS));
     }
 
     public Notice due(Money owed, long timeS) {

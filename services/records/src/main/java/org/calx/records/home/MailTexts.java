@@ -68,6 +68,7 @@ final class MailTexts {
                         "Spot lease {id} was preempted\nIts machines went to a standard lease. You are not billed for time without machines.",
                         "竞价租约 {id} 已被抢占\n其机器已分配给标准租约。没有机器的时间不计费。");
             case MAINTENANCE -> maintenance(state);
+            case RENTAL_ENDING -> rental(state);
             case JOB_ENDED -> job(state);
             case INSTALMENT_DUE -> instalment(state);
             case NEW_KEY ->
@@ -165,6 +166,36 @@ final class MailTexts {
                         "Job {id} was cancelled\nIt was stopped, or its lease has ended.",
                         "作业 {id} 已取消\n作业已被停止，或其租约已结束。");
             default -> new Text("compute/leases", "Job {id} has failed\nIts page shows why.", "作业 {id} 已失败\n原因见其页面。");
+        };
+    }
+
+    private static Text rental(String state) {
+        return switch (state) {
+            case "cannot_renew" ->
+                new Text(
+                        "compute/leases/{id}",
+                        "Lease {id} cannot renew\nIt ends at {due}, and stops what runs on it. Its page says why. If its budget, your cash or the allowance is short, raise that before then.",
+                        "租约 {id} 无法续租\n租约将于 {due} 结束，其上运行的任务会随之停止。原因见其页面。如为预算、资金或扣款额度不足，请在此之前补足。");
+            case "instance_stopped" ->
+                new Text(
+                        "compute/instances",
+                        "An instance has stopped\nIts disk (lease {id}) is kept until {due}. The page says why it stopped.",
+                        "实例已停止\n其磁盘（租约 {id}）保留至 {due}。停止原因见页面。");
+            case "disk_expiring" ->
+                new Text(
+                        "compute/instances",
+                        "An instance's disk will be deleted at {due}\nTo keep its files, start the instance or keep its disk (lease {id}) longer before then.",
+                        "实例磁盘将于 {due} 删除\n如需保留文件，请在此之前启动实例，或延长其磁盘（租约 {id}）的保留期。");
+            case "disk_deleted" ->
+                new Text(
+                        "compute/instances",
+                        "An instance's disk was deleted\nThe time for which it was kept (lease {id}) has ended.",
+                        "实例磁盘已删除\n其保留期（租约 {id}）已结束。");
+            default ->
+                new Text(
+                        "compute/instances",
+                        "A provider has lost an instance's disk\nThe disk (lease {id}) is not billed while it is missing, and the instance cannot start.",
+                        "供应商丢失了实例磁盘\n磁盘（租约 {id}）丢失期间不计费，实例也无法启动。");
         };
     }
 

@@ -61,7 +61,7 @@ record Target(
         Notice.Topic chosen =
                 switch (topic) {
                     case FUND_CONTRIBUTION -> Notice.Topic.MARGIN_CALL;
-                    case MAINTENANCE -> Notice.Topic.PREEMPTION;
+                    case MAINTENANCE, RENTAL_ENDING -> Notice.Topic.PREEMPTION;
                     default -> topic;
                 };
         return state == TargetState.ACTIVE

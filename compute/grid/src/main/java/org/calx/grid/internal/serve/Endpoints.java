@@ -90,8 +90,22 @@ public final class Endpoints {
             });
         }
         routes = next;
+        markUsed();
         agents.values().removeIf(clusterId -> !hasLeases(grid.clusters.get(clusterId)));
         relay.publish(new Directory(next, running, Map.copyOf(agents)));
+    }
+
+    /** A request to an instance's URL keeps it from being stopped as idle. */
+    private void markUsed() {
+        for (Job job : grid.jobs.open()) {
+            if (job.instanceId != 0 && job.endpoint != null && job.isOpen()) {
+                long count = requests(job.accountId, job.endpoint);
+                if (count != job.seenRequests) {
+                    job.seenRequests = count;
+                    grid.leases.get(job.leaseId).usedS = grid.nowS();
+                }
+            }
+        }
     }
 
     private static Route route(Endpoint endpoint, String token, Map<Long, Target> running, Route earlier) {

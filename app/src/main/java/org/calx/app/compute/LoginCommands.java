@@ -1,0 +1,103 @@
+package org.calx.app.compute;
+
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.api.Renting.Info;
+import org.calx.grid.client.HttpRpc;
+import org.calx.grid.client.RpcException;
+import org.calx.service.method.NoParams;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** The commands that store and remove a buyer's API key. */
+final class LoginCommands {
+    private LoginCommands() {}
+
+    @Command(name = "login", description = "Store an API key for a venue, which all compute commands then use.")
+    static final class LoginCommand implements Callable<Integer> {
+        @Parameters(paramLabel = "URL", description = "The venue's address, as in your browser.")
+        private String url;
+
+        private final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+
+        @Override
+        public Integer call() throws IOException {
+            String venue = Logins.normal(url);
+            Logins logins = Logins.read();
+            try (HttpRpc open = new HttpRpc(venue)) {
+                open.call("public/grid.get_info", new NoParams(), Info.class);
+                Logins.Key key = ask(venue);
+                try (HttpRpc own = new HttpRpc(venue, key.clientId(), key.clientSecret())) {
+                    own.call("private/grid.get_spending", new NoParams(), JsonNode.class);
+                }
+                logins.add(venue, key);
+            } catch (RpcException e) {
+                throw new UserError(
+                        e.isTransient() || e.isUnknownMethod() ? ExitCode.UNAVAILABLE : ExitCode.FAILED,
+                        "not logged in: " + (e.isUnknownMethod() ? "the venue has no compute market" : e.getMessage()),
+                        e);
+            }
+            System.out.println(
+                    "Logged in to " + venue + ". The key is in " + Logins.file() + ", which only you can read.");
+            return ExitCode.OK;
+        }
+
+        private Logins.Key ask(String venue) throws IOException {
+            if (System.getenv("CLIENT_ID") != null && System.getenv("CLIENT_SECRET") != null) {
+                return new Logins.Key(System.getenv("CLIENT_ID"), System.getenv("CLIENT_SECRET"));
+            }
+            System.err.println("Sign in at " + venue + "/#security/keys and create an API key that may trade.");
+            return new Logins.Key(read("Client ID: ", false), read("Client secret: ", true));
+        }
+
+        private String read(String prompt, boolean isSecret) throws IOException {
+            Console console = System.console();
+            String line;
+            if (console != null && console.isTerminal()) {
+                line = isSecret
+                        ? Optional.ofNullable(console.readPassword(prompt))
+                                .map(String::new)
+                                .orElse(null)
+                        : console.readLine(prompt);
+            } else {
+                System.err.print(prompt);
+                line = in.readLine();
+            }
+            if (line == null || line.isBlank()) {
+                throw new UserError(ExitCode.USAGE, "not logged in: give the key's client ID and its secret");
+            }
+            return line.strip();
+        }
+    }
+
+    @Command(name = "logout", description = "Remove a stored API key from this machine.")
+    static final class LogoutCommand implements Runnable {
+        @Parameters(paramLabel = "URL", arity = "0..1", description = "The venue (default: that of the latest login).")
+        private String url;
+
+        @Override
+        public void run() {
+            Logins logins = Logins.read();
+            String venue = Optional.ofNullable(url)
+                    .or(logins::url)
+                    .map(Logins::normal)
+                    .filter(given -> logins.key(given).isPresent())
+                    .orElseThrow(() -> new UserError(
+                            ExitCode.NOT_FOUND,
+                            logins.keys().isEmpty()
+                                    ? "you are not logged in"
+                                    : "name one of your logins: "
+                                            + String.join(", ", logins.keys().keySet())));
+            logins.remove(venue);
+            System.out.println("Logged out. The key stays valid until you revoke it at " + venue + "/#security/keys");
+        }
+    }
+}

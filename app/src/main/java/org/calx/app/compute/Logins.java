@@ -1,0 +1,91 @@
+package org.calx.app.compute;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.PrivateFiles;
+import org.calx.service.method.ApiJson;
+import org.calx.support.AtomicFile;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The API keys that {@code calx compute login} has stored. The Python commands use the same file. A key goes only to its own venue.
+ *
+ * @param url the venue of the latest login
+ * @param keys by the venue's URL
+ */
+record Logins(Optional<String> url, Map<String, Key> keys) {
+    record Key(String clientId, String clientSecret) {}
+
+    static Path file() {
+        Map<String, String> env = System.getenv();
+        String folder = env.getOrDefault("XDG_CONFIG_HOME", "");
+        return (folder.isEmpty()
+                        ? Path.of(env.getOrDefault("HOME", System.getProperty("user.home")), ".config")
+                        : Path.of(folder))
+                .resolve("calx")
+                .resolve("login.json");
+    }
+
+    /** @throws UserError if the file is damaged */
+    static Logins read() {
+        try {
+            JsonNode root = ApiJson.MAPPER.readTree(Files.readAllBytes(file()));
+            Map<String, Key> keys = new TreeMap<>();
+            root.required("keys")
+                    .forEachEntry((venue, key) -> keys.put(
+                            venue,
+                            new Key(
+                                    key.required("client_id").asString(),
+                                    key.required("client_secret").asString())));
+            return new Logins(root.path("url").stringValueOpt(), keys);
+        } catch (NoSuchFileException none) {
+            return new Logins(Optional.empty(), Map.of());
+        } catch (IOException | JacksonException e) {
+            // A parser's message may quote the secret.
+            throw new UserError(
+                    ExitCode.FAILED, "cannot read the login in " + file() + "; delete it, and log in again");
+        }
+    }
+
+    /** A URL as the address bar shows it, without the page's part. */
+    static String normal(String url) {
+        return url.strip().replaceFirst("/*(#.*)?$", "");
+    }
+
+    Optional<Key> key(String venue) {
+        return Optional.ofNullable(keys.get(normal(venue)));
+    }
+
+    void add(String venue, Key key) {
+        Map<String, Key> next = new TreeMap<>(keys);
+        next.put(normal(venue), key);
+        new Logins(Optional.of(normal(venue)), next).write();
+    }
+
+    void remove(String venue) {
+        Map<String, Key> next = new TreeMap<>(keys);
+        next.remove(normal(venue));
+        new Logins(url.filter(next::containsKey), next).write();
+    }
+
+    private void write() {
+        try {
+            if (keys.isEmpty()) {
+                Files.deleteIfExists(file());
+                return;
+            }
+            PrivateFiles.createFolder(file().getParent());
+            AtomicFile.writePrivate(file(), ApiJson.MAPPER.writeValueAsBytes(this), AtomicFile.Sync.FULL);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, "cannot write " + file() + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package org.calx.grid;
+
+import static org.calx.grid.Examples.END_S;
+import static org.calx.grid.Examples.HEX;
+import static org.calx.grid.Examples.PRICE;
+import static org.calx.grid.Examples.REQUEST;
+import static org.calx.grid.Examples.TOTAL;
+import static org.calx.grid.api.GridErrors.LIMIT_REACHED;
+import static org.calx.grid.api.GridErrors.NOT_AUTHORISED;
+import static org.calx.grid.api.GridErrors.NOT_FOUND;
+import static org.calx.grid.api.GridErrors.NO_CAPACITY;
+import static org.calx.grid.api.GridErrors.OVER_BUDGET;
+import static org.calx.grid.api.GridErrors.WRONG_STATE;
+import static org.calx.service.ServiceMethods.command;
+import static org.calx.service.ServiceMethods.list;
+import static org.calx.service.ServiceMethods.query;
+import static org.calx.service.method.Access.PROVIDER;
+import static org.calx.service.method.Access.PUBLIC;
+import static org.calx.service.method.Access.READ;
+import static org.calx.service.method.Access.TRADE;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.config.ConfigFile;
+import org.calx.grid.api.Instancing.InstanceAutostop;
+import org.calx.grid.api.Instancing.InstanceName;
+import org.calx.grid.api.Instancing.InstanceQuote;
+import org.calx.grid.api.Instancing.InstanceSpec;
+import org.calx.grid.api.Instancing.InstanceState;
+import org.calx.grid.api.Instancing.InstanceView;
+import org.calx.grid.api.Instancing.StartInstance;
+import org.calx.grid.api.Instancing.StopInstance;
+import org.calx.grid.api.Instancing.StoragePrice;
+import org.calx.grid.api.Instancing.Template;
+import org.calx.grid.instance.InstanceViews;
+import org.calx.grid.instance.Instances;
+import org.calx.grid.instance.Templates;
+import org.calx.grid.protocol.Storing;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Settings;
+import org.calx.model.Currency;
+import org.calx.service.ServiceMethods;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.NoParams;
+
+/** The methods of instances, for buyers, providers and agents. */
+record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
+    private static final String IMAGE = "docker.io/pytorch/pytorch";
+    private static final BigDecimal DISK_PER_DAY = new BigDecimal("0.06576");
+    private static final BigDecimal BUDGET = new BigDecimal("420.00");
+    private static final InstanceName NAME = new InstanceName("box");
+    private static final InstanceSpec SPEC = new InstanceSpec(
+            "box",
+            Optional.empty(),
+            Optional.of(IMAGE),
+            Optional.of("H100"),
+            Optional.of(1),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false);
+    private static final InstanceView VIEW = new InstanceView(
+            "box",
+            InstanceState.RUNNING,
+            Optional.empty(),
+            IMAGE,
+            "H100",
+            1,
+            false,
+            "north-1",
+            "DE",
+            false,
+            Optional.of(17L),
+            Optional.of(5L),
+            List.of(8888),
+            PRICE,
+            BUDGET,
+            0,
+            16,
+            20,
+            DISK_PER_DAY,
+            7,
+            END_S,
+            TOTAL);
+
+    /** Reads the templates and the default price of disks. */
+    static void configure(Grid grid, ConfigFile config) {
+        grid.templates = Templates.of(config);
+        grid.storagePriceMicros = storagePriceMicros(config, grid.settings);
+    }
+
+    /** @throws UserError unless the configured price is a plain amount */
+    static long storagePriceMicros(ConfigFile config, Settings settings) {
+        String price = config.text("storage-price", settings.currency() == Currency.CNY ? "0.70" : "0.10");
+        if (!price.matches("\\d{1,3}(\\.\\d{1,6})?")) {
+            throw new UserError(
+                    ExitCode.USAGE, "storage-price must be an amount for a GB and a month, such as 0.10, not " + price);
+        }
+        return Amounts.micros("storage-price", new BigDecimal(price));
+    }
+
+    void declare() {
+        starting();
+        managing();
+        providing();
+    }
+
+    private InstanceView view(Instance instance) {
+        return new InstanceViews(service.grid).view(instance);
+    }
+
+    private void starting() {
+        methods.inMemory(
+                list(
+                        "get_templates",
+                        PUBLIC,
+                        "Lists the templates for instances.",
+                        new NoParams(),
+                        new Template(
+                                "pytorch",
+                                "PyTorch",
+                                "PyTorch with CUDA.",
+                                Optional.empty(),
+                                IMAGE,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                20)),
+                (_, _) -> service.grid.templates);
+        methods.stored(
+                query(
+                                "get_instance_quote",
+                                READ,
+                                "Returns what starting an instance costs, and what limits it.",
+                                SPEC,
+                                new InstanceQuote(
+                                        "north-1",
+                                        "DE",
+                                        false,
+                                        true,
+                                        IMAGE,
+                                        "H100",
+                                        1,
+                                        PRICE,
+                                        PRICE,
+                                        BUDGET,
+                                        new BigDecimal("168.0"),
+                                        20,
+                                        DISK_PER_DAY,
+                                        7,
+                                        Optional.empty(),
+                                        new BigDecimal("3.02882"),
+                                        new BigDecimal("420.98914"),
+                                        Optional.empty()))
+                        .errors(WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
+                (caller, spec) -> service.instances.quote(caller.accountId(), spec));
+        methods.stored(
+                command(
+                                "start_instance",
+                                TRADE,
+                                "Creates an instance, or starts it again with its disk. It needs the quote's allowance.",
+                                new StartInstance(REQUEST, SPEC, Optional.of(PRICE), Optional.empty(), false),
+                                VIEW)
+                        .errors(WRONG_STATE, NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
+                (caller, request) -> view(service.instances.start(caller.accountId(), request)));
+    }
+
+    private void managing() {
+        Instances instances = service.instances;
+        methods.stored(
+                list("get_instances", READ, "Lists the account's instances.", new NoParams(), VIEW),
+                (caller, _) -> instances.of(caller.accountId()).stream()
+                        .map(this::view)
+                        .toList());
+        onInstance(
+                query("get_instance", READ, "Returns an instance.", NAME, VIEW).errors(NOT_FOUND),
+                InstanceName::name,
+                (_, _) -> {});
+        onInstance(
+                command(
+                                "stop_instance",
+                                TRADE,
+                                "Ends the bill for an instance's machines without a fee, and keeps its disk.",
+                                new StopInstance("box", Optional.empty()),
+                                VIEW)
+                        .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, OVER_BUDGET),
+                StopInstance::name,
+                (instance, request) -> instances.stop(instance, request.keepDays()));
+        onInstance(
+                command(
+                                "set_instance_autostop",
+                                TRADE,
+                                "Stops an instance once it has been idle for some time. Its disk is kept.",
+                                new InstanceAutostop("box", 30),
+                                VIEW)
+                        .errors(NOT_FOUND, OVER_BUDGET),
+                InstanceAutostop::name,
+                (instance, request) -> instances.setAutostop(instance, request.idleMinutes()));
+        onInstance(
+                command("delete_instance", TRADE, "Stops an instance and deletes its disk.", NAME, VIEW)
+                        .errors(NOT_FOUND, OVER_BUDGET),
+                InstanceName::name,
+                (instance, _) -> instances.delete(instance));
+    }
+
+    private <P extends Record> void onInstance(
+            MethodSpec<P, InstanceView> spec, Function<P, String> name, BiConsumer<Instance, P> action) {
+        methods.stored(spec, (caller, params) -> {
+            Instance instance = service.instances.named(caller.accountId(), name.apply(params));
+            action.accept(instance, params);
+            return view(instance);
+        });
+    }
+
+    private void providing() {
+        Grid grid = service.grid;
+        StoragePrice price = new StoragePrice(3, new BigDecimal("0.10"));
+        methods.stored(
+                command(
+                                "set_storage_price",
+                                PROVIDER,
+                                "Sets a cluster's price for the disks of new instances.",
+                                price,
+                                price)
+                        .errors(NOT_FOUND),
+                (caller, request) -> {
+                    long micros = Amounts.micros("price", request.price());
+                    grid.changed(grid.clusters.owned(caller.accountId(), request.clusterId())).storagePriceMicros =
+                            micros;
+                    return request;
+                });
+        long disk = 71_253_823;
+        methods.inMemory(
+                command(
+                                "agent_sync_disks",
+                                PUBLIC,
+                                "Reports the instances' disks that the cluster has, and returns which to keep and delete.",
+                                new Storing.SyncDisks(HEX, List.of(disk)),
+                                new Storing.DiskPlan(
+                                        List.of(new Storing.KeptDisk(
+                                                disk, 16, "gpu-07", 20, END_S, Optional.of(5L), true, true)),
+                                        List.of()))
+                        .errors(NOT_AUTHORISED),
+                (_, request) ->
+                        service.instanceWatch.sync(service.registry.authenticate(request.secret()), request.present()));
+    }
+}

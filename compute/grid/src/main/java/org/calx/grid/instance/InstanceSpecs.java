@@ -1,0 +1,152 @@
+package org.calx.grid.instance;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.calx.grid.api.Instancing;
+import org.calx.grid.api.Instancing.InstanceSpec;
+import org.calx.grid.api.Instancing.Template;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.job.Jobs;
+import org.calx.grid.market.Matcher;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.ApiJson;
+
+/** Checks what a buyer asks of an instance. It works on drafts, so that a quote or a rejected start changes nothing. */
+record InstanceSpecs(Grid grid, Matcher matcher) {
+    private static final int DEFAULT_DISK_GB = 20;
+    private static final int DEFAULT_KEEP_DAYS = 7;
+    private static final int MAX_PORT = 65_535;
+
+    /**
+     * The instance as it would be started.
+     *
+     * @param known the one of this name that has a disk
+     */
+    Instance draft(int accountId, InstanceSpec spec, Optional<Instance> known) {
+        requireName(spec.name());
+        Instance draft = known.map(old -> again(old, spec)).orElseGet(() -> fresh(accountId, spec));
+        draft.units = spec.gpus().orElse(draft.units);
+        draft.tier = spec.tier().orElse(draft.tier);
+        draft.keepDays = spec.keepDays().orElse(draft.keepDays);
+        draft.command = spec.command().orElse(draft.command);
+        draft.ports = spec.ports().map(InstanceSpecs::ports).orElse(draft.ports);
+        draft.idleMinutes = spec.idleMinutes().orElse(draft.idleMinutes);
+        draft.isFilesOnly = spec.filesOnly();
+        spec.budget().ifPresent(budget -> draft.budgetMicros = Amounts.micros("budget", budget));
+        Map<String, String> env = new TreeMap<>(draft.env);
+        env.keySet().removeAll(Jobs.environment(spec.secrets().orElse(Map.of())).keySet());
+        env.putAll(spec.env().orElse(Map.of()));
+        draft.env = Jobs.environment(env);
+        if (env.containsKey("CALX_REGISTRY_PASSWORD")) {
+            throw ApiException.invalid(
+                    "env", "must not hold CALX_REGISTRY_PASSWORD; export it, and pass --env CALX_REGISTRY_PASSWORD");
+        }
+        if (draft.command.indexOf(0) >= 0) {
+            throw ApiException.invalid("command", "must not contain a NUL character");
+        }
+        if (draft.tier == Tier.GUARANTEED) {
+            throw ApiException.invalid(
+                    "tier", "must be standard or spot, since a disk cannot follow a lease to another node");
+        }
+        return draft;
+    }
+
+    private Instance fresh(int accountId, InstanceSpec spec) {
+        Optional<Template> template = spec.template().map(this::template);
+        Instance draft = new Instance();
+        draft.accountId = accountId;
+        draft.name = spec.name();
+        draft.image = requireImage(spec.image()
+                .or(() -> template.map(Template::image))
+                .orElseThrow(() -> ApiException.invalid(
+                        "image", "or template is needed, since you have no disk named " + spec.name())));
+        draft.model = matcher.offeredName(spec.model()
+                .orElseThrow(() -> ApiException.invalid(
+                        "model", "is needed for a new instance: pass --gpus H100:1 or --cores 2")));
+        if (spec.filesOnly()) {
+            throw ApiException.invalid("files_only", "is for an instance that has a disk");
+        }
+        draft.units = 1;
+        draft.keepDays = DEFAULT_KEEP_DAYS;
+        draft.diskGb = spec.diskGb().or(() -> template.map(Template::diskGb)).orElse(DEFAULT_DISK_GB);
+        draft.command = template.flatMap(Template::command).orElse("");
+        draft.ports = template.flatMap(Template::ports).orElse(List.of());
+        draft.env = template.flatMap(Template::env).orElse(Map.of());
+        return draft;
+    }
+
+    /** The command that created an instance also starts it again. */
+    private Instance again(Instance old, InstanceSpec spec) {
+        Optional<Template> template = spec.template().map(this::template);
+        requireSame("image", old.image, spec.image().or(() -> template.map(Template::image)));
+        requireSame("model", old.model, spec.model().map(matcher::offeredName));
+        requireSame("disk_gb", old.diskGb, spec.diskGb());
+        requireSame(
+                "region", grid.cluster(old.clusterId).region, spec.region().map(name -> name.toUpperCase(Locale.ROOT)));
+        Instance draft = ApiJson.MAPPER.treeToValue(ApiJson.MAPPER.valueToTree(old), Instance.class);
+        template.ifPresent(found -> {
+            draft.command = found.command().orElse("");
+            draft.ports = found.ports().orElse(List.of());
+            draft.env = new TreeMap<>(found.env().orElse(Map.of()));
+            draft.env.putAll(old.env);
+        });
+        return draft;
+    }
+
+    private Template template(String name) {
+        return grid.templates.stream()
+                .filter(template -> template.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> ApiException.invalid(
+                        "template",
+                        "must be one of: "
+                                + grid.templates.stream().map(Template::name).collect(Collectors.joining(", "))));
+    }
+
+    private static <T> void requireSame(String param, T old, Optional<T> asked) {
+        if (asked.filter(value -> !value.equals(old)).isPresent()) {
+            throw ApiException.invalid(
+                    param, "must stay " + old + ", which the instance's disk was made for; or take another name");
+        }
+    }
+
+    static void requireName(String name) {
+        if (!name.matches(Instancing.NAME)) {
+            throw ApiException.invalid(
+                    "name", "must be small letters, digits and inner hyphens, and begin with a letter");
+        }
+    }
+
+    static String requireImage(String image) {
+        if (!image.matches("[a-zA-Z0-9][\\w.:/@-]*")) {
+            throw ApiException.invalid("image", "must be a reference such as nvcr.io/nvidia/pytorch:24.08-py3");
+        }
+        return image;
+    }
+
+    static List<Integer> ports(List<Integer> ports) {
+        if (ports.stream().anyMatch(port -> port < 1 || port > MAX_PORT)) {
+            throw ApiException.invalid("ports", "must be from 1 to " + MAX_PORT);
+        }
+        return ports.stream().distinct().toList();
+    }
+
+    /** What a cluster must support to run it. */
+    static Set<String> needs(Instance instance) {
+        Set<String> needs = new TreeSet<>(Set.of(Syncing.IMAGE, Syncing.DISKS));
+        if (!instance.isFilesOnly && !instance.ports.isEmpty()) {
+            needs.add(Syncing.PORTS);
+        }
+        return needs;
+    }
+}

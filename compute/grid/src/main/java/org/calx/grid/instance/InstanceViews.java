@@ -1,0 +1,80 @@
+package org.calx.grid.instance;
+
+import java.util.Optional;
+import org.calx.grid.api.Instancing.InstanceState;
+import org.calx.grid.api.Instancing.InstanceView;
+import org.calx.grid.market.InstanceRentals;
+import org.calx.grid.market.Renewals;
+import org.calx.grid.money.Accruals;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
+
+/** What buyers see of their instances. It needs an open transaction. */
+public record InstanceViews(Grid grid) {
+    /** An instance as it is now. */
+    public InstanceView view(Instance instance) {
+        Cluster cluster = grid.cluster(instance.clusterId);
+        Lease disk = grid.leases.find(instance.diskLeaseId).orElseThrow();
+        Optional<Lease> lease = Optional.ofNullable(grid.leases.get(instance.leaseId));
+        Optional<Job> job = lease.flatMap(found -> found.jobs.stream().findFirst());
+        return new InstanceView(
+                instance.name,
+                job.filter(found -> found.state == JobState.RUNNING)
+                        .map(_ -> InstanceState.RUNNING)
+                        .orElse(instance.state),
+                trouble(instance)
+                        .or(() -> job.map(found -> found.message))
+                        .or(() -> lease.flatMap(Renewals::warning))
+                        .or(() -> Optional.ofNullable(instance.message)),
+                instance.image,
+                instance.model,
+                instance.units,
+                instance.isFilesOnly && instance.leaseId != 0,
+                cluster.name,
+                cluster.region,
+                cluster.simulated,
+                lease.map(found -> found.id),
+                Optional.of(instance.jobId).filter(id -> id != 0),
+                instance.ports,
+                Amounts.decimal(instance.priceMicros),
+                Amounts.decimal(lease.map(found -> found.renewal)
+                        .map(renewal -> renewal.budgetMicros)
+                        .orElseGet(() -> budgetMicros(instance))),
+                instance.idleMinutes,
+                disk.id,
+                instance.diskGb,
+                Amounts.decimal(Instances.diskMicros(instance, InstanceRentals.DISK_STEP_S)),
+                instance.keepDays,
+                disk.endS,
+                Amounts.decimal(instance.settledMicros
+                        + instance.leaseIds.stream()
+                                .flatMap(id -> grid.leases.find(id).stream())
+                                .mapToLong(each -> each.billedMicros + Accruals.micros(each))
+                                .sum()));
+    }
+
+    static long budgetMicros(Instance instance) {
+        return instance.budgetMicros != null
+                ? instance.budgetMicros
+                : Amounts.valueMicros(instance.priceMicros, instance.units, Renewals.DEFAULT_BUDGET_S);
+    }
+
+    private Optional<String> trouble(Instance instance) {
+        Node node = grid.nodes.get(instance.nodeId);
+        if (!instance.isKept() || node == null) {
+            return Optional.empty();
+        }
+        if (node.isDown()) {
+            return Optional.of("its node " + (node.silent ? "is offline" : "has failed")
+                    + "; time that is not delivered is not billed");
+        }
+        return Optional.of("its provider cannot find its disk, which is not billed meanwhile")
+                .filter(_ -> instance.isDiskMissing);
+    }
+}

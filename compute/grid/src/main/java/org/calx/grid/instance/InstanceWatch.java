@@ -1,0 +1,271 @@
+package org.calx.grid.instance;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.calx.grid.api.Instancing.InstanceState;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.market.InstanceRentals;
+import org.calx.grid.market.Renewals;
+import org.calx.grid.money.Escrow;
+import org.calx.grid.protocol.Storing;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.model.RejectReason;
+import org.calx.service.account.Notice;
+import org.calx.service.account.Notices;
+import org.calx.service.method.ApiException;
+
+/** Moves instances on when their leases end or their nodes become free, keeps their disks paid ahead, and notifies their buyers. */
+public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rentals) {
+    /** How long before a stopped disk's end its buyer is warned, at most. */
+    private static final long WARNING_S = Duration.ofDays(2).toSeconds();
+
+    /** How long an instance without a disk stays on the list, to say what happened. */
+    private static final long LISTED_S = Duration.ofDays(30).toSeconds();
+
+    private static final long RETRY_S = 60;
+
+    /** Call it every second. It opens a transaction only if something is due. */
+    public void doWork() {
+        List<Runnable> due = grid.instances.open().stream()
+                .flatMap(instance -> step(instance).stream())
+                .toList();
+        if (!due.isEmpty()) {
+            grid.transact(() -> {
+                due.forEach(Runnable::run);
+                return null;
+            });
+        }
+    }
+
+    /** Takes the exchange's answer to a hold, after the lease has. */
+    public void onHold(Escrow.Movement hold, RejectReason reason) {
+        Lease lease = grid.leases.find(hold.reference()).orElseThrow();
+        Instance instance = grid.instances.get(lease.instanceId);
+        if (lease.origin == Lease.Origin.DISK && lease.isLive() && (instance == null || !instance.isKept())) {
+            rentals.leases().end(lease, "the disk is deleted");
+        } else if (instance != null) {
+            instance.diskRetryS = reason == RejectReason.NONE ? 0 : instance.diskRetryS;
+            step(instance).ifPresent(Runnable::run);
+        }
+    }
+
+    private Optional<Runnable> step(Instance instance) {
+        long nowS = grid.nowS();
+        if (!instance.isKept()) {
+            return when(nowS - instance.goneS > LISTED_S, () -> grid.changed(instance)
+                    .forget());
+        }
+        Lease disk = instances.disk(instance).orElse(null);
+        if (disk == null || grid.nodes.get(instance.nodeId) == null) {
+            return Optional.of(() -> lose(instance, disk != null));
+        }
+        if (instance.state == InstanceState.STARTING) {
+            Lease lease = instances.machines(instance).orElse(null);
+            return lease == null
+                    ? Optional.of(() -> ended(instance))
+                    : when(lease.isLive() && needsMore(instance, disk, lease), () -> keepAhead(instance, disk, lease))
+                            .or(() -> warning(instance, disk));
+        }
+        return warning(instance, disk)
+                .or(() -> instance.state == InstanceState.WAITING ? waited(instance) : Optional.empty());
+    }
+
+    private static Optional<Runnable> when(boolean isDue, Runnable work) {
+        return Optional.of(work).filter(_ -> isDue);
+    }
+
+    private boolean needsMore(Instance instance, Lease disk, Lease lease) {
+        return disk.isLive()
+                && disk.pendingEndS == 0
+                && grid.nowS() >= instance.diskRetryS
+                && grid.isActive(instance.accountId)
+                && disk.endS
+                        < Math.min(
+                                lease.endS + 2 * Renewals.STEP_S + instance.keepS(),
+                                InstanceRentals.offerEndS(grid, instance));
+    }
+
+    /** If this fails, the machines do not renew, and their buyer is warned of that. */
+    private void keepAhead(Instance instance, Lease disk, Lease lease) {
+        instance.diskRetryS = grid.nowS() + RETRY_S;
+        grid.actor.set(instance.accountId, instance.userId);
+        try {
+            rentals.keepDisk(disk, rentals.diskEndS(instance, lease.endS));
+        } catch (ApiException e) {
+            grid.note(disk, "not extended: " + e.reason());
+        }
+    }
+
+    private Optional<Runnable> warning(Instance instance, Lease disk) {
+        boolean isNear = disk.endS - grid.nowS() <= Math.min(WARNING_S, instance.keepS() / 2);
+        return when(isNear && disk.pendingEndS == 0 && instance.warnedEndS != disk.endS, () -> {
+            grid.changed(instance).warnedEndS = disk.endS;
+            notify(instance, "disk_expiring", disk.endS);
+        });
+    }
+
+    private Optional<Runnable> waited(Instance instance) {
+        if (!grid.isActive(instance.accountId)) {
+            return Optional.of(() -> stop(instance, "the account is restricted"));
+        }
+        String obstacle;
+        try {
+            InstanceRentals.Place place = rentals.home(instance, InstanceSpecs.needs(instance));
+            obstacle = place.obstacle()
+                    .orElse(
+                            place.priceMicros() <= instance.priceMicros
+                                    ? null
+                                    : "the price is above the " + Amounts.decimal(instance.priceMicros)
+                                            + " that you accepted");
+        } catch (ApiException e) {
+            return Optional.of(() -> stop(instance, e.param().orElse("") + " " + e.reason()));
+        }
+        if (obstacle != null) {
+            return when(!obstacle.equals(instance.message), () -> grid.changed(instance).message = obstacle);
+        }
+        return Optional.of(() -> launch(instance));
+    }
+
+    private void launch(Instance instance) {
+        // An earlier step of this round may have taken the machines.
+        if (rentals.home(instance, InstanceSpecs.needs(instance)).obstacle().isEmpty()) {
+            grid.actor.set(instance.accountId, instance.userId);
+            try {
+                instances.launch(instance);
+            } catch (ApiException e) {
+                stop(instance, e.reason());
+            }
+        }
+    }
+
+    /** The lease of its machines is over, and its buyer has not stopped it. */
+    private void ended(Instance instance) {
+        Job job = grid.jobs.find(instance.jobId).orElseThrow();
+        Lease lease = grid.leases.find(instance.leaseId).orElseThrow();
+        String reason = reason(job, lease);
+        if (!instance.hasRun && !instance.hasDisk && !job.hasRun && job.exitCode == null) {
+            instances.discard(instance, InstanceState.FAILED, reason);
+        } else if (grid.nodes.get(instance.nodeId).isDown() && job.isCutShort && !instance.isFilesOnly) {
+            instances.halt(instance, "its node was down when its lease ended");
+            instance.state = InstanceState.WAITING;
+            notify(instance, "instance_stopped", instances.disk(instance).orElseThrow().endS);
+        } else {
+            stop(instance, reason);
+        }
+    }
+
+    private static String reason(Job job, Lease lease) {
+        if (lease.state == LeaseState.REJECTED) {
+            return lease.notes.getLast().text();
+        }
+        if (job.exitCode != null) {
+            return "its command ended with exit code " + job.exitCode + (job.message == null ? "" : ": " + job.message);
+        }
+        if (job.isCutShort && lease.renewal != null && lease.renewal.problem != null) {
+            return "its lease could not renew: " + lease.renewal.problem;
+        }
+        return Objects.requireNonNullElse(job.message, "its job has ended");
+    }
+
+    private void stop(Instance instance, String reason) {
+        instances.halt(instance, reason.strip());
+        instances.trimDisk(instance);
+        notify(instance, "instance_stopped", instances.disk(instance).orElseThrow().endS);
+    }
+
+    private void lose(Instance instance, boolean hasNodeLeft) {
+        Lease disk = grid.leases.find(instance.diskLeaseId).orElseThrow();
+        if (disk.state == LeaseState.REJECTED) {
+            instances.discard(
+                    instance, InstanceState.FAILED, disk.notes.getLast().text());
+            return;
+        }
+        instances.discard(
+                instance,
+                InstanceState.EXPIRED,
+                hasNodeLeft
+                        ? "the node that had its disk has left the venue"
+                        : "its disk was kept until " + Instant.ofEpochSecond(disk.endS) + ", and is deleted");
+        notify(instance, hasNodeLeft ? "disk_lost" : "disk_deleted", grid.nowS());
+    }
+
+    /** A notice holds no text of a customer's, so it names the lease of the disk. */
+    private void notify(Instance instance, String state, long dueS) {
+        Notice notice = Notice.of(Notice.Topic.RENTAL_ENDING)
+                .about(instance.diskLeaseId)
+                .inState(state)
+                .by(dueS);
+        Notices.add(
+                grid.runtime,
+                grid.sql(),
+                instance.accountId,
+                "instance " + instance.id + " " + state + " " + instance.jobId + " " + dueS,
+                notice);
+    }
+
+    /** Takes what an agent has, and answers what it should keep and delete. A missing disk is never deleted, since it may come back. */
+    public Storing.DiskPlan sync(Cluster cluster, List<Long> diskIds) {
+        Set<Long> present = new HashSet<>(diskIds);
+        List<Instance> kept = grid.instances.open().stream()
+                .filter(instance -> instance.clusterId == cluster.id && instance.isKept())
+                .toList();
+        List<Instance> changed = kept.stream()
+                .filter(instance -> present.contains(instance.diskId) != (instance.hasDisk && !instance.isDiskMissing))
+                .toList();
+        if (!changed.isEmpty()) {
+            grid.transact(() -> {
+                changed.forEach(instance -> setPresent(instance, present.contains(instance.diskId)));
+                return null;
+            });
+        }
+        kept.forEach(instance -> present.remove(instance.diskId));
+        return new Storing.DiskPlan(
+                kept.stream().flatMap(instance -> kept(instance).stream()).toList(),
+                present.isEmpty() ? List.of() : grid.transact(() -> deleted(cluster, present)));
+    }
+
+    private void setPresent(Instance instance, boolean isPresent) {
+        grid.changed(instance).hasDisk = true;
+        instance.isDiskMissing = !isPresent;
+        if (!isPresent) {
+            instances.halt(instance, "its provider could not find its disk");
+            notify(instance, "disk_lost", grid.nowS());
+        }
+    }
+
+    private Optional<Storing.KeptDisk> kept(Instance instance) {
+        return instances
+                .disk(instance)
+                .map(disk -> new Storing.KeptDisk(
+                        instance.diskId,
+                        disk.id,
+                        disk.placements.getFirst().nodeName,
+                        instance.diskGb,
+                        disk.endS,
+                        Optional.of(instance.jobId).filter(id -> id != 0),
+                        instance.hasDisk,
+                        disk.isLive()));
+    }
+
+    private List<Storing.DeletedDisk> deleted(Cluster cluster, Set<Long> diskIds) {
+        return diskIds.stream()
+                .flatMap(diskId -> grid
+                        .instances
+                        .find(diskId >> Instance.DISK_RANDOM_BITS)
+                        .filter(instance ->
+                                diskId == instance.diskId && instance.clusterId == cluster.id && !instance.isKept())
+                        .stream())
+                .map(instance -> new Storing.DeletedDisk(instance.diskId, instance.diskLeaseId))
+                .toList();
+    }
+}

@@ -1,0 +1,370 @@
+package org.calx.grid.instance;
+
+import org.calx.grid.internal.serve.Endpoints;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Instancing.InstanceQuote;
+import org.calx.grid.api.Instancing.InstanceSpec;
+import org.calx.grid.api.Instancing.InstanceState;
+import org.calx.grid.api.Instancing.StartInstance;
+import org.calx.grid.api.Renewing.RenewalTerms;
+import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.job.Jobs;
+import org.calx.grid.market.InstanceRentals;
+import org.calx.grid.market.Renewals;
+import org.calx.grid.money.UserBudgets;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.JobSecrets;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Texts;
+import org.calx.service.Requests;
+
+/** Starts, stops and deletes instances for their buyers. All methods need an open transaction. */
+public final class Instances {
+    /** What runs in an instance without a command. Not every image's {@code sleep} knows {@code infinity}. */
+    private static final String IDLE = "exec sleep 2147483647";
+
+    private static final String START_REQUEST = "instance start";
+    private static final int MAX_PER_ACCOUNT = 100;
+
+    private final Grid grid;
+    private final InstanceSpecs specs;
+    private final InstanceRentals rentals;
+    private final Renewals renewals;
+    private final Jobs jobs;
+    private final JobSecrets secrets;
+
+    /** Runs the instances of this grid. */
+    public Instances(Grid grid, InstanceRentals rentals, Renewals renewals, Jobs jobs, JobSecrets secrets) {
+        this.grid = grid;
+        this.rentals = rentals;
+        this.renewals = renewals;
+        this.jobs = jobs;
+        this.secrets = secrets;
+        specs = new InstanceSpecs(grid, rentals.matcher());
+    }
+
+    /** An account's instances, oldest first. */
+    public List<Instance> of(int accountId) {
+        return grid.instances.open().stream()
+                .filter(instance -> instance.accountId == accountId && instance.isOpen())
+                .toList();
+    }
+
+    private Optional<Instance> find(int accountId, String name) {
+        return of(accountId).stream()
+                .filter(instance -> instance.name.equals(name))
+                .findFirst();
+    }
+
+    /** @throws ApiException if the account has no instance of this name */
+    public Instance named(int accountId, String name) {
+        return find(accountId, name)
+                .orElseThrow(() -> GridErrors.NOT_FOUND.because("you have no instance " + Texts.line(name)));
+    }
+
+    /** What {@link #start} would cost. */
+    public InstanceQuote quote(int accountId, InstanceSpec spec) {
+        Instance draft = draft(accountId, spec);
+        return quote(draft, place(draft, spec));
+    }
+
+    private Instance draft(int accountId, InstanceSpec spec) {
+        Optional<Instance> known = find(accountId, spec.name());
+        if (known.filter(old -> !old.isKept()).isPresent()
+                && spec.image().isEmpty()
+                && spec.template().isEmpty()) {
+            throw GridErrors.WRONG_STATE.because(spec.name() + " has no disk: " + known.get().message
+                    + "; give an image or a template to create it again");
+        }
+        if (known.flatMap(this::machines).isPresent()) {
+            throw GridErrors.WRONG_STATE.because(spec.name() + " runs already; stop it first to change it");
+        }
+        return specs.draft(accountId, spec, known.filter(Instance::isKept));
+    }
+
+    /** Also gives a new draft its node and the price of its disk. */
+    private InstanceRentals.Place place(Instance draft, InstanceSpec spec) {
+        if (draft.id != 0) {
+            return rentals.home(draft, InstanceSpecs.needs(draft));
+        }
+        InstanceRentals.Place place = rentals.find(draft, spec.region(), InstanceSpecs.needs(draft));
+        draft.nodeId = place.node().id;
+        draft.clusterId = place.node().clusterId;
+        draft.diskPriceMicros = rentals.diskPriceMicros(place.node().cluster);
+        return place;
+    }
+
+    private InstanceQuote quote(Instance draft, InstanceRentals.Place place) {
+        Cluster cluster = place.node().cluster;
+        Quote first = place.quote();
+        RenewalTerms terms = draft.isFilesOnly
+                ? new RenewalTerms(first.price(), first.total(), BigDecimal.ONE)
+                : Renewals.terms(
+                        first,
+                        draft.units,
+                        renewals.priceMicros(cluster, draft.model, draft.tier, place.priceMicros()),
+                        Optional.ofNullable(draft.budgetMicros));
+        long paidS = disk(draft).map(lease -> lease.endS).orElse(grid.nowS());
+        long lastS = first.endS()
+                + terms.hours().multiply(BigDecimal.valueOf(Amounts.HOUR_S)).longValue();
+        return new InstanceQuote(
+                cluster.name,
+                cluster.region,
+                cluster.simulated,
+                cluster.features.contains(Syncing.NETWORK),
+                draft.image,
+                draft.model,
+                draft.isFilesOnly ? 0 : draft.units,
+                first.price(),
+                terms.price(),
+                terms.budget(),
+                terms.hours(),
+                draft.diskGb,
+                Amounts.decimal(diskMicros(draft, InstanceRentals.DISK_STEP_S)),
+                draft.keepDays,
+                Optional.of(InstanceRentals.offerEndS(grid, draft)).filter(endS -> endS != Long.MAX_VALUE),
+                first.total().add(Amounts.decimal(diskMicros(draft, rentals.diskEndS(draft, first.endS()) - paidS))),
+                terms.budget().add(Amounts.decimal(diskMicros(draft, rentals.diskEndS(draft, lastS) - paidS))),
+                place.obstacle());
+    }
+
+    static long diskMicros(Instance instance, long seconds) {
+        return Amounts.valueMicros(instance.diskPriceMicros, instance.diskGb, Math.max(0, seconds));
+    }
+
+    /** Creates an instance or starts it again. A repeated request changes nothing. */
+    public Instance start(int accountId, StartInstance request) {
+        String key = START_REQUEST + " " + request.requestId();
+        Optional<Long> earlier = Requests.find(grid.sql(), accountId, key, START_REQUEST);
+        if (earlier.isPresent()) {
+            return grid.instances.owned(accountId, earlier.get());
+        }
+        Instance draft = draft(accountId, request.spec());
+        InstanceRentals.Place place = place(draft, request.spec());
+        InstanceQuote quote = quote(draft, place);
+        require(request, draft, quote);
+        draft.priceMicros =
+                request.maxPrice().map(max -> Amounts.micros("max_price", max)).orElse(place.priceMicros());
+        draft.userId = grid.actor.userOf(accountId);
+        Map<String, String> secret = new TreeMap<>(secrets.open(draft).orElse(Map.of()));
+        secret.keySet().removeAll(request.spec().env().orElse(Map.of()).keySet());
+        secret.putAll(request.spec().secrets().orElse(Map.of()));
+        Instance instance = draft.id == 0 ? create(draft, place) : grid.changed(draft);
+        secrets.seal(instance, Jobs.environment(secret));
+        Requests.remember(grid.sql(), accountId, key, START_REQUEST, instance.id);
+        instance.leaseId = 0;
+        instance.state = InstanceState.WAITING;
+        instance.message = place.obstacle().orElse(null);
+        if (place.obstacle().isEmpty()) {
+            launch(instance);
+        }
+        return instance;
+    }
+
+    private void require(StartInstance request, Instance draft, InstanceQuote quote) {
+        if (quote.obstacle().isPresent() && !request.isWaiting()) {
+            throw GridErrors.NO_CAPACITY.because(quote.obstacle().get());
+        }
+        if (quote.obstacle().isEmpty()
+                && request.maxPrice()
+                        .filter(max -> max.compareTo(quote.price()) < 0)
+                        .isPresent()) {
+            throw GridErrors.NO_CAPACITY.because("the price is now " + quote.price());
+        }
+        if (draft.id == 0
+                && request.maxDiskPerDay()
+                        .filter(max -> max.compareTo(quote.diskPerDay()) < 0)
+                        .isPresent()) {
+            throw GridErrors.NO_CAPACITY.because("the disk now costs " + quote.diskPerDay() + " a day");
+        }
+        if (draft.id == 0
+                && of(draft.accountId).stream().filter(Instance::isKept).count() >= MAX_PER_ACCOUNT) {
+            throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_PER_ACCOUNT + " instances");
+        }
+        if (draft.sealedSecrets != null
+                && request.spec().secrets().orElse(Map.of()).isEmpty()
+                && secrets.open(draft).isEmpty()) {
+            throw GridErrors.WRONG_STATE.because("the venue has lost the key to its secrets; give them again");
+        }
+        disk(draft).ifPresent(new UserBudgets(grid)::requireOwn);
+        if (!draft.isFilesOnly) {
+            rentals.leases().checkBudget(draft.accountId, Amounts.micros("held", quote.held()));
+        }
+    }
+
+    private Instance create(Instance draft, InstanceRentals.Place place) {
+        List<Instance> gone =
+                of(draft.accountId).stream().filter(old -> !old.isKept()).toList();
+        gone.stream()
+                .filter(old -> old.name.equals(draft.name) || gone.size() >= MAX_PER_ACCOUNT && old == gone.getFirst())
+                .forEach(old -> grid.changed(old).forget());
+        Instance instance = grid.instances.add(draft);
+        instance.diskId = instance.id << Instance.DISK_RANDOM_BITS
+                | ThreadLocalRandom.current().nextInt(1 << Instance.DISK_RANDOM_BITS);
+        instance.diskLeaseId = rentals.rentDisk(
+                        instance, rentals.diskEndS(instance, place.quote().endS()))
+                .id;
+        instance.leaseIds.add(instance.diskLeaseId);
+        return instance;
+    }
+
+    /** Rents the machines of an instance whose node has them, and queues its job. */
+    void launch(Instance instance) {
+        String requestId = "instance " + instance.diskId + " after " + instance.jobId;
+        Lease lease = rentals.rentMachines(instance, requestId);
+        Job job = new Job();
+        job.accountId = instance.accountId;
+        job.requestId = requestId;
+        job.instanceId = instance.id;
+        job.leaseId = lease.id;
+        job.name = instance.name;
+        job.setup = "";
+        job.command = instance.isFilesOnly || instance.command.isBlank() ? IDLE : instance.command;
+        job.env = instance.env;
+        job.image = instance.image;
+        job.needs = InstanceSpecs.needs(instance);
+        job.nodes = 1;
+        if (!instance.isFilesOnly && !instance.ports.isEmpty()) {
+            Endpoints.publishInstance(job, instance.name, instance.ports);
+        }
+        lease.jobs.add(grid.jobs.add(job));
+        secrets.seal(job, secrets.open(instance).orElse(Map.of()));
+        lease.idleLimitS = Duration.ofMinutes(instance.idleMinutes).toSeconds();
+        if (!instance.isFilesOnly) {
+            renewals.enable(lease, Optional.ofNullable(instance.budgetMicros));
+            instance.priceMicros = lease.priceMicros();
+        }
+        grid.changed(instance).state = InstanceState.STARTING;
+        instance.message = null;
+        instance.leaseId = lease.id;
+        instance.jobId = job.id;
+        instance.diskRetryS = 0;
+        for (long id : List.copyOf(instance.leaseIds)) {
+            if (grid.leases.get(id) == null) {
+                instance.settledMicros += grid.leases.find(id).orElseThrow().billedMicros;
+                instance.leaseIds.remove(id);
+            }
+        }
+        instance.leaseIds.add(lease.id);
+    }
+
+    /** Ends the bill for an instance's machines, and starts the days for which its disk is kept. */
+    public void stop(Instance instance, Optional<Integer> keepDays) {
+        Lease disk = disk(instance)
+                .orElseThrow(() -> GridErrors.WRONG_STATE.because(instance.name + " has no disk: " + instance.message));
+        new UserBudgets(grid).requireOwn(disk);
+        boolean wasStarted = instance.state == InstanceState.STARTING;
+        if (keepDays.isPresent()) {
+            long endS = grid.nowS() + Duration.ofDays(keepDays.get()).toSeconds();
+            if (endS > disk.endS && !grid.isActive(instance.accountId)) {
+                throw GridErrors.WRONG_STATE.because("a restricted account cannot keep a disk longer");
+            }
+            if (endS > disk.endS && endS > InstanceRentals.offerEndS(grid, instance)) {
+                throw GridErrors.NO_CAPACITY.because("its provider keeps the disk until "
+                        + Instant.ofEpochSecond(Math.max(disk.endS, InstanceRentals.offerEndS(grid, instance)))
+                        + " at most");
+            }
+            rentals.keepDisk(disk, endS);
+            grid.changed(instance).keepDays = keepDays.get();
+        }
+        if (instance.state != InstanceState.STOPPED) {
+            halt(instance, null);
+        }
+        if (wasStarted && keepDays.isEmpty()) {
+            trimDisk(instance);
+        }
+    }
+
+    /** @param reason null if its buyer wants it */
+    void halt(Instance instance, String reason) {
+        if (instance.leaseId != 0) {
+            Job job = grid.jobs.find(instance.jobId).orElseThrow();
+            grid.changed(instance).hasRun |= job.hasRun || job.exitCode != null;
+            jobs.cancel(job);
+        }
+        grid.changed(instance).state = InstanceState.STOPPED;
+        instance.message = reason;
+        instance.leaseId = 0;
+    }
+
+    /** Gives back what is held for the disk beyond its days after a stop. */
+    void trimDisk(Instance instance) {
+        long endS = grid.nowS() + instance.keepS();
+        disk(instance)
+                .filter(disk -> disk.isLive() && disk.endS > endS)
+                .ifPresent(disk -> rentals.keepDisk(disk, endS));
+    }
+
+    /** Sets after how many idle minutes an instance stops; 0 for never. */
+    public void setAutostop(Instance instance, int minutes) {
+        disk(instance).ifPresent(new UserBudgets(grid)::requireOwn);
+        grid.changed(instance).idleMinutes = minutes;
+        machines(instance).ifPresent(lease -> {
+            grid.changed(lease).idleLimitS = Duration.ofMinutes(minutes).toSeconds();
+            lease.usedS = grid.nowS();
+        });
+    }
+
+    /** Stops an instance and deletes its disk. */
+    public void delete(Instance instance) {
+        disk(instance).ifPresent(new UserBudgets(grid)::requireOwn);
+        discard(instance, InstanceState.STOPPED, null);
+        instance.forget();
+    }
+
+    /** Ends both of an instance's leases, after which its provider deletes the disk. */
+    void discard(Instance instance, InstanceState state, String reason) {
+        halt(instance, reason);
+        disk(instance).filter(Lease::isLive).ifPresent(disk -> rentals.leases().end(disk, "the disk is deleted"));
+        instance.state = state;
+        instance.goneS = grid.nowS();
+    }
+
+    /** The lease of its machines, unless that is over. */
+    Optional<Lease> machines(Instance instance) {
+        return Optional.ofNullable(grid.leases.get(instance.leaseId)).filter(lease -> !lease.isOver());
+    }
+
+    /** The lease of its disk, unless that is over. */
+    Optional<Lease> disk(Instance instance) {
+        return Optional.ofNullable(grid.leases.get(instance.diskLeaseId)).filter(lease -> !lease.isOver());
+    }
+
+    /** What an account's renewing leases, and its instances that run or wait, may still hold. */
+    public long allowanceMicros(int accountId) {
+        Account account = grid.accounts.get(accountId);
+        long micros = account == null
+                ? 0
+                : account.leases.stream()
+                        .filter(lease -> lease.renewal != null || lease.instanceId != 0)
+                        .mapToLong(lease -> lease.pendingMicros + Renewals.leftMicros(lease))
+                        .sum();
+        for (Instance instance : of(accountId)) {
+            Optional<Lease> lease = machines(instance);
+            if (lease.isPresent() && disk(instance).isPresent()) {
+                long lastS = lease.get().endS + Renewals.STEP_S + Renewals.leftS(lease.get());
+                micros += diskMicros(
+                        instance,
+                        rentals.diskEndS(instance, lastS) - disk(instance).get().endS);
+            } else if (instance.state == InstanceState.WAITING) {
+                long budgetMicros = InstanceViews.budgetMicros(instance);
+                micros += budgetMicros + diskMicros(instance, instance.keepS() + Renewals.DEFAULT_BUDGET_S);
+            }
+        }
+        return micros;
+    }
+}

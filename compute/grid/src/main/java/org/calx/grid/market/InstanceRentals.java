@@ -1,0 +1,205 @@
+package org.calx.grid.market;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.money.Settlement;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Storing;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
+import org.calx.grid.state.Placement;
+import org.calx.service.method.ApiException;
+
+/** Rents an instance's machines on the node that has its disk, and that disk as a lease with a unit for each GB. */
+public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlement settlement) {
+    /** A running instance's disk is paid this much further ahead than it must be, so that it needs one hold a day. */
+    public static final long DISK_STEP_S = Duration.ofDays(1).toSeconds();
+
+    private static final long MONTH_HOURS = 730;
+
+    /**
+     * Where an instance would run for its first hour.
+     *
+     * @param obstacle why the node cannot start it now
+     */
+    public record Place(Node node, Quote quote, long priceMicros, Optional<String> obstacle) {}
+
+    /** The cheapest node for a new instance, among those with internet access if there are any. */
+    public Place find(Instance instance, Optional<String> region, Set<String> needs) {
+        Demand demand = new Demand(
+                instance.model,
+                instance.units,
+                BigDecimal.ONE,
+                Optional.empty(),
+                instance.tier,
+                Optional.empty(),
+                GradeClass.C,
+                region,
+                0);
+        Match any = matcher.match(demand, false, cluster -> grid.bars.admits(cluster, instance.accountId));
+        Want want = any.want();
+        Predicate<Cluster> suits = cluster -> grid.bars.admits(cluster, instance.accountId)
+                && cluster.features.containsAll(needs)
+                && disksAt(cluster) < Storing.MAX_DISKS
+                && cluster.pool(want.model()).nodes.stream().anyMatch(node -> node.spec.units() >= want.units());
+        return matcher.cheapest(want, suits.and(cluster -> cluster.features.contains(Syncing.NETWORK)))
+                .or(() -> matcher.cheapest(want, suits))
+                .filter(match -> match.placements().size() == 1)
+                .map(match -> new Place(
+                        match.placements().getFirst().node, match.quote(), match.priceMicros(), Optional.empty()))
+                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
+                        "no provider that runs instances has " + want.units() + " " + want.model()
+                                + " free on one node; its agent must support " + String.join(", ", needs)));
+    }
+
+    private long disksAt(Cluster cluster) {
+        return grid.instances.open().stream()
+                .filter(each -> each.isKept() && each.clusterId == cluster.id)
+                .count();
+    }
+
+    /** The node that has an instance's disk. */
+    public Place home(Instance instance, Set<String> needs) {
+        Node node = grid.nodes.get(instance.nodeId);
+        if (node == null) {
+            throw GridErrors.WRONG_STATE.because(
+                    "the node that had the disk of " + instance.name + " has left the venue");
+        }
+        if (!instance.isFilesOnly && instance.units > node.spec.units()) {
+            throw ApiException.invalid(
+                    "gpus", "must be at most " + node.spec.units() + ", which the node with its disk has");
+        }
+        Match match = match(instance, node);
+        return new Place(
+                node,
+                match.quote(),
+                match.priceMicros(),
+                Optional.ofNullable(obstacle(instance, node, match.want(), needs)));
+    }
+
+    private Match match(Instance instance, Node node) {
+        long nowS = grid.nowS();
+        int units = instance.isFilesOnly ? 0 : instance.units;
+        Tier tier = instance.isFilesOnly ? Tier.STANDARD : instance.tier;
+        Want want =
+                new Want(instance.model, units, nowS, nowS + Renewals.STEP_S, tier, GradeClass.C, null, Long.MAX_VALUE);
+        long priceMicros = instance.isFilesOnly
+                ? 0
+                : node.cluster.prices.containsKey(instance.model)
+                        ? matcher.priceMicros(node.cluster, instance.model, tier, nowS, want.toS())
+                        : instance.priceMicros;
+        return new Match(want, node.cluster, List.of(Placement.on(node, units, nowS, want.toS())), priceMicros, null);
+    }
+
+    private String obstacle(Instance instance, Node node, Want want, Set<String> needs) {
+        if (node.isDown()) {
+            return "the node that has its disk " + (node.silent ? "is offline" : "has failed");
+        }
+        if (instance.isDiskMissing) {
+            return "its provider cannot find its disk";
+        }
+        if (!node.cluster.features.containsAll(needs)) {
+            return "its provider's agent does not run instances at present";
+        }
+        if (instance.isFilesOnly) {
+            return null;
+        }
+        if (!matcher.sells(node.cluster, instance.model) || !grid.bars.admits(node.cluster, instance.accountId)) {
+            return "its provider does not offer you the node at present";
+        }
+        int free = matcher.rooms(node.cluster, want).stream()
+                .filter(room -> room.node() == node)
+                .mapToInt(Packing.Room::units)
+                .sum();
+        return free >= want.units()
+                ? null
+                : "the node that has its disk has " + free + " " + instance.model
+                        + " free for the next hour, and it needs " + want.units();
+    }
+
+    /** Rents the first hour of a place without an obstacle. */
+    public Lease rentMachines(Instance instance, String requestId) {
+        Lease lease = leases.rent(
+                instance.accountId,
+                requestId,
+                Lease.Origin.JOB,
+                () -> match(instance, grid.nodes.get(instance.nodeId)));
+        lease.instanceId = instance.id;
+        return lease;
+    }
+
+    /** What a cluster asks for a GB and an hour. */
+    public long diskPriceMicros(Cluster cluster) {
+        long monthlyMicros = Objects.requireNonNullElse(cluster.storagePriceMicros, grid.storagePriceMicros);
+        return Math.ceilDiv(monthlyMicros, MONTH_HOURS);
+    }
+
+    /** When the offer of an instance's node ends; {@link Long#MAX_VALUE} if it does not. */
+    public static long offerEndS(Grid grid, Instance instance) {
+        Node node = grid.nodes.get(instance.nodeId);
+        return node == null ? grid.nowS() : Math.max(grid.nowS(), node.cluster.calendar.endS(node.spec.name()));
+    }
+
+    /** Up to when the disk is paid for when its machines are paid up to this time. */
+    public long diskEndS(Instance instance, long machinesEndS) {
+        return Math.min(machinesEndS + instance.keepS() + DISK_STEP_S, offerEndS(grid, instance));
+    }
+
+    /** Asks the exchange to hold a new disk's rent up to a time. */
+    public Lease rentDisk(Instance instance, long endS) {
+        Node node = grid.nodes.get(instance.nodeId);
+        Want want = new Want(
+                Lease.DISK_MODEL,
+                instance.diskGb,
+                grid.nowS(),
+                endS,
+                Tier.STANDARD,
+                GradeClass.C,
+                null,
+                Long.MAX_VALUE);
+        Placement placement = Placement.on(node, instance.diskGb, want.fromS(), endS);
+        Lease disk = leases.rent(
+                instance.accountId,
+                Long.toString(instance.diskId),
+                Lease.Origin.DISK,
+                () -> new Match(want, node.cluster, List.of(placement), instance.diskPriceMicros, null));
+        disk.instanceId = instance.id;
+        return disk;
+    }
+
+    /**
+     * Moves the end of a disk: at once to an earlier time, and to a later one when the exchange holds the added rent.
+     *
+     * @throws ApiException if a budget does not cover it, or another change waits for the exchange
+     */
+    public void keepDisk(Lease disk, long endS) {
+        if (endS <= disk.endS) {
+            leases.cut(disk, endS);
+            settlement.releaseSurplus(disk);
+            return;
+        }
+        if (disk.state == LeaseState.PENDING || disk.pendingMicros > 0 || disk.pendingEndS > 0) {
+            throw GridErrors.WRONG_STATE.because("the exchange has yet to hold the disk's rent; try again");
+        }
+        long micros = Amounts.valueMicros(disk.priceMicros(), disk.units, endS - disk.endS);
+        leases.checkBudget(disk.accountId, micros);
+        leases.hold(disk, micros);
+        disk.pendingEndS = endS;
+        disk.placements.getFirst().toS = endS;
+    }
+}

@@ -1,0 +1,233 @@
+package org.calx.grid.market;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renewing.RenewalTerms;
+import org.calx.grid.api.Renting.Extend;
+import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.money.Escrow;
+import org.calx.grid.money.UserBudgets;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Renewal;
+import org.calx.model.RejectReason;
+import org.calx.service.account.Notice;
+import org.calx.service.account.Notices;
+import org.calx.service.method.ApiException;
+
+/** Extends leases by the hour while they have jobs, within their budgets, and warns those buyers whose leases will end. */
+public record Renewals(Grid grid, Leases leases, Pricing pricing) {
+    /** How much a renewal adds. */
+    public static final long STEP_S = Amounts.HOUR_S;
+
+    /** The default budget pays for this long. */
+    public static final long DEFAULT_BUDGET_S = Duration.ofDays(7).toSeconds();
+
+    /** A lease renews this long before its end, which is the time that a warned buyer has. */
+    private static final long LEAD_S = STEP_S / 2;
+
+    /** A provider is bound to the price this long. After that it is renewed only while new buyers pay no more. */
+    private static final long FIXED_PRICE_S = Duration.ofDays(30).toSeconds();
+
+    /** A lease this young renews at its own price, which its own demand may since have raised. */
+    private static final long FRESH_S = 300;
+
+    private static final long RETRY_S = 60;
+
+    /** The price at which machines that are rented now renew. The discount on near hours is not for later ones. */
+    public long priceMicros(Cluster cluster, String model, Tier tier, long firstMicros) {
+        return cluster.falls.containsKey(model)
+                ? Math.max(firstMicros, pricing.priceMicros(cluster, model, tier))
+                : firstMicros;
+    }
+
+    /**
+     * The terms of a lease that is about to be rented.
+     *
+     * @param first the quote of its first stretch
+     * @param budgetMicros empty for a week's rent
+     * @throws ApiException if the budget does not cover the first stretch
+     */
+    public static RenewalTerms terms(Quote first, int units, long priceMicros, Optional<Long> budgetMicros) {
+        long firstMicros = Amounts.micros("total", first.total());
+        long firstS = first.endS() - first.startS();
+        long budget = budgetMicros.orElseGet(
+                () -> firstMicros + Amounts.valueMicros(priceMicros, units, Math.max(0, DEFAULT_BUDGET_S - firstS)));
+        if (budget < firstMicros) {
+            throw ApiException.invalid("budget", "must cover the " + first.total() + " that is held at the start");
+        }
+        return terms(priceMicros, budget, firstS + affordableS(budget - firstMicros, priceMicros, units));
+    }
+
+    /** The terms of a lease, if it renews. */
+    public static Optional<RenewalTerms> terms(Lease lease) {
+        return Optional.ofNullable(lease.renewal)
+                .filter(_ -> !lease.isOver())
+                .map(renewal ->
+                        terms(renewal.priceMicros, renewal.budgetMicros, lease.endS - lease.startS + leftS(lease)));
+    }
+
+    private static RenewalTerms terms(long priceMicros, long budgetMicros, long seconds) {
+        return new RenewalTerms(
+                Amounts.decimal(priceMicros),
+                Amounts.decimal(budgetMicros),
+                BigDecimal.valueOf(seconds).divide(BigDecimal.valueOf(Amounts.HOUR_S), 1, RoundingMode.DOWN));
+    }
+
+    /** What a lease may still hold for renewals. */
+    public static long leftMicros(Lease lease) {
+        return lease.renewal == null || lease.isOver()
+                ? 0
+                : Math.max(0, lease.renewal.budgetMicros - lease.valueMicros(lease.startS, lease.endS));
+    }
+
+    /** How much time its budget can still add. */
+    public static long leftS(Lease lease) {
+        return lease.renewal == null ? 0 : affordableS(leftMicros(lease), lease.renewal.priceMicros, lease.units);
+    }
+
+    private static long affordableS(long micros, long priceMicros, int units) {
+        return priceMicros * units == 0
+                ? Want.MAX_AHEAD_S
+                : Math.min(Want.MAX_AHEAD_S, micros * Amounts.HOUR_S / (priceMicros * units));
+    }
+
+    /**
+     * Lets a lease renew, or changes its budget.
+     *
+     * @param budgetMicros the most that the whole lease may be worth; empty for a week's rent, and 0 to end the renewal
+     * @throws ApiException unless it was rented from a provider and is not over
+     */
+    public void enable(Lease lease, Optional<Long> budgetMicros) {
+        Leases.requireUntransferred(lease);
+        Cluster cluster = grid.cluster(lease.clusterId);
+        if (lease.isOver()
+                || lease.units == 0
+                || lease.origin != Lease.Origin.JOB && lease.origin != Lease.Origin.RENT
+                || !cluster.prices.containsKey(lease.model)) {
+            throw GridErrors.WRONG_STATE.because(
+                    "only machines that are rented from a provider's offer renew, until their lease is over");
+        }
+        new UserBudgets(grid).requireOwn(lease);
+        if (budgetMicros.equals(Optional.of(0L))) {
+            grid.note(lease, "it does not renew");
+            lease.renewal = null;
+            return;
+        }
+        Renewal renewal = new Renewal();
+        if (lease.renewal != null) {
+            renewal.priceMicros = lease.renewal.priceMicros;
+        } else if (lease.origin == Lease.Origin.JOB && grid.nowS() - lease.startS <= FRESH_S) {
+            renewal.priceMicros = priceMicros(cluster, lease.model, lease.tier, lease.priceMicros());
+        } else {
+            renewal.priceMicros = Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease.model, lease.tier));
+        }
+        renewal.budgetMicros = budgetMicros.orElseGet(() -> lease.valueMicros(lease.startS, lease.endS)
+                + Amounts.valueMicros(
+                        renewal.priceMicros, lease.units, Math.max(0, lease.startS + DEFAULT_BUDGET_S - lease.endS)));
+        grid.note(
+                lease,
+                "it renews at " + Amounts.decimal(renewal.priceMicros) + " while it has a job, within a budget of "
+                        + Amounts.decimal(renewal.budgetMicros));
+        lease.renewal = renewal;
+    }
+
+    /** Call it every second. */
+    public void doWork() {
+        long nowS = grid.nowS();
+        List<Lease> due = grid.leases.open().stream()
+                .filter(lease -> lease.renewal != null
+                        && lease.isLive()
+                        && lease.preemptedS == 0
+                        && lease.pendingMicros == 0
+                        && lease.pendingEndS == 0
+                        && lease.holder() == lease.accountId
+                        && !lease.jobs.isEmpty()
+                        && lease.endS - nowS <= LEAD_S
+                        && nowS >= lease.renewal.retryS)
+                .toList();
+        if (!due.isEmpty()) {
+            grid.transact(() -> {
+                due.forEach(this::renew);
+                return null;
+            });
+        }
+    }
+
+    private void renew(Lease lease) {
+        lease.renewal.retryS = grid.nowS() + RETRY_S;
+        long endS = lease.endS + Math.min(STEP_S, leftS(lease));
+        try {
+            requireRenewable(lease, endS);
+            grid.actor.set(lease.accountId, lease.userId);
+            leases.extend(lease, new Extend(lease.id, endS, Optional.empty()));
+        } catch (ApiException e) {
+            warn(lease, e.reason());
+        }
+    }
+
+    private void requireRenewable(Lease lease, long endS) {
+        if (endS == lease.endS) {
+            throw GridErrors.OVER_BUDGET.because(
+                    "its budget of " + Amounts.decimal(lease.renewal.budgetMicros) + " is used up");
+        }
+        if (!grid.isActive(lease.accountId)) {
+            throw GridErrors.WRONG_STATE.because("the account is restricted");
+        }
+        Cluster cluster = grid.cluster(lease.clusterId);
+        if (grid.nowS() - lease.startS > FIXED_PRICE_S
+                && cluster.prices.containsKey(lease.model)
+                && pricing.priceMicros(cluster, lease.model, lease.tier) > lease.renewal.priceMicros) {
+            throw GridErrors.NO_CAPACITY.because("its price was fixed for 30 days, and the provider now asks more");
+        }
+        Instance instance = grid.instances.get(lease.instanceId);
+        Lease disk = instance == null ? null : grid.leases.get(instance.diskLeaseId);
+        if (disk != null && disk.endS < Math.min(endS + instance.keepS(), InstanceRentals.offerEndS(grid, instance))) {
+            throw GridErrors.OVER_BUDGET.because("the rent of its disk for the days after a stop cannot be held");
+        }
+    }
+
+    /** Takes the exchange's answer to a hold, after the lease has. */
+    public void onHold(Escrow.Movement hold, RejectReason reason) {
+        Lease lease = grid.leases.get(hold.reference());
+        if (lease == null || lease.renewal == null || !lease.isLive()) {
+            return;
+        }
+        if (reason == RejectReason.NONE) {
+            grid.changed(lease).renewal.problem = null;
+            lease.renewal.retryS = 0;
+        } else {
+            warn(lease, reason.text());
+        }
+    }
+
+    private void warn(Lease lease, String problem) {
+        if (!problem.equals(lease.renewal.problem)) {
+            grid.note(lease, "it cannot renew: " + problem);
+            lease.renewal.problem = problem;
+        }
+        Notice notice = Notice.of(Notice.Topic.RENTAL_ENDING)
+                .about(lease.id)
+                .inState("cannot_renew")
+                .by(lease.endS);
+        Notices.add(grid.runtime, grid.sql(), lease.accountId, "lease " + lease.id + " ends " + lease.endS, notice);
+    }
+
+    /** Why a lease will end although it has a job, if it will. */
+    public static Optional<String> warning(Lease lease) {
+        return Optional.ofNullable(lease.renewal)
+                .filter(_ -> lease.isLive() && !lease.jobs.isEmpty())
+                .map(renewal -> renewal.problem)
+                .map(problem -> "lease " + lease.id + " ends at " + Instant.ofEpochSecond(lease.endS)
+                        + ", since it cannot renew: " + problem);
+    }
+}

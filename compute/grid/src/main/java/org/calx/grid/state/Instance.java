@@ -1,0 +1,112 @@
+package org.calx.grid.state;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.calx.grid.api.Instancing.InstanceState;
+import org.calx.grid.api.Renting.Tier;
+
+/** A buyer's named container. One lease pays for its disk throughout, and each start is a job on a lease of its own. */
+public final class Instance extends Document {
+    /** How many of the lowest bits of {@link #diskId} are random. */
+    public static final int DISK_RANDOM_BITS = 24;
+
+    public String name;
+
+    /** {@code STARTING} stands for both that and {@code RUNNING}, which its job tells apart. */
+    public InstanceState state = InstanceState.STOPPED;
+
+    /** Why it is in this state; null if its buyer wanted it. */
+    public String message;
+
+    public String image;
+    public String model;
+    public int units;
+    public Tier tier = Tier.STANDARD;
+
+    /** Empty for none. */
+    public String command = "";
+
+    public List<Integer> ports = List.of();
+    public Map<String, String> env = Map.of();
+
+    /** See {@link JobSecrets}; null if it has none. */
+    public String sealedSecrets;
+
+    /** The budget that its buyer has set; null for the default. */
+    public Long budgetMicros;
+
+    /** The price of its latest start, or the highest that it waits for. */
+    public long priceMicros;
+
+    public int idleMinutes;
+    public boolean isFilesOnly;
+
+    public long clusterId;
+    public long nodeId;
+
+    /** Its number followed by {@link #DISK_RANDOM_BITS}, since a restored store can give a number out again. */
+    public long diskId;
+
+    public long diskLeaseId;
+    public int diskGb;
+
+    /** For a GB and an hour. */
+    public long diskPriceMicros;
+
+    public int keepDays;
+
+    /** Whether its provider has ever reported the disk. */
+    public boolean hasDisk;
+
+    /** Whether its provider's last report lacked that disk. */
+    public boolean isDiskMissing;
+
+    /** The end of the disk of which its buyer has been warned. */
+    public long warnedEndS;
+
+    /** When its disk was given up; 0 while it has one. */
+    public long goneS;
+
+    /** The lease of its machines; 0 while it has none. */
+    public long leaseId;
+
+    /** Its latest job; 0 before the first. */
+    public long jobId;
+
+    /** Whether one of its jobs has run, so that its disk may hold something. */
+    public boolean hasRun;
+
+    /** Its leases that were not settled at its latest start. */
+    public List<Long> leaseIds = new ArrayList<>();
+
+    /** What its other leases were billed. */
+    public long settledMicros;
+
+    /** When to try again to hold more for the disk. */
+    public transient long diskRetryS;
+
+    /** Whether it has a disk, or gets one at its first start. */
+    public boolean isKept() {
+        return goneS == 0;
+    }
+
+    /** For how long the disk is kept after a stop. */
+    public long keepS() {
+        return Duration.ofDays(keepDays).toSeconds();
+    }
+
+    /** Takes it off its buyer's list, with the command and variables. */
+    public void forget() {
+        state = InstanceState.DELETED;
+        command = "";
+        env = Map.of();
+        sealedSecrets = null;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return state != InstanceState.DELETED;
+    }
+}

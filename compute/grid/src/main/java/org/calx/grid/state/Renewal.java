@@ -1,0 +1,16 @@
+package org.calx.grid.state;
+
+/** How a lease is extended while it has a job. */
+public final class Renewal {
+    /** The most that the whole lease may be worth. */
+    public long budgetMicros;
+
+    /** The price of renewed hours, which the provider cannot raise on a running job. */
+    public long priceMicros;
+
+    /** Why the last try failed; null if it did not. */
+    public String problem;
+
+    /** When to try again. */
+    public transient long retryS;
+}

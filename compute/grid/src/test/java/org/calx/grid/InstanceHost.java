@@ -1,0 +1,139 @@
+package org.calx.grid;
+
+import static org.calx.grid.Market.SELLER;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.calx.grid.api.Selling.NodeView;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Health.Heartbeat;
+import org.calx.grid.protocol.Health.NodeHealth;
+import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.Storing;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Usage.Complete;
+import org.calx.grid.protocol.Usage.Interval;
+import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.Work.Plan;
+import org.calx.grid.protocol.Work.ReportJob;
+import org.calx.grid.state.Digests;
+import org.calx.service.method.Caller;
+import tools.jackson.databind.JsonNode;
+
+/** A provider whose agent keeps disks and runs jobs until they leave its plan. It speaks only the agents' protocol. */
+final class InstanceHost {
+    static final long STEP_S = 600;
+
+    final SimulatedCluster cluster;
+    final Set<Long> disks = new HashSet<>();
+    final Set<String> failedNodes = new HashSet<>();
+    Plan plan = new Plan(List.of(), List.of());
+
+    private final Market market;
+    private final String secret;
+    private List<Storing.KeptDisk> kept = List.of();
+    private long reportedS;
+
+    /** Its nodes have eight H100 at 2.00. */
+    InstanceHost(Market market, int nodes) {
+        this.market = market;
+        cluster = market.cluster(SELLER, nodes, "2.00", 0);
+        secret = Digests.hex("cluster-" + market.clusters.size());
+        market.clusters.remove(cluster);
+        tick();
+    }
+
+    /** Lets time pass in steps, with a report before and after each. */
+    void pass(long seconds) {
+        for (long leftS = seconds; leftS > 0; leftS -= STEP_S) {
+            jump(Math.min(STEP_S, leftS));
+        }
+    }
+
+    /** Lets time pass at once, which no lease that must renew survives. */
+    void jump(long seconds) {
+        tick();
+        market.skip(seconds);
+        tick();
+    }
+
+    void tick() {
+        market.work();
+        heartbeat();
+        meter();
+        plan = market.agents
+                .sync(new Syncing.Sync(secret, 0, List.of(), List.of(Syncing.IMAGE, Syncing.DISKS, Syncing.SSH)))
+                .update()
+                .plan()
+                .orElseThrow();
+        syncDisks();
+        for (JobOrder job : plan.jobs()) {
+            kept.stream()
+                    .filter(disk -> disk.jobId().equals(Optional.of(job.jobId())))
+                    .forEach(disk -> disks.add(disk.diskId()));
+            report(job, JobState.RUNNING, Optional.empty());
+        }
+        syncDisks();
+        reportedS = market.nowS;
+        market.work();
+    }
+
+    void report(JobOrder job, JobState state, Optional<Integer> exitCode) {
+        market.agents.reportJob(
+                new ReportJob(secret, job.jobId(), job.attempt(), state, exitCode, Optional.empty(), 0, ""));
+    }
+
+    private void heartbeat() {
+        List<NodeHealth> health = Stream.of(market.call(SELLER, "get_nodes", Map.of("cluster_id", 1), NodeView[].class))
+                .map(NodeView::name)
+                .map(name ->
+                        NodeHealth.of(name, failedNodes.contains(name) ? NodeState.FAILED : NodeState.HEALTHY, null))
+                .toList();
+        market.agents.heartbeat(new Heartbeat(secret, health));
+    }
+
+    private void syncDisks() {
+        Storing.DiskPlan answer = market.as(Caller.ANONYMOUS)
+                .call(
+                        "public/grid.agent_sync_disks",
+                        new Storing.SyncDisks(secret, List.copyOf(disks)),
+                        Storing.DiskPlan.class);
+        kept = answer.kept();
+        answer.deleted().forEach(disk -> disks.remove(disk.diskId()));
+    }
+
+    private void meter() {
+        List<Interval> intervals = new ArrayList<>();
+        plan.leases().forEach(lease -> lease.slots()
+                .forEach(slot -> intervals.add(interval(lease.leaseId(), slot.node(), slot.units()))));
+        kept.forEach(disk -> intervals.add(
+                interval(disk.leaseId(), disk.node(), disks.contains(disk.diskId()) ? disk.sizeGb() : 0)));
+        if (!intervals.isEmpty()) {
+            cluster.report(
+                    intervals,
+                    intervals.stream()
+                            .map(interval -> new Complete(interval.leaseId(), market.nowS))
+                            .toList());
+        }
+    }
+
+    private Interval interval(long leaseId, String node, int units) {
+        return new Interval(leaseId, node, reportedS, market.nowS, units, Optional.empty());
+    }
+
+    /** The states of the notices about rentals that have come since the last call. */
+    List<String> notices() {
+        JsonNode waiting = market.unlisted("calx_notices", Map.of("names", List.of()));
+        market.unlisted("calx_notices", Map.of("names", waiting.findValuesAsString("name")));
+        return waiting.valueStream()
+                .filter(each -> each.at("/notice/kind").asString().equals("rental_ending"))
+                .map(each -> each.at("/notice/state").asString())
+                .toList();
+    }
+}

@@ -1,0 +1,308 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.SELLER;
+import static org.calx.grid.Market.h100;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.assertj.core.data.Offset;
+import org.calx.grid.api.Instancing.InstanceName;
+import org.calx.grid.api.Instancing.InstanceQuote;
+import org.calx.grid.api.Instancing.InstanceState;
+import org.calx.grid.api.Instancing.InstanceView;
+import org.calx.grid.api.Instancing.StopInstance;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Running.JobView;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.grid.protocol.Work.JobState;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** What an instance costs, and what becomes of its disk. A GB costs 0.001 an hour here, so the 10 GB of a box cost 0.24 a day. */
+class InstancesTest extends MarketTestBase {
+    private static final long DAY = 24 * HOUR;
+    private static final InstanceName BOX = new InstanceName("box");
+
+    private InstanceHost host;
+
+    @Override
+    String config() {
+        return "storage-price = 0.73\n";
+    }
+
+    @BeforeEach
+    void join() {
+        host = new InstanceHost(market, 1);
+    }
+
+    private InstanceView create(Object... more) {
+        Map<String, Object> params = new HashMap<>(Map.of("image", "example/torch", "model", "H100", "disk_gb", 10));
+        params.putAll(pairs(more));
+        return start(params);
+    }
+
+    private static Map<String, Object> pairs(Object... keysAndValues) {
+        Map<String, Object> params = new HashMap<>();
+        for (int at = 0; at < keysAndValues.length; at += 2) {
+            params.put((String) keysAndValues[at], keysAndValues[at + 1]);
+        }
+        return params;
+    }
+
+    private InstanceView start(Map<String, Object> given) {
+        Map<String, Object> params =
+                pairs("name", "box", "request_id", UUID.randomUUID().toString());
+        params.putAll(given);
+        market.call(ALICE, "start_instance", params, InstanceView.class);
+        host.tick();
+        return box();
+    }
+
+    private InstanceView box() {
+        return market.call(ALICE, "get_instance", BOX, InstanceView.class);
+    }
+
+    private InstanceView stop() {
+        host.tick();
+        return market.call(ALICE, "stop_instance", BOX, InstanceView.class);
+    }
+
+    private void assertSettledAt(String total) {
+        host.tick();
+        for (int hours = 0; hours < 4; hours++) {
+            host.jump(HOUR);
+        }
+        assertThat(market.billed(ALICE)).as("the bill").isEqualByComparingTo(total);
+        assertThat(market.gain(ALICE).negate()).as("the ledger").isEqualByComparingTo(total);
+        assertThat(market.gain(SELLER)).isEqualByComparingTo(total);
+        assertThat(market.held(ALICE)).isZero();
+    }
+
+    @Test
+    void machinesAreBilledWhileItRunsAndTheDiskUntilItIsDeleted() {
+        InstanceQuote quote = market.call(
+                ALICE,
+                "get_instance_quote",
+                pairs("name", "box", "image", "example/torch", "model", "h100", "disk_gb", 10),
+                InstanceQuote.class);
+        assertThat(quote.diskPerDay()).isEqualByComparingTo("0.24");
+        assertThat(quote.budget()).as("168 hours").isEqualByComparingTo("336");
+        market.allow(ALICE, quote.allowance().longValue() + 1);
+
+        assertThat(create().state()).isEqualTo(InstanceState.RUNNING);
+        assertThat(market.held(ALICE)).isEqualByComparingTo(quote.held());
+        host.pass(HOUR);
+        market.restart();
+        host.pass(HOUR + HOUR / 2);
+        assertThat(stop())
+                .returns(InstanceState.STOPPED, InstanceView::state)
+                .returns(market.nowS + 7 * DAY, InstanceView::keptUntilS);
+        assertThat(box().cost()).as("2.5 hours of both").isEqualByComparingTo("5.025");
+
+        host.pass(HOUR / 2);
+        host.jump(10 * HOUR);
+        Set<Long> disks = Set.copyOf(host.disks);
+        market.restart();
+        assertThat(start(Map.of()).state()).isEqualTo(InstanceState.RUNNING);
+        assertThat(host.disks).isEqualTo(disks).hasSize(1);
+        host.pass(HOUR);
+        market.call(ALICE, "delete_instance", BOX, InstanceView.class);
+
+        assertSettledAt("7.14");
+        assertThat(host.disks).isEmpty();
+        assertThat(host.notices()).isEmpty();
+        assertThat(market.bill(ALICE).stream()
+                        .filter(row -> "GB-Hours".equals(row.get("PricingUnit")))
+                        .map(row -> new BigDecimal(row.get("PricingQuantity")))
+                        .reduce(BigDecimal.ZERO, BigDecimal::add))
+                .isCloseTo(BigDecimal.valueOf(140), Offset.offset(new BigDecimal("0.000001")));
+    }
+
+    @Test
+    void whenItsGpusAreTakenItSaysSoAndWaitsOrStartsWithoutThem() {
+        create("command", "train");
+        stop();
+        long taken = market.rent(BOB, h100(8, 5, Tier.STANDARD)).leaseId();
+        assertThatThrownBy(() -> start(Map.of())).hasMessageContaining("has 0 H100 free");
+
+        InstanceView files = start(Map.of("files_only", true));
+        assertThat(files.state()).isEqualTo(InstanceState.RUNNING);
+        assertThat(market.lease(ALICE, files.leaseId().orElseThrow()).gpus()).isZero();
+        assertThat(host.plan.jobs().getFirst().command()).doesNotContain("train");
+        stop();
+
+        assertThat(start(Map.of("is_waiting", true)).state()).isEqualTo(InstanceState.WAITING);
+        market.restart();
+        market.act(BOB, "release", new LeaseId(taken));
+        host.pass(1);
+        assertThat(box().state()).isEqualTo(InstanceState.RUNNING);
+        assertThat(host.plan.jobs().getFirst().command()).isEqualTo("train");
+    }
+
+    @Test
+    void whenTheMoneyRunsOutItIsWarnedAndStoppedAndItsDiskIsPaidFor() {
+        create();
+        market.allow(ALICE, 0);
+        host.pass(HOUR - InstanceHost.STEP_S);
+        assertThat(box().message().orElseThrow()).contains("cannot renew");
+        assertThat(host.notices()).containsExactly("cannot_renew");
+
+        host.pass(InstanceHost.STEP_S + 1);
+        assertThat(box().state()).isEqualTo(InstanceState.STOPPED);
+        assertThat(box().keptUntilS()).isEqualTo(Market.START.getEpochSecond() + HOUR + 7 * DAY);
+        assertThat(host.notices()).containsExactly("instance_stopped");
+    }
+
+    @Test
+    void aRunningInstanceKeepsItsDiskPaidAhead() {
+        create("keep_days", 1);
+        for (int steps = 0; steps < 54; steps++) {
+            host.jump(HOUR / 2);
+            assertThat(box().keptUntilS())
+                    .isGreaterThanOrEqualTo(
+                            market.lease(ALICE, box().leaseId().orElseThrow()).endS() + DAY);
+        }
+        assertThat(host.notices()).isEmpty();
+    }
+
+    @Test
+    void theDiskEndsOnlyAfterAWarningAndCanBeKeptLonger() {
+        create("keep_days", 2);
+        stop();
+        host.jump(DAY + HOUR);
+        assertThat(host.notices()).containsExactly("disk_expiring");
+        market.call(ALICE, "stop_instance", new StopInstance("box", Optional.of(3)), InstanceView.class);
+        host.jump(2 * DAY);
+        assertThat(host.notices()).containsExactly("disk_expiring");
+        assertThat(host.disks).hasSize(1);
+
+        host.jump(DAY);
+        host.pass(1);
+        assertThat(box().state()).isEqualTo(InstanceState.EXPIRED);
+        assertThat(host.notices()).containsExactly("disk_deleted");
+        assertThat(host.disks).isEmpty();
+        assertThatThrownBy(() -> start(Map.of())).hasMessageContaining("has no disk");
+        assertThat(create().state()).isEqualTo(InstanceState.RUNNING);
+    }
+
+    @Test
+    void aMissingDiskIsReportedAndNotPaidAndNotReplacedByAnEmptyOne() {
+        create();
+        stop();
+        host.jump(HOUR);
+        Set<Long> disks = Set.copyOf(host.disks);
+        host.disks.clear();
+        host.jump(5 * HOUR);
+        assertThat(host.notices()).containsExactly("disk_lost");
+        assertThatThrownBy(() -> start(Map.of())).hasMessageContaining("cannot find its disk");
+
+        host.disks.addAll(disks);
+        host.tick();
+        assertThat(start(Map.of()).state()).isEqualTo(InstanceState.RUNNING);
+        market.call(ALICE, "delete_instance", BOX, InstanceView.class);
+        assertSettledAt("0.01");
+    }
+
+    @Test
+    void aLostJobStartsAgainOnItsLeaseAndACommandThatEndsStopsIt() {
+        long leaseId = create("command", "train").leaseId().orElseThrow();
+        host.report(host.plan.jobs().getFirst(), JobState.QUEUED, Optional.empty());
+        host.tick();
+        assertThat(host.plan.jobs().getFirst()).returns(2, JobOrder::attempt).returns(leaseId, JobOrder::leaseId);
+
+        host.report(host.plan.jobs().getFirst(), JobState.FAILED, Optional.of(3));
+        host.pass(1);
+        assertThat(box().state()).isEqualTo(InstanceState.STOPPED);
+        assertThat(box().message()).contains("its command ended with exit code 3");
+        assertThat(host.disks).hasSize(1);
+    }
+
+    @Test
+    void itStaysWithItsDiskWhenItsNodeFailsAndComesBackWithTheNode() {
+        host.cluster.offer(
+                2, GradeClass.A, BigDecimal.ONE, new Price("H100", BigDecimal.TWO, false, Optional.empty(), 0));
+        host.tick();
+        String node = market.lease(ALICE, create().leaseId().orElseThrow())
+                .nodes()
+                .getFirst()
+                .node();
+        host.failedNodes.add(node);
+        host.pass(HOUR + 1);
+        assertThat(box().state()).isEqualTo(InstanceState.WAITING);
+        assertThat(box().cost()).isZero();
+
+        host.failedNodes.clear();
+        host.jump(DAY);
+        assertThat(market.lease(ALICE, box().leaseId().orElseThrow())
+                        .nodes()
+                        .getFirst()
+                        .node())
+                .isEqualTo(node);
+    }
+
+    @Test
+    void autostopKeepsTheDisk() {
+        create("idle_minutes", 15);
+        host.pass(1);
+        host.pass(HOUR / 2);
+        assertThat(box().state()).isEqualTo(InstanceState.STOPPED);
+        assertThat(box().message().orElseThrow()).contains("idle for 15 minutes");
+        assertThat(host.disks).hasSize(1);
+    }
+
+    @Test
+    void aFirstStartThatFailsCostsNothingAndLeavesTheNameFree() {
+        market.allow(ALICE, 2);
+        assertThat(create().state()).isEqualTo(InstanceState.FAILED);
+        assertSettledAt("0");
+        market.allow(ALICE, 1_000);
+        assertThat(create("image", "example/other").state()).isEqualTo(InstanceState.RUNNING);
+    }
+
+    @Test
+    void itsDiskKeepsItsProviderAndCannotBeUsedAsMachines() {
+        long diskLeaseId = create().diskLeaseId();
+        stop();
+        assertThatThrownBy(() -> market.call(SELLER, "remove", Map.of("cluster_id", 1), JsonNode.class))
+                .hasMessageContaining("keeps a buyer's disk");
+        assertThatThrownBy(() -> market.act(ALICE, "release", new LeaseId(diskLeaseId)))
+                .hasMessageContaining("an instance's disk");
+        assertThatThrownBy(() -> market.call(
+                        ALICE,
+                        "submit_job",
+                        Map.of("request_id", "a", "lease_id", diskLeaseId, "command", "x"),
+                        JobView.class))
+                .hasMessageContaining("takes no more jobs");
+        assertThatThrownBy(() -> market.call(BOB, "get_instance", BOX, InstanceView.class))
+                .hasMessageContaining("no instance box");
+        assertThatThrownBy(() -> create("image", "example/other")).hasMessageContaining("must stay example/torch");
+        assertThat(market.rent(BOB, h100(8, 1, Tier.STANDARD)).state()).isEqualTo(LeaseState.RUNNING);
+    }
+
+    @Test
+    void anAgentWithoutDisksGetsNoInstanceAndARepeatStartsNoSecond() {
+        host.cluster.poll();
+        assertThatThrownBy(this::create).hasMessageContaining("no provider that runs instances");
+        host.tick();
+        create("request_id", "first", "secrets", Map.of("HF_TOKEN", "hf_abcdefgh"));
+        stop();
+        assertThat(create("request_id", "first").state()).isEqualTo(InstanceState.STOPPED);
+        market.restart();
+        start(Map.of());
+        assertThat(host.plan.jobs().getFirst().env()).containsEntry("HF_TOKEN", "hf_abcdefgh");
+    }
+}

@@ -1,0 +1,140 @@
+package org.calx.grid;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.SELLER;
+import static org.calx.grid.Market.START;
+import static org.calx.grid.Market.h100;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.api.Billing.SetBudget;
+import org.calx.grid.api.Renewing.Costs;
+import org.calx.grid.api.Renewing.LeaseCost;
+import org.calx.grid.api.Renewing.SetRenewal;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.cli.JobCommands;
+import org.calx.grid.cli.Terminal;
+import org.calx.grid.client.Rpc;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.Caller;
+import org.calx.service.method.NoParams;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** How long a job runs that states no hours, through the command that submits it. */
+class RenewalsTest extends MarketTestBase {
+    private static final String TASK = "resources: {accelerators: 'H100:1'}\nrun: train\n";
+
+    private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
+    private InstanceHost host;
+
+    @BeforeEach
+    void join() {
+        host = new InstanceHost(market, 1);
+        market.allow(ALICE, 0);
+    }
+
+    private void run(String file, String budget) throws IOException {
+        Rpc grid = market.as(Caller.account(ALICE, "key"));
+        // The gateway's two methods, which this market does not have.
+        Rpc rpc = (method, params) -> switch (method) {
+            case "private/calx.get_holds" -> ApiJson.MAPPER.createArrayNode();
+            case "private/calx.set_allowance" -> {
+                market.allow(
+                        ALICE,
+                        params.get("amount")
+                                .decimalValue()
+                                .setScale(0, RoundingMode.UP)
+                                .longValue());
+                yield params;
+            }
+            default -> grid.call(method, params);
+        };
+        PrintStream out = new PrintStream(shown, true, UTF_8);
+        new JobCommands(rpc, null, market::work, new Terminal(out, out, InputStream.nullInputStream(), false, true))
+                .withBudget(Optional.ofNullable(budget).map(BigDecimal::new))
+                .run(
+                        Files.writeString(folder.resolve("job.yaml"), file),
+                        new JobCommands.Options(Optional.empty(), Optional.empty(), List.of(), Map.of(), true));
+    }
+
+    private Costs costs() {
+        return market.call(ALICE, "get_costs", new NoParams(), Costs.class);
+    }
+
+    @Test
+    void aTaskWithoutHoursRunsOnAtItsFirstPrice() throws IOException {
+        run(TASK, null);
+        assertThat(shown.toString(UTF_8)).contains("budget of 336.00 USD (168 hours");
+        market.call(
+                SELLER,
+                "set_price",
+                Map.of(
+                        "cluster_id",
+                        1,
+                        "price",
+                        Map.of("model", "H100", "price", 50, "dynamic", false, "spare_nodes", 0)),
+                JsonNode.class);
+        host.pass(HOUR);
+        market.restart();
+        host.pass(2 * HOUR);
+
+        assertThat(host.plan.jobs()).hasSize(1);
+        assertThat(costs().accrued().add(market.billed(ALICE))).isEqualByComparingTo("6");
+        assertThat(costs().accrued()).isPositive();
+    }
+
+    @Test
+    void statedHoursEndTheJob() throws IOException {
+        run("resources: {model: H100, gpus: 1, hours: 1}\ncommand: train\n", null);
+        host.pass(HOUR);
+        assertThat(shown.toString(UTF_8)).contains("the job ends with these hours");
+        assertThat(host.plan.jobs()).isEmpty();
+        assertThat(host.notices()).isEmpty();
+    }
+
+    @Test
+    void theBudgetIsNeverExceededAndCanBeRaisedAfterTheWarning() throws IOException {
+        assertThatThrownBy(() -> run(TASK, "1.99")).hasMessageContaining("budget must cover the 2.00");
+        run(TASK, "3");
+        host.pass(HOUR + HOUR / 6);
+        assertThat(host.notices()).containsExactly("cannot_renew");
+        assertThat(costs().leases().getFirst().warning().orElseThrow())
+                .contains("2027-01-15T13:30:00Z", "budget of 3.00 is used up");
+
+        market.allow(ALICE, 100);
+        market.call(ALICE, "set_renewal", new SetRenewal(1, new BigDecimal("5")), LeaseCost.class);
+        host.pass(6 * HOUR);
+        assertThat(market.lease(ALICE, 1).endS()).isEqualTo(START.getEpochSecond() + 5 * HOUR / 2);
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-5");
+        assertThat(market.held(ALICE)).isZero();
+    }
+
+    @Test
+    void theMonthlyBudgetAndAnotherBuyersReservationStopIt() throws IOException {
+        run(TASK, null);
+        market.call(ALICE, "set_budget", new SetBudget(Optional.of(new BigDecimal("3"))), JsonNode.class);
+        host.pass(HOUR / 2);
+        assertThat(costs().leases().getFirst().warning().orElseThrow()).contains("monthly budget");
+
+        market.call(ALICE, "set_budget", new SetBudget(Optional.empty()), JsonNode.class);
+        market.rent(BOB, h100(8, 1, Tier.STANDARD).from(START.getEpochSecond() + HOUR));
+        host.pass(HOUR / 6);
+        assertThat(costs().leases().getFirst().warning().orElseThrow()).contains("not free");
+        assertThat(host.notices()).containsExactly("cannot_renew");
+    }
+}

@@ -1,0 +1,93 @@
+package org.calx.provider.agent;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.calx.grid.client.RpcException;
+import org.calx.grid.protocol.Storing.DiskPlan;
+import org.calx.grid.protocol.Storing.KeptDisk;
+import org.calx.grid.protocol.Storing.SyncDisks;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Metering;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.Job;
+
+/** Keeps, meters and deletes the disks of buyers' instances. A disk is deleted only when the venue names it. */
+final class InstanceDisks {
+    /** A disk's rent is small, so its usage is reported less often than that of machines. */
+    private static final long METER_EVERY_S = 60;
+
+    private static final long SYNC_EVERY_S = 5;
+    private static final long GB = 1_000_000_000;
+
+    private final Engine engine;
+    private final Link link;
+    private final Meter meter;
+    private List<KeptDisk> kept = List.of();
+    private long syncedS;
+    private long meteredS;
+
+    InstanceDisks(Engine engine, Link link, Meter meter) {
+        this.engine = engine;
+        this.link = link;
+        this.meter = meter;
+    }
+
+    /**
+     * Follows the venue's plan of disks.
+     *
+     * @param hasNewPlan whether there may be a new job, which must not start before its disk is known
+     */
+    void sync(boolean hasNewPlan, long nowS) {
+        if (!hasNewPlan && Math.abs(nowS - syncedS) < SYNC_EVERY_S) {
+            return;
+        }
+        Set<Long> present =
+                engine.disks().stream().map(Engine.StoredDisk::diskId).collect(Collectors.toSet());
+        DiskPlan plan;
+        try {
+            plan = link.rpc()
+                    .call(
+                            "public/grid.agent_sync_disks",
+                            new SyncDisks(link.secret(), List.copyOf(present)),
+                            DiskPlan.class);
+        } catch (RpcException e) {
+            if (!e.isUnknownMethod()) {
+                throw e;
+            }
+            // An older venue has no instances.
+            plan = new DiskPlan(List.of(), List.of());
+        }
+        kept = plan.kept();
+        syncedS = nowS;
+        boolean isDue = Math.abs(nowS - meteredS) >= METER_EVERY_S;
+        meteredS = isDue ? nowS : meteredS;
+        for (KeptDisk disk : kept) {
+            if (isDue && present.contains(disk.diskId())) {
+                List<Slot> slots = List.of(new Slot(disk.node(), disk.sizeGb()));
+                Assignment lease =
+                        new Assignment(disk.leaseId(), "", "", slots, 0, disk.endS(), false, Metering.RESERVATION);
+                meter.reservation(lease, nowS, _ -> Optional.empty());
+            }
+        }
+        plan.deleted().stream()
+                .filter(disk -> engine.deleteDisk(disk.diskId()))
+                .forEach(disk -> meter.close(disk.leaseId(), nowS));
+    }
+
+    /** The disk that a job runs on, if it has one. */
+    Optional<KeptDisk> of(long jobId) {
+        return kept.stream()
+                .filter(disk -> disk.jobId().equals(Optional.of(jobId)))
+                .findFirst();
+    }
+
+    /** {@link Engine#submit} on a disk, once that is paid for. */
+    boolean submit(Assignment lease, Job job, String image, KeptDisk disk) {
+        return disk.isPaid()
+                && engine.submit(
+                        lease, job, image, new Engine.DiskOrder(disk.diskId(), disk.sizeGb() * GB, disk.mustExist()));
+    }
+}

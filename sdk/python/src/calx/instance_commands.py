@@ -1,0 +1,228 @@
+"""The commands of `calx-compute` for instances and renewals. They print what `calx compute` prints."""
+
+import argparse
+import json
+import os
+import re
+import sys
+from collections.abc import Callable, Sequence
+from decimal import Decimal, InvalidOperation
+from typing import Any
+
+from calx.api import grid
+from calx.client import Client
+from calx.errors import CalxError
+from calx.instances import Instances, minute
+from calx.renting import allow
+
+COMMANDS = ("start", "stop", "delete", "instances", "templates", "renew")
+_GONE = ("failed", "expired", "deleted")
+_SPEC = ["template", "image", "tier", "region", "disk_gb", "keep_days", "ports", "budget", "idle_minutes"]
+
+
+def target(text: str) -> int | str:
+    """An argument that is the number of a lease or job, or else an instance's name."""
+    return int(text) if re.fullmatch(r"[+-]?\d+", text) else text
+
+
+def amount(text: str) -> Decimal:
+    """An argument that is an amount of money."""
+    try:
+        if (value := Decimal(text)).is_finite():
+            return value
+    except InvalidOperation:
+        pass
+    raise ValueError(text)
+
+
+def add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
+    """Declares the commands with the function that adds one."""
+    start = add("start", "show the price, ask, and create an instance, or start it again with its disk")
+    start("--image", help="the OCI image of a new instance")
+    start("--template", help="a template, such as pytorch, jupyter or vllm")
+    start("--gpus", metavar="MODEL:N", help="GPUs, such as H100:1")
+    start("--cores", type=int, help="CPU cores, in place of GPUs")
+    start("--disk", type=int, dest="disk_gb", metavar="GB", help="the size of a new disk")
+    start("--budget", type=amount, help="the most that the machines cost until it stops (default: a week's rent)")
+    start("--max-price", type=amount, help="highest price of a GPU-hour or core-hour")
+    start("--tier", type=str.lower, help="standard or spot")
+    start("--region", help="only this region")
+    start("--command", dest="script", help="a shell script that runs at each start; its end stops the instance")
+    start("--port", type=int, action="append", dest="ports", help="a port that gets a URL")
+    start("--env", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
+    start("--autostop", type=int, dest="idle_minutes", help="stop it after so many minutes without a connection")
+    start("--wait", action="store_true", help="if its node is taken or offline, start as soon as it is free")
+    start("--files-only", action="store_true", help="start it for an hour without GPUs, to get at its files")
+    start("--detach", action="store_true", help="return before it runs")
+    stop = add("stop", "end the bill for an instance's machines, without a fee, and keep its disk")
+    delete = add("delete", "ask, and delete an instance with its disk")
+    instances = add("instances", "list your instances with their cost so far, or show one")
+    instances("name", nargs="?")
+    renew = add("renew", "let a lease renew by the hour while it has a job, or change its budget", "lease")
+    renew("--budget", type=amount, required=True, help="the most that the whole lease costs; 0 ends its renewal")
+    for command in (start, stop):
+        command("--keep-days", type=int, help="how long the disk is kept after a stop")
+    for command in (start, stop, delete):
+        command("name")
+        command("--yes", "-y", action="store_true", help="do not ask")
+    for command in (start, stop, delete, instances, renew, add("templates", "list the templates for instances")):
+        command("--json", action="store_true", help="print the result as JSON")
+
+
+def lease_of(client: Client, given: int | str) -> int:
+    """The lease that an argument names: by its number, or by the instance that runs on it."""
+    return given if isinstance(given, int) else _instances(client).running_lease(given)
+
+
+def call(client: Client, options: argparse.Namespace, confirm: Callable[[Sequence[str]], bool]) -> None:
+    """Runs one of `COMMANDS`."""
+    result, text = _result(client, options, confirm)
+    print(json.dumps(result, indent=2, default=str) if options.json else text)
+
+
+def _result(
+    client: Client, options: argparse.Namespace, confirm: Callable[[Sequence[str]], bool]
+) -> tuple[object, str]:
+    instances = _instances(client)
+    match options.command:
+        case "start":
+            view = instances.start(
+                options.name,
+                max_price=options.max_price,
+                wait=options.wait,
+                detach=options.detach,
+                confirm=lambda quote: confirm(_offer(options.name, quote, _currency(client))),
+                **_spec(options),
+            )
+        case "stop":
+            if options.keep_days is not None:
+                total = _money(instances.get(options.name)["disk_per_day"] * options.keep_days)
+                kept = f"The disk of {options.name} is kept for {options.keep_days} days from now"
+                confirm([f"{kept}, for at most {total} {_currency(client)}, and then deleted"])
+            view = instances.stop(options.name, options.keep_days)
+        case "delete":
+            if instances.get(options.name)["state"] not in _GONE:
+                confirm([f"This deletes {options.name} with all files on its disk."])
+            return instances.delete(options.name), f"{options.name} is deleted"
+        case "templates":
+            templates = client.send(grid.get_templates())
+            rows = [[each["name"], each["image"], each["description"]] for each in templates]
+            return {"templates": templates}, _table("TEMPLATE,IMAGE,DESCRIPTION", rows)
+        case "renew":
+            return _renew(client, lease_of(client, options.lease), options.budget)
+        case _ if options.name:
+            view = instances.get(options.name)
+        case _:
+            views = client.send(grid.get_instances())
+            return {"instances": views}, _tabulate(views) if views else "No instances."
+    return view, _tabulate([view])
+
+
+def _instances(client: Client) -> Instances:
+    def progress(view: grid.InstanceView) -> None:
+        print(_line(f"{view['name']} is {view['state']}: {view['message']}"), file=sys.stderr)
+
+    return Instances(client, progress)
+
+
+def _currency(client: Client) -> str:
+    return client.send(grid.get_info())["currency"]
+
+
+def _renew(client: Client, lease_id: int, budget: Decimal) -> tuple[object, str]:
+    cost = client.send(grid.set_renewal(lease_id=lease_id, budget=budget))
+    allow(client, Decimal(0))
+    if "renewal" not in cost:
+        return cost, f"lease {lease_id} does not renew"
+    terms = cost["renewal"]
+    return cost, (
+        f"lease {lease_id} renews at {_money(terms['price'])} each per hour while it has a job, "
+        f"up to {_money(terms['budget'])} in all ({terms['hours']} hours)"
+    )
+
+
+def _spec(options: argparse.Namespace) -> dict[str, Any]:
+    spec = {name: vars(options)[name] for name in _SPEC} | {"command": options.script}
+    if options.gpus is not None and (options.cores is not None or not re.fullmatch(r"[\w.-]+(:\d+)?", options.gpus)):
+        raise CalxError("give either --gpus MODEL:N, such as H100:1, or --cores N")
+    if machines := options.gpus if options.cores is None else f"CPU:{options.cores}":
+        model, _, count = machines.partition(":")
+        spec |= {"model": model, "gpus": int(count or 1)}
+    names = [variable for variable in options.env if "=" not in variable]
+    for name in names:
+        if name not in os.environ:
+            raise CalxError(f"--env {name}: this shell has no such variable; export it first")
+    spec["env"] = dict(variable.split("=", 1) for variable in options.env if "=" in variable)
+    spec["secrets"] = {name: os.environ[name] for name in names}
+    spec["files_only"] = options.files_only
+    return {name: value for name, value in spec.items() if value is not None}
+
+
+def limit(budget: Decimal, hours: Decimal, currency: str) -> str:
+    """What ends a lease that renews."""
+    return (
+        f"Limit: it renews by the hour up to a budget of {_money(budget)} {currency} ({Decimal(hours).normalize():f} "
+        "hours; --budget changes it), while your cash lasts and the provider offers the node"
+    )
+
+
+def _offer(name: str, quote: grid.InstanceQuote, currency: str) -> list[str]:
+    network = "" if quote["has_network"] else ", without internet access"
+    lines = [f"{name}: {quote['image']} at {_provider(quote)} in {quote['region']}{network}"]
+    if quote["gpus"] == 0:
+        lines.append("Machines: none. It runs for an hour, free, to get at its files")
+    else:
+        later = quote["renewal_price"]
+        lines.append(
+            f"Machines: {quote['gpus']} x {quote['model']} at {_money(quote['price'])} {currency} each per hour"
+            + ("" if later == quote["price"] else f" ({_money(later)} after the first)")
+            + " while it runs; stopping is free"
+        )
+        lines.append(limit(quote["budget"], quote["hours"], currency))
+    lines.append(
+        f"Disk: {quote['disk_gb']} GB at {_money(quote['disk_per_day'])} {currency} a day, running or stopped; "
+        f"kept for {quote['keep_days']} days after a stop, then deleted"
+    )
+    if "offer_end_s" in quote:
+        end = minute(quote["offer_end_s"])
+        lines.append(f"The provider's offer ends at {end}: nothing runs or is added beyond that")
+    lines.append(f"Held now: {_money(quote['held'])} {currency}")
+    return lines + ([f"It waits: {quote['obstacle']}"] if "obstacle" in quote else [])
+
+
+def _tabulate(views: Sequence[grid.InstanceView]) -> str:
+    rows = [
+        [
+            view["name"],
+            view["state"],
+            "files only" if view["files_only"] else f"{view['gpus']} x {view['model']}",
+            _money(view["price"]),
+            f"{view['disk_gb']} GB",
+            _money(view["disk_per_day"]),
+            "-" if view["state"] in _GONE or "lease_id" in view else minute(view["kept_until_s"]),
+            _money(view["cost"]),
+            _provider(view),
+        ]
+        for view in views
+    ]
+    table = _table("INSTANCE,STATE,MACHINES,PRICE,DISK,DISK A DAY,KEPT UNTIL,COST SO FAR,PROVIDER", rows)
+    return "\n".join([table, *(_line(f"{view['name']}: {view['message']}") for view in views if "message" in view)])
+
+
+def _table(header: str, rows: Sequence[Sequence[str]]) -> str:
+    cells = [header.split(","), *([_line(cell) for cell in row] for row in rows)]
+    widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
+    return "\n".join("  ".join(map(str.ljust, row, widths)).rstrip() for row in cells)
+
+
+def _provider(machines: grid.InstanceQuote | grid.InstanceView) -> str:
+    return machines["provider"] + (" (simulated)" if machines["simulated"] else "")
+
+
+def _money(value: Decimal) -> str:
+    whole, _, fraction = f"{Decimal(value):f}".partition(".")
+    return f"{whole}.{fraction.rstrip('0'):0<2}"
+
+
+def _line(text: str) -> str:
+    return re.sub(r"[\x00-\x1f\x7f-\x9f]", " ", text)

@@ -1,0 +1,116 @@
+"""Instances: named containers whose disks outlive their leases."""
+
+import secrets
+import time
+from collections.abc import Callable
+from decimal import Decimal
+from typing import Any
+
+from calx.api import grid
+from calx.client import Client
+from calx.errors import CalxError
+from calx.renting import allow
+
+_POLL_S = 0.2
+_MAX_ALLOWANCE_ROUNDS = 8
+_UP = ("waiting", "starting", "running")
+_HOUR_S = 3_600
+_DAY_S = 86_400
+
+
+class Instances:
+    """A buyer's instances. `progress` gets an instance whenever the reason for which it is not running yet changes."""
+
+    def __init__(self, client: Client, progress: Callable[[grid.InstanceView], None] = lambda _: None) -> None:
+        self._client = client
+        self._progress = progress
+
+    def start(
+        self,
+        name: str,
+        *,
+        max_price: Decimal | None = None,
+        wait: bool = False,
+        detach: bool = False,
+        confirm: Callable[[grid.InstanceQuote], bool] = lambda _: True,
+        **spec: Any,
+    ) -> grid.InstanceView:
+        """Creates an instance or starts it again, and returns it once it runs.
+
+        `spec` holds the parameters of `get_instance_quote`, such as `image`, `model` and `gpus`. With `wait` it waits
+        for a node that is taken, and with `detach` it returns once the money is held.
+        """
+        quote = self._client.send(grid.get_instance_quote(name=name, **spec))
+        if "obstacle" in quote and not wait:
+            files = "" if spec.get("files_only") else ", or --files-only to get at its files without the machines"
+            raise CalxError(
+                f"{name} cannot start now: {quote['obstacle']}. Pass --wait to start it as soon as it can{files}"
+            )
+        if not confirm(quote):
+            raise CalxError("nothing was done")
+        limits: dict[str, Any] = {
+            "max_price": quote["price"] if max_price is None else max_price,
+            "max_disk_per_day": quote["disk_per_day"],
+            "is_waiting": wait,
+        }
+        for _ in range(_MAX_ALLOWANCE_ROUNDS):
+            allow(self._client, quote["allowance"])
+            view = self._client.send(grid.start_instance(request_id=secrets.token_hex(8), name=name, **limits, **spec))
+            view = self._await(view, lambda each: detach and not self._is_pending(each))
+            if view["state"] in _UP:
+                allow(self._client, Decimal(0))
+                return view
+            if "has not allowed this service" not in view.get("message", ""):
+                break
+        logs = f"; calx-compute logs {view['job_id']} prints its output" if "job_id" in view else ""
+        raise CalxError(f"{name} is not running: {view.get('message', 'it was stopped')}{logs}")
+
+    def get(self, name: str) -> grid.InstanceView:
+        """An instance as it is now."""
+        return self._client.send(grid.get_instance(name=name))
+
+    def running_lease(self, name: str) -> int:
+        """The lease of an instance, once it has started. Raises `CalxError` if it is not running."""
+        view = self._await(self.get(name), lambda each: each["state"] == "waiting")
+        if view["state"] != "running":
+            why = f": {view['message']}" if "message" in view else ""
+            advice = f"; calx-compute start {name} starts it" if view["state"] == "stopped" else ""
+            raise CalxError(f"{name} is {view['state']}{why}{advice}")
+        return view["lease_id"]
+
+    def stop(self, name: str, keep_days: int | None = None) -> grid.InstanceView:
+        """Ends the bill for its machines. `keep_days` keeps its disk that long from now, also if it is stopped."""
+        if keep_days is None:
+            return self._client.send(grid.stop_instance(name=name))
+        allow(self._client, self.get(name)["disk_per_day"] * keep_days)
+        lease_id = self._client.send(grid.stop_instance(name=name, keep_days=keep_days))["disk_lease_id"]
+        while (disk := self._client.send(grid.get_lease(lease_id=lease_id)))["extending"]:
+            time.sleep(_POLL_S)
+        if disk["end_s"] < self._client.send(grid.get_info())["now_s"] + keep_days * _DAY_S - _HOUR_S:
+            raise CalxError(
+                f"{name} is stopped, and its disk is kept only until {minute(disk['end_s'])}: "
+                + disk["notes"][-1]["text"]
+            )
+        return self.get(name)
+
+    def delete(self, name: str) -> grid.InstanceView:
+        """Stops an instance and deletes its disk."""
+        return self._client.send(grid.delete_instance(name=name))
+
+    def _is_pending(self, view: grid.InstanceView) -> bool:
+        return "lease_id" in view and self._client.send(grid.get_lease(lease_id=view["lease_id"]))["state"] == "pending"
+
+    def _await(self, view: grid.InstanceView, is_enough: Callable[[grid.InstanceView], bool]) -> grid.InstanceView:
+        shown = None
+        while view["state"] in ("waiting", "starting") and not is_enough(view):
+            if view.get("message", shown) != shown:
+                shown = view["message"]
+                self._progress(view)
+            time.sleep(_POLL_S)
+            view = self.get(view["name"])
+        return view
+
+
+def minute(epoch_s: int) -> str:
+    """A time in UTC, to the minute."""
+    return time.strftime("%Y-%m-%dT%H:%MZ", time.gmtime(epoch_s))

@@ -1,0 +1,103 @@
+"""The API keys that `login` has stored. `calx compute` uses the same file. A key goes only to its own venue."""
+
+import getpass
+import json
+import os
+import re
+import sys
+import tempfile
+from pathlib import Path
+from typing import Any
+
+from calx.api import grid
+from calx.client import Client
+from calx.errors import CalxError
+
+_LOCAL_URL = "http://127.0.0.1:8080"
+
+
+def default_url() -> str:
+    """`CALX_URL`, or the venue of the latest login. An exported key is not meant for that venue."""
+    if "CALX_URL" in os.environ:
+        return os.environ["CALX_URL"]
+    return _LOCAL_URL if "CLIENT_ID" in os.environ else _read().get("url") or _LOCAL_URL
+
+
+def key(url: str) -> tuple[str | None, str | None]:
+    """The client id and secret for a venue: those of the environment, or else the stored ones."""
+    if "CLIENT_ID" in os.environ:
+        return os.environ["CLIENT_ID"], os.environ.get("CLIENT_SECRET")
+    stored = _read()["keys"].get(_normal(url), {})
+    return stored.get("client_id"), stored.get("client_secret")
+
+
+def log_in(url: str) -> str:
+    """Asks for a key unless one is exported, tries it and stores it. Returns what to tell the user."""
+    venue, logins = _normal(url), _read()
+    with Client(venue) as client:
+        client.send(grid.get_info())
+    if "CLIENT_ID" in os.environ and "CLIENT_SECRET" in os.environ:
+        client_id, secret = os.environ["CLIENT_ID"], os.environ["CLIENT_SECRET"]
+    else:
+        print(f"Sign in at {venue}/#security/keys and create an API key that may trade.", file=sys.stderr)
+        client_id, secret = _ask("Client ID: ", False), _ask("Client secret: ", True)
+    with Client(venue, client_id, secret) as client:
+        client.send(grid.get_spending())
+    _write({"url": venue, "keys": logins["keys"] | {venue: {"client_id": client_id, "client_secret": secret}}})
+    return f"Logged in to {venue}. The key is in {_file()}, which only you can read."
+
+
+def log_out(url: str | None) -> str:
+    """Removes the key of a venue, or of the latest login. Returns what to tell the user."""
+    logins = _read()
+    venue = _normal(url or logins.get("url") or "")
+    if venue not in logins["keys"]:
+        others = ", ".join(logins["keys"])
+        raise CalxError(f"name one of your logins: {others}" if others else "you are not logged in")
+    del logins["keys"][venue]
+    if logins.get("url") == venue:
+        del logins["url"]
+    _write(logins)
+    return f"Logged out. The key stays valid until you revoke it at {venue}/#security/keys"
+
+
+def _ask(prompt: str, is_secret: bool) -> str:
+    if is_secret and sys.stdin.isatty():
+        line = getpass.getpass(prompt)
+    else:
+        print(prompt, end="", file=sys.stderr, flush=True)
+        line = sys.stdin.readline()
+    if not line.strip():
+        raise CalxError("not logged in: give the key's client ID and its secret")
+    return line.strip()
+
+
+def _normal(url: str) -> str:
+    return re.sub(r"/*(#.*)?$", "", url.strip(), count=1)
+
+
+def _file() -> Path:
+    return Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config") / "calx" / "login.json"
+
+
+def _read() -> dict[str, Any]:
+    try:
+        logins: dict[str, Any] = json.loads(_file().read_bytes())
+        if all({"client_id", "client_secret"} <= stored.keys() for stored in logins["keys"].values()):
+            return logins
+    except FileNotFoundError:
+        return {"keys": {}}
+    except (OSError, ValueError, KeyError, TypeError, AttributeError):
+        pass
+    raise CalxError(f"cannot read the login in {_file()}; delete it, and log in again")
+
+
+def _write(logins: dict[str, Any]) -> None:
+    if not logins["keys"]:
+        _file().unlink(missing_ok=True)
+        return
+    _file().parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    # A temporary file is created for its owner alone.
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=_file().parent, delete=False) as out:
+        json.dump(logins, out)
+    Path(out.name).replace(_file())

@@ -1,0 +1,118 @@
+#!/bin/bash
+# A buyer works in an instance on the venue that `calx init` makes, behind the nginx of docs/compute/serve.md without its TLS: on the
+# page, in Jupyter and with both command lines, through a crash of the agent, a loss of the container and a restart of the venue.
+#
+#   instance.sh [SHOTDIR]
+#
+# Needs what rig.sh and stock-image.sh do, nginx, Chromium, the built page, and a $PYTHON with pip and the package websockets.
+shots=${1:+$(realpath "$1")}
+# shellcheck source=testing/compute/rig.sh
+. "$(dirname "$0")/rig.sh"
+
+python=${PYTHON:-python3}
+wheels=/var/cache/calx-tests/wheels
+# Instances cannot reach a private package mirror, so the packages are copied in.
+[ -e $wheels ] || $python -m pip -q download --only-binary=:all: --python-version 3.12 -d $wheels jupyterlab tqdm
+front=$((port + 2)) relay=$((port + 3)) image=$registry/stock:1
+say() { echo "$SECONDS s: $*"; }
+
+mkdir bin
+export XDG_CONFIG_HOME=$dir/config PYTHONPATH=$root/sdk/python/src PATH=$dir/bin:$PATH
+printf '#!/bin/sh\nexec env -u CLIENT_ID -u CLIENT_SECRET -u CALX_URL %s "$@"\n' "$root/calx compute" >bin/java-buyer
+printf '#!/bin/sh\nexec env -u CLIENT_ID -u CLIENT_SECRET -u CALX_URL %s "$@"\n' "$python -m calx.compute" >bin/python-buyer
+chmod +x bin/*
+start registry "$root/testing/compute/stock-image.sh" $((port + 1))
+
+calx init venue --http "$port" --port $((port + 10)) >init.log
+# The manual's settings for a proxy.
+cat >>venue/venue.conf <<END
+services.grid { endpoint-url = "http://*.apps.localhost:$front", relay-address = "127.0.0.1:$relay" }
+END
+{
+  echo "daemon off; master_process off; pid nginx.pid; error_log stderr; events {} http { access_log off;"
+  for temp in client_body proxy fastcgi uwsgi scgi; do echo "${temp}_temp_path $dir/nginx-$temp;"; done
+  # shellcheck disable=SC2016
+  sed -n '/^```nginx/,/^```$/p' "$root/docs/compute/serve.md" | sed "/\`\`\`/d; /ssl_cert/d; s/443 ssl/127.0.0.1:$front/; s/:9001/:$relay/;
+    s/:8080/:$port/; s/venue.example/localhost/; s/apps.example/apps.localhost/"
+  echo '}'
+} >nginx.conf
+start nginx nginx -p "$dir" -e stderr -c nginx.conf
+export CALX_URL=http://localhost:$front
+up() { start venue "$root/calx" up venue && venue=${daemons[0]} && await curl -f "$CALX_URL/api/v2/public/grid.get_info"; }
+up
+open_account seller
+seller_id=$CLIENT_ID seller_secret=$CLIENT_SECRET
+open_account buyer
+ssh-keygen -q -t ed25519 -N '' -f key
+await curl -f "http://$registry/v2/stock/tags/list"
+start_provider --cores 2 --
+agent=${daemons[0]}
+say "the provider has joined"
+
+link=$(calx operate user invite --name buyer@example.com --role admin --account "$account" --dir venue | grep -o '#[^ ]*')
+node "$root/ui/e2e/instance.mjs" "$CALX_URL/$link" "$image" $wheels ${shots:+"$shots"}
+[ "$(stat -c %a config/calx/login.json)" = 600 ]
+python-buyer ssh-config box -i key >python.conf
+java-buyer ssh-config box -i key >java.conf
+in_box() { env -u CLIENT_ID -u CLIENT_SECRET -u CALX_URL ssh -n -F "$1.conf" calx-box "$2"; }
+box='private/grid.get_instance?name=box'
+
+in_box java 'setsid sleep 86399 >/dev/null 2>&1 </dev/null &'
+kill -9 "$agent"
+start agent "$root/calx" provider run --dir agent --vacate
+agent=${daemons[0]}
+await in_box python "grep -l 86399 /proc/[0-9]*/cmdline | wc -l | grep -v '^[01]\$'"
+say "its processes outlive a crash of the agent"
+
+# As a power cut leaves it: neither agent nor container.
+job=$(api "$box" | jq .job_id)
+kill -9 "$agent"
+for file in agent/leases/*/calx-*-"$job"-1/*pid*; do kill -9 "$(grep -o '[0-9]*' "$file" | head -n 1)" 2>/dev/null || true; done
+start agent "$root/calx" provider run --dir agent --vacate
+await holds "private/grid.get_job?job_id=$job" '.job.attempt == 2 and .job.state == "running"'
+[ "$(in_box python 'cat answer')" = 42 ]
+say "it comes back with its disk after its container was lost"
+
+python-buyer stop box >/dev/null
+await holds public/grid.get_prices '.[0].available == 2'
+taken=$(python-buyer rent --model CPU --cores 2 --hours 0.1 --yes 2>/dev/null | jq .lease_id)
+if python-buyer start box --yes 2>run.log; then exit 1; fi
+grep -q 'has 0 CPU free' run.log
+java-buyer start box --files-only --yes >/dev/null 2>run.log
+python-buyer cp -i key box:answer fetched && [ "$(cat fetched)" = 42 ]
+python-buyer stop box >/dev/null
+python-buyer release "$taken" --yes >/dev/null 2>&1
+say "its files are in reach while its cores are taken"
+
+summary='private/get_account_summary?currency=USD'
+agree() {
+  billed=$(python-buyer bill | awk -F, 'NR > 1 { sum += $1 } END { printf "%.6f", sum }')
+  held=$(api private/grid.get_leases | jq '[.leases[].held] | add')
+  holds "$summary" "(1000 - .balance - $billed | fabs) < 1e-7" && as_seller holds "$summary" "(.balance - 1000 - $billed | fabs) < 1e-7" &&
+    holds private/calx.get_holds "([.[].held] | add) - $held | fabs < 1e-7"
+}
+await agree
+holds private/grid.get_costs '.accrued > 0' >/dev/null
+say "within the dispute window the bill and both ledgers have $billed, and $held is held"
+
+# Six hours are too long to wait for. Both commands are given while the venue is down.
+kill "$venue" && wait "$venue" || true
+echo 'services.grid.dispute-window = 0s' >>venue/venue.conf
+python-buyer start box --wait --yes >/dev/null 2>run.log &
+waiting=($!)
+java-buyer instances >/dev/null 2>job.log &
+waiting+=($!)
+up
+for pid in "${waiting[@]}"; do wait "$pid"; done
+[ "$(in_box java 'tqdm --version >/dev/null && cat /etc/note')" = kept ]
+java-buyer stop box >/dev/null
+await sh -c '[ "$(java-buyer instances)" = "$(python-buyer instances)" ]'
+disk=$(api "$box" | jq .disk_lease_id)
+java-buyer delete box --yes 2>/dev/null
+await holds "private/grid.get_lease?lease_id=$disk" '.state == "settled" and .billed > 0'
+await agree
+python-buyer bill 2>/dev/null | grep -q GB-Hours
+[ -z "$(find agent -path '*disks/*' -name '*.img')" ]
+python-buyer logout >/dev/null
+[ ! -e config/calx/login.json ]
+say "the disk is deleted and paid; the bill and both ledgers have $billed"

@@ -1,0 +1,25 @@
+import { Facts, Note, Time } from '../../kit';
+import { useInstances, type InstanceQuote } from './useInstances';
+
+/** What starting an instance costs, and what limits it. */
+export function InstanceTerms({ quote, currency }: { quote: InstanceQuote; currency: string }) {
+  const { t, i, amount, provider, format } = useInstances(currency);
+  const later = quote.renewal_price === quote.price ? '' : i.renewedCost(amount(quote.renewal_price * quote.gpus));
+  const hasMachines = quote.gpus > 0;
+  return (
+    <>
+      <Facts
+        items={[
+          [t.provider, `${provider(quote)}, ${quote.region}`],
+          [`${quote.gpus} × ${quote.model}`, hasMachines && i.machinesCost(amount(quote.price * quote.gpus)) + later],
+          [i.limit, hasMachines && i.limitIs(amount(quote.budget), format.decimal(Math.floor(quote.hours), 0))],
+          [i.disk, i.diskCost(quote.disk_gb, amount(quote.disk_per_day))],
+          [i.afterStop, i.kept(quote.keep_days)],
+          [i.offerEnds, quote.offer_end_s !== undefined && <Time key="end" s={quote.offer_end_s} />],
+          [i.heldNow, amount(quote.held)],
+        ]}
+      />
+      {!quote.has_network && <Note>{i.noNetwork}</Note>}
+    </>
+  );
+}

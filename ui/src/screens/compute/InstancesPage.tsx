@@ -1,0 +1,85 @@
+import { Body, Code, Columns, Empty, Loaded, Page, Panel, Stack, usePolled } from '../../kit';
+import css from './compute.module.css';
+import { InstanceCard, useEndpoints } from './InstanceCard';
+import { JobOutput } from './Jobs';
+import { NewInstance } from './NewInstance';
+import { hasDisk, useInstances, type Instance } from './useInstances';
+
+/** The buyer's instances, beside the form that starts a new one. */
+export function InstancesPage({ currency }: { currency: string }) {
+  const { t, i } = useInstances(currency);
+  const answer = usePolled<Instance[]>('private/grid.get_instances');
+  const cards = (instances: Instance[]) =>
+    instances.toReversed().map((each) => <InstanceCard key={each.name} instance={each} currency={currency} />);
+  return (
+    <Page {...t.pages.instances}>
+      <Columns>
+        <Stack>
+          <Loaded answer={answer}>
+            {(instances) =>
+              instances.length > 0 ? (
+                cards(instances)
+              ) : (
+                <Panel title={t.pages.instances.title}>
+                  <Empty>{i.none}</Empty>
+                </Panel>
+              )
+            }
+          </Loaded>
+        </Stack>
+        <NewInstance taken={answer.value?.filter(hasDisk).map(({ name }) => name) ?? []} currency={currency} />
+      </Columns>
+    </Page>
+  );
+}
+
+/** One instance, with its output and how to connect. */
+export function InstancePage({ name, currency }: { name: string; currency: string }) {
+  const { t, l } = useInstances(currency);
+  const answer = usePolled<Instance>('private/grid.get_instance', { name });
+  return (
+    <Page title={name} back={{ href: '#compute/instances', text: t.pages.instances.title }}>
+      <Loaded answer={answer}>
+        {(instance) => (
+          <>
+            <Columns>
+              <InstanceCard instance={instance} currency={currency} isOwnPage />
+              {hasDisk(instance) && <Connect instance={instance} />}
+            </Columns>
+            {instance.job_id !== undefined && (
+              <Panel title={l.output}>
+                <Body>
+                  <JobOutput key={instance.job_id} jobId={instance.job_id} />
+                </Body>
+              </Panel>
+            )}
+          </>
+        )}
+      </Loaded>
+    </Page>
+  );
+}
+
+function Connect({ instance }: { instance: Instance }) {
+  const { i, l } = useInstances('');
+  const endpoints = useEndpoints(instance);
+  const ways: [string, string][] = [
+    [i.logIn, `calx compute login ${window.location.origin}`],
+    [i.shell, `calx compute ssh ${instance.name}`],
+    [i.copy, `calx compute cp data.csv ${instance.name}:`],
+    ...endpoints.map(({ port, url }): [string, string] => [i.url(port), url]),
+    ...endpoints.slice(0, 1).map(({ token }): [string, string] => [i.token, token]),
+  ];
+  return (
+    <Panel title={l.connect} actions={<a href="/docs/compute/instances.html">{l.setUp}</a>}>
+      <Body>
+        {ways.map(([text, command]) => (
+          <div key={text} className={css.way}>
+            <span className="muted">{text}</span>
+            <Code>{command}</Code>
+          </div>
+        ))}
+      </Body>
+    </Panel>
+  );
+}

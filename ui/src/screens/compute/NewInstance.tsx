@@ -1,0 +1,104 @@
+import { useState } from 'react';
+import { readDecimal, readWhole } from '../../format/readNumber';
+import { Form, Note, ONCE, Panel, Segmented, usePolled } from '../../kit';
+import { useTranslated } from '../../sections/section';
+import { InstanceTerms } from './InstanceTerms';
+import type { Offer } from './types';
+import { useInstances, type InstanceQuote, type Template } from './useInstances';
+
+const DESCRIPTIONS = {
+  en: (template: Template) => template.description,
+  zh: (template: Template) => template.description_zh ?? template.description,
+};
+
+function freeName(stem: string, taken: string[]) {
+  let name = stem;
+  for (let count = 2; taken.includes(name); count++) name = `${stem}-${count}`;
+  return name;
+}
+
+/** Quotes a template as its form is typed, and starts it. `taken` are the names of the instances that have a disk. */
+export function NewInstance({ taken, currency }: { taken: string[]; currency: string }) {
+  const { t, i, start, mayTrade } = useInstances(currency);
+  const describe = useTranslated(DESCRIPTIONS);
+  const templates = usePolled<Template[]>('public/grid.get_templates', {}, ONCE).value ?? [];
+  const models = [...new Set(usePolled<Offer[]>('public/grid.get_prices').value?.map(({ model }) => model))];
+  const [chosen, setChosen] = useState<string>();
+  const [typed, setTyped] = useState<Partial<Record<string, string>>>({});
+  const template = templates.find(({ name }) => name === chosen) ?? templates[0];
+  const variables = Object.entries(template?.env ?? {});
+
+  const defaults: Record<string, string> = {
+    name: freeName(template?.name ?? 'box', taken),
+    image: template?.image ?? '',
+    model: models.includes('H100') ? 'H100' : (models[0] ?? ''),
+    gpus: '1',
+    disk: String(template?.disk_gb ?? 20),
+    days: '7',
+    ...Object.fromEntries(variables.map(([name, value]) => [`env.${name}`, value])),
+  };
+  const text = (name: string) => typed[name] ?? defaults[name] ?? '';
+  const field = (name: string, label: string) => ({
+    name,
+    label,
+    value: text(name),
+    onChange: (value: string) => setTyped((old) => ({ ...old, [name]: value })),
+  });
+  const required = {
+    name: text('name').trim(),
+    image: text('image').trim(),
+    model: text('model'),
+    gpus: readWhole(text('gpus')),
+    disk_gb: readWhole(text('disk')),
+    keep_days: readWhole(text('days')),
+  };
+  const budget = text('budget').trim() ? readDecimal(text('budget')) : undefined;
+  const env = Object.fromEntries(variables.map(([name]) => [name, text(`env.${name}`)]));
+  const isTaken = taken.includes(required.name);
+  const isComplete = Object.values(required).every(Boolean) && budget !== null;
+  const spec = isComplete && !isTaken ? { ...required, template: template?.name, budget, env } : null;
+  const { value: quote, error } = usePolled<InstanceQuote>('private/grid.get_instance_quote', spec);
+
+  const choose = (name: string) => {
+    setChosen(name);
+    setTyped(({ model, gpus }) => ({ model, gpus }));
+  };
+  const top = template && (
+    <>
+      <Segmented
+        label={i.template}
+        value={template.name}
+        onChange={choose}
+        options={templates.map(({ name, title }) => ({ value: name, text: title }))}
+      />
+      <Note>{describe(template)}</Note>
+    </>
+  );
+  return (
+    <Panel title={i.create}>
+      <Form
+        top={top}
+        fields={[
+          { ...field('name', i.name), hint: i.nameHint, wide: true },
+          { ...field('image', i.image), wide: true },
+          ...variables.map(([name]) => ({ ...field(`env.${name}`, name), wide: true, required: false })),
+          { ...field('model', t.model), options: Object.fromEntries(models.map((name) => [name, name])) },
+          { ...field('gpus', t.gpus), inputMode: 'numeric' },
+          { ...field('disk', i.diskGb), inputMode: 'numeric' },
+          { ...field('days', i.keepDays), inputMode: 'numeric' },
+          { ...field('budget', i.budget), hint: i.budgetHint, required: false, wide: true },
+        ]}
+        submit={i.startNamed(required.name)}
+        disabled={!quote || !mayTrade}
+        onSubmit={async () => spec && quote && start(spec, quote)}
+        onDone={() => setTyped((old) => ({ ...old, name: undefined }))}
+      >
+        {quote ? (
+          <InstanceTerms quote={quote} currency={currency} />
+        ) : (
+          <output>{isTaken ? i.nameTaken : (error ?? (spec ? t.quoting : i.incomplete))}</output>
+        )}
+      </Form>
+    </Panel>
+  );
+}

@@ -1,0 +1,80 @@
+import { requestId } from '../../kit';
+import { useTranslated } from '../../sections/section';
+import { INSTANCE_TEXTS } from './instanceTexts';
+import type { Provided } from './types';
+import { useGrid } from './useGrid';
+
+export interface Template {
+  name: string;
+  title: string;
+  description: string;
+  description_zh?: string;
+  image: string;
+  env?: Record<string, string>;
+  disk_gb: number;
+}
+
+interface Terms extends Provided {
+  region: string;
+  image: string;
+  model: string;
+  gpus: number;
+  price: number;
+  budget: number;
+  disk_gb: number;
+  disk_per_day: number;
+  keep_days: number;
+}
+
+export interface InstanceQuote extends Terms {
+  has_network: boolean;
+  renewal_price: number;
+  hours: number;
+  offer_end_s?: number;
+  held: number;
+  allowance: number;
+  obstacle?: string;
+}
+
+export interface Instance extends Terms {
+  name: string;
+  state: keyof typeof INSTANCE_TEXTS.en.states;
+  message?: string;
+  files_only: boolean;
+  lease_id?: number;
+  job_id?: number;
+  ports: number[];
+  kept_until_s: number;
+  cost: number;
+}
+
+export interface Endpoint {
+  kind: string;
+  port: number;
+  url: string;
+  token: string;
+  link?: string;
+}
+
+export const hasDisk = ({ state }: Instance) => state !== 'failed' && state !== 'expired';
+
+/** The section's helpers, with the instances' words as `i`. */
+export function useInstances(currency: string) {
+  const grid = useGrid();
+  return {
+    ...grid,
+    i: useTranslated(INSTANCE_TEXTS),
+    amount: (value: number) => `${grid.price(value)} ${currency}`,
+    /** Starts an instance at no more than the prices that were shown. */
+    start: async (spec: object, quote: InstanceQuote) => {
+      await grid.allow(quote.allowance);
+      return grid.call<Instance>('start_instance', {
+        ...spec,
+        request_id: requestId(),
+        max_price: quote.price,
+        max_disk_per_day: quote.disk_per_day,
+        is_waiting: quote.obstacle !== undefined,
+      });
+    },
+  };
+}
