@@ -90,7 +90,12 @@ final class GridStartBench implements Callable<Integer> {
                         .put("unit", "s")
                         .put("p50", sorted[sorted.length / 2])
                         .put("max", sorted[sorted.length - 1])
-                        .put("each", all.get("start_s")).put("instance", new JsonLine().put("p50", logins[logins.length / 2]).put("max", logins[logins.length - 1]))
+                        .put("each", all.get("start_s"))
+                        .put(
+                                "instance",
+                                new JsonLine()
+                                        .put("p50", logins[logins.length / 2])
+                                        .put("max", logins[logins.length - 1]))
                         .put(
                                 "upload",
                                 new JsonLine()

@@ -1,6 +1,5 @@
 package org.calx.grid.instance;
 
-import org.calx.grid.internal.serve.Endpoints;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +15,7 @@ import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Instancing.StartInstance;
 import org.calx.grid.api.Renewing.RenewalTerms;
 import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.job.Jobs;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;

@@ -104,7 +104,7 @@ public final class Lifecycle {
             new LeaseStates(grid).move(lease, LeaseState.RUNNING);
             grid.announce(lease, ActivityKind.STARTED);
         }
-        leases.preemptFor(lease);
+        new Preemptions(grid, leases).preemptFor(lease);
         return lease.isLive() ? Math.min(wakeS, settlement.advance(lease)) : nowS;
     }
 }

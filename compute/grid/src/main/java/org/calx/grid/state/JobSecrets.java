@@ -42,7 +42,9 @@ public final class JobSecrets {
 
     /** Empty if the key is not the one that sealed them. */
     public Optional<Map<String, String>> open(Instance instance) {
-        return instance.sealedSecrets == null ? Optional.of(Map.of()) : open("instance " + instance.id, instance.sealedSecrets);
+        return instance.sealedSecrets == null
+                ? Optional.of(Map.of())
+                : open("instance " + instance.id, instance.sealedSecrets);
     }
 
     /** Encrypts values, which only the same purpose opens. */

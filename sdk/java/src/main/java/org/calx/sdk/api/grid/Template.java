@@ -4,4 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Generated; the API reference describes its fields. */
-public record Template(String name, String title, String description, String descriptionZh, String image, String command, List<Long> ports, Map<String, String> env, Long diskGb) {}
+public record Template(
+        String name,
+        String title,
+        String description,
+        String descriptionZh,
+        String image,
+        String command,
+        List<Long> ports,
+        Map<String, String> env,
+        Long diskGb) {}

@@ -1,0 +1,54 @@
+package org.calx.grid.market;
+
+import java.util.Comparator;
+import java.util.List;
+import org.calx.grid.api.Renting.ActivityKind;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
+import org.calx.grid.state.Placement;
+import org.calx.service.account.Notice;
+import org.calx.service.account.Notices;
+
+/** Takes machines from spot leases for the leases that have reserved them. */
+record Preemptions(Grid grid, Leases leases) {
+    /** Ends the newest spot leases on the nodes of a running lease until it fits. */
+    void preemptFor(Lease lease) {
+        long nowS = grid.nowS();
+        for (Placement placement : lease.current(nowS)) {
+            Node node = placement.node;
+            List<Lease> spot = node.bookings.stream()
+                    .filter(booking -> booking.lease.tier == Tier.SPOT && booking.covers(nowS))
+                    .map(booking -> booking.lease)
+                    .sorted(Comparator.comparingLong(other -> -other.id))
+                    .toList();
+            for (Lease other : spot) {
+                if (node.bookedUnits(nowS, false) > node.spec.units() && other.isLive()) {
+                    preempt(other);
+                    grid.announce(other, ActivityKind.PREEMPTED);
+                }
+            }
+        }
+    }
+
+    /** A lease whose job is requeued keeps its money, and waits for {@link JobRentals#resume}. */
+    private void preempt(Lease lease) {
+        Notice notice = Notice.of(Notice.Topic.PREEMPTION).about(lease.id);
+        Notices.add(grid.runtime, grid.sql(), lease.holder(), "lease " + lease.id + " at " + grid.nowS(), notice);
+        if (lease.jobs.stream().noneMatch(job -> job.isRequeued)) {
+            leases.end(lease, "preempted");
+            return;
+        }
+        grid.note(lease, "preempted; it is not billed until it has machines again");
+        lease.preemptedS = grid.nowS();
+        lease.fault = null;
+        lease.placements.forEach(placement -> placement.cut(grid.nowS(), grid.nowS()));
+        for (Job job : lease.jobs) {
+            grid.changed(job).state = JobState.QUEUED;
+            job.message = "preempted; it starts again when spot machines are free at its price";
+        }
+    }
+}
