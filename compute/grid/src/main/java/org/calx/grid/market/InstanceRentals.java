@@ -30,6 +30,9 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
     /** A running instance's disk is paid this much further ahead than it must be, so that it needs one hold a day. */
     public static final long DISK_STEP_S = Duration.ofDays(1).toSeconds();
 
+    /** Starts without machines take a little of the memory and processor time that others have rented. */
+    private static final int MAX_FILES_ONLY_PER_NODE = 2;
+
     private static final long MONTH_HOURS = 730;
 
     /**
@@ -117,7 +120,9 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
             return "its provider's agent does not run instances at present";
         }
         if (instance.isFilesOnly) {
-            return null;
+            return node.bookings.stream().filter(booking -> booking.units == 0).count() < MAX_FILES_ONLY_PER_NODE
+                    ? null
+                    : "its node gives " + MAX_FILES_ONLY_PER_NODE + " other instances access to their files at present";
         }
         if (!matcher.sells(node.cluster, instance.model) || !grid.bars.admits(node.cluster, instance.accountId)) {
             return "its provider does not offer you the node at present";

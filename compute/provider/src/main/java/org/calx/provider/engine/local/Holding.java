@@ -2,6 +2,8 @@ package org.calx.provider.engine.local;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
@@ -10,13 +12,15 @@ import org.calx.provider.ToolException;
 /**
  * What a lease has of this machine.
  *
- * @param units positions in the machine's GPUs or cores
+ * @param units positions in the machine's GPUs or cores; none for a lease that only gives access to a disk
  * @param uid null without root
  * @param cgroup likewise
  */
 record Holding(List<Integer> units, Integer uid, Cgroup cgroup) {
     /** Above the ranges of useradd, subordinate ids and systemd's containers; such a user needs no entry in passwd. */
     private static final int FIRST_UID = 1_950_000_000;
+
+    private static final int UIDS_PER_AGENT = 4096;
 
     /**
      * @param folder that of all leases
@@ -29,17 +33,28 @@ record Holding(List<Integer> units, Integer uid, Cgroup cgroup) {
                 .limit(wanted)
                 .boxed()
                 .toList();
-        if (wanted == 0 || units.size() < wanted) {
+        if (units.size() < wanted) {
             throw new ToolException(
                     "lease " + lease.leaseId() + " needs " + wanted + " units; " + units.size() + " are free");
         }
         // The folder keeps apart the users and cgroups of several agents on one machine.
         int agent = Math.floorMod(folder.hashCode(), 10_000);
         Cgroup cgroup = Cgroup.named("calx-" + Integer.toHexString(folder.hashCode()) + "-" + lease.leaseId());
+        int position = units.isEmpty() ? sparePosition(others, FIRST_UID + agent * UIDS_PER_AGENT) : units.getFirst();
         boolean root = Machine.isRoot();
         return new Holding(
                 units,
-                root ? FIRST_UID + agent * 4096 + units.getFirst() : null,
+                root ? FIRST_UID + agent * UIDS_PER_AGENT + position : null,
                 root && cgroup.isAvailable() ? cgroup : null);
+    }
+
+    /** Leases without units take the agent's user ids from the top. */
+    private static int sparePosition(List<Holding> others, int firstUid) {
+        Set<Integer> taken = others.stream().map(Holding::uid).collect(Collectors.toSet());
+        int position = UIDS_PER_AGENT - 1;
+        while (taken.contains(firstUid + position)) {
+            position--;
+        }
+        return position;
     }
 }

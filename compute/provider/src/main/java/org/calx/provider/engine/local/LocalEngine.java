@@ -24,6 +24,10 @@ import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.Engine.Availability;
+import org.calx.provider.engine.Engine.DiskOrder;
+import org.calx.provider.engine.Engine.Node;
+import org.calx.provider.engine.Engine.StoredDisk;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
@@ -141,7 +145,10 @@ public final class LocalEngine implements Engine {
         LeaseDisk disk = new LeaseDisk(tools, scratch.folder());
         if (root && !disk.isMounted()) {
             if (diskBytes > 0) {
-                disk.mountDisk(diskBytes / machine.units() * holding.units().size());
+                disk.mountDisk(
+                        holding.units().isEmpty()
+                                ? Tenancy.ACCESS_BYTES
+                                : diskBytes / machine.units() * holding.units().size());
             } else {
                 disk.mountMemory(memoryBytes / 2);
             }

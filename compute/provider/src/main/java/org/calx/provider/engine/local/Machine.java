@@ -103,6 +103,10 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
 
     /** The cores that go with some GPUs or cores, which are given by position. */
     List<Integer> coresOf(List<Integer> units) {
+        if (units.isEmpty()) {
+            // A lease that only gives access to a disk shares one.
+            return List.of(cores.getLast());
+        }
         int each = Math.max(1, cores.size() / units());
         return units.stream()
                 .flatMap(unit ->

@@ -18,6 +18,10 @@ import org.calx.provider.engine.Scratch;
 /** A held lease on this machine, and the commands that run as its tenant. @param home the lease's folder */
 record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding holding) {
     private static final long MIB = 1 << 20;
+
+    /** The memory, and the scratch space, of a lease without units. */
+    static final long ACCESS_BYTES = 256 * MIB;
+
     private static final List<String> INIT = Sandbox.words("/bin/sh /calx/init.sh /calx");
     private static final List<String> PACK = Sandbox.words("/bin/sh /calx/pack.sh /calx");
 
@@ -27,7 +31,7 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
     }
 
     long memoryBytes(List<Integer> units) {
-        return machine.memoryMib() * MIB * units.size() / machine.units();
+        return units.isEmpty() ? ACCESS_BYTES : machine.memoryMib() * MIB * units.size() / machine.units();
     }
 
     /** Starts a job on some of the lease's units. @param imageId null for the sandbox */
