@@ -9,6 +9,7 @@ import org.calx.supervision.report.Reports;
 import org.calx.supervision.service.Published;
 import org.calx.supervision.surveillance.Alert;
 import org.calx.supervision.surveillance.Surveillance;
+import org.calx.support.internal.cold.ColdFiles;
 import picocli.CommandLine.Option;
 
 /** Where the supervision service keeps its data. */
@@ -28,8 +29,19 @@ final class StoreOption {
             description = "The key of the store's personal data (default: where the service keeps it).")
     private Path keyFile;
 
+    @Option(
+            names = "--cold",
+            paramLabel = "DIR",
+            description =
+                    "The service's cold files, such as VENUE/cold/supervision (default: where the service keeps them).")
+    private Path coldFolder;
+
     Store open() {
-        return keyFile == null ? Published.open(place) : Published.open(place, keyFile);
+        Store store = keyFile == null ? Published.open(place) : Published.open(place, keyFile);
+        if (coldFolder != null) {
+            store.useColdFiles(ColdFiles.in(coldFolder));
+        }
+        return store;
     }
 
     static Reports reports(Store store) {

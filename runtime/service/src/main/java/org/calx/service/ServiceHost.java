@@ -18,6 +18,7 @@ import org.calx.service.method.ServiceApi;
 import org.calx.service.method.Wire;
 import org.calx.service.store.PersonalData;
 import org.calx.service.store.Store;
+import org.calx.support.internal.cold.ColdFiles;
 
 /** Runs a registered service as a process, from its configuration file. */
 public final class ServiceHost {
@@ -107,6 +108,9 @@ public final class ServiceHost {
     /** Migrates a service's store, and gives it its key if it holds {@link PersonalData}. */
     public static void prepare(ServiceProvider provider, Store store, ConfigFile file) {
         store.migrate(provider.name(), provider.migrations());
+        if (provider.configKeys().contains(ColdFiles.KEY)) {
+            store.useColdFiles(ColdFiles.of(file, provider.name()));
+        }
         if (provider instanceof PersonalData data) {
             store.encrypt(file, provider.name(), data);
         }

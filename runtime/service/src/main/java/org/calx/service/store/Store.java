@@ -17,6 +17,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.PrivateFiles;
+import org.calx.support.internal.cold.ColdFiles;
 
 /** One connection to a service's database, for one thread at a time. Transactions of all its processes run one after another. */
 public final class Store implements AutoCloseable {
@@ -266,6 +267,11 @@ public final class Store implements AutoCloseable {
             storeKey.use(transaction, keyFile, service);
             return null;
         });
+    }
+
+    /** Gives transactions the files to which the store's older rows have moved. */
+    public void useColdFiles(ColdFiles files) {
+        storeKey.coldFiles = files;
     }
 
     /** Writes the tables to new pages, so that the files keep nothing of rows that older releases have overwritten. */

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
+import org.calx.support.internal.cold.ColdFiles;
 
 /** The key of a store with {@link PersonalData}. The store keeps the key's check value, and the path at which its service last read the key. */
 final class StoreKey {
@@ -18,6 +19,9 @@ final class StoreKey {
 
     private final Optional<Path> sqliteFolder;
     private volatile Vault vault;
+
+    /** The other thing outside the store that its rows may need; null if none was given. */
+    volatile ColdFiles coldFiles;
 
     /** @param sqliteFile empty for PostgreSQL */
     StoreKey(Optional<Path> sqliteFile) {

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import org.agrona.CloseHelper;
+import org.calx.support.internal.cold.ColdFiles;
 
 /**
  * Statements that commit together. Arguments are bound to the {@code ?} marks in order; strings, integers, longs, booleans,
@@ -67,6 +68,11 @@ public final class Transaction {
     /** The key of the store's {@link PersonalData}; empty if it has none. @throws org.calx.app.UserError if it cannot be found */
     public Optional<Vault> vault() {
         return key.vault(this);
+    }
+
+    /** The files of {@link Store#useColdFiles}. */
+    public Optional<ColdFiles> coldFiles() {
+        return Optional.ofNullable(key.coldFiles);
     }
 
     /** Runs a statement that returns no rows. @return the number of rows changed */
@@ -187,6 +193,11 @@ public final class Transaction {
     /** The first column of the first row as a whole number; 0 if there is no row or the value is null. */
     public long number(String sql, Object... arguments) {
         return first(sql, row -> row.getLong(1), arguments).orElse(0L);
+    }
+
+    /** Whether the store has a table, for a reader of stores that may lack newer migrations. */
+    public boolean hasTable(String name) {
+        return Tables.all(this).contains(name);
     }
 
     /** Runs an action once the transaction has committed, such as a notification. A crash in between loses it. */

@@ -1,51 +1,25 @@
 package org.calx.supervision.audit;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.service.store.Transaction;
+import org.calx.supervision.audit.internal.AuditTables;
 
-/** The audit log in SQL. Appending needs the instance that holds the tree's frontier; reading needs only a transaction. */
+/** The audit log in a store. Appending needs the instance that holds the tree's frontier; reading needs only a transaction. */
 public final class AuditLog {
     /** Its tables. */
-    public static final String TABLES = """
-        CREATE TABLE audit_entry (leaf BIGINT PRIMARY KEY /* clustered */, kind TEXT NOT NULL, body BYTEA NOT NULL, hash BYTEA NOT NULL);
-        CREATE TABLE audit_key (kind TEXT NOT NULL, id BIGINT NOT NULL, leaf BIGINT NOT NULL, PRIMARY KEY (kind, id, leaf)) /* clustered */;
-        CREATE TABLE audit_node (level INTEGER NOT NULL, place BIGINT NOT NULL, hash BYTEA NOT NULL, PRIMARY KEY (level, place)) /* clustered */;
-        CREATE TABLE audit_checkpoint (size BIGINT PRIMARY KEY, note TEXT NOT NULL);
-        CREATE TABLE audit_erased (account INTEGER PRIMARY KEY);
-        """;
-
-    private static final int PAGE = 2_000;
-    /** Free text that may name a person. */
-    private static final Set<String> PERSONAL = Set.of(
-            "name",
-            "address",
-            "bankReference",
-            "text",
-            "allowedIps",
-            "labelHigh",
-            "labelLow",
-            "third",
-            "fourth",
-            "fifth",
-            "sixth",
-            "seventh",
-            "eighth");
+    public static final String TABLES = AuditTables.ROWS + AuditTables.SEGMENTS;
 
     private static final Map<String, Long> PERSONAL_COUNTS = Stream.of(ExchangeEvent.class.getDeclaredClasses())
             .filter(Class::isRecord)
             .collect(Collectors.toMap(Class::getSimpleName, kind -> Stream.of(kind.getRecordComponents())
-                    .filter(field -> PERSONAL.contains(field.getName()))
+                    .filter(field -> PersonalField.NAMES.contains(field.getName()))
                     .count()));
 
     /** What entries can be found by. */
@@ -65,6 +39,11 @@ public final class AuditLog {
         Key(String... fields) {
             this.fields = List.of(fields);
         }
+
+        /** What a field of an entry indexes; null if nothing. */
+        static Key of(String kind, String field) {
+            return "HoldChanged".equals(kind) && "reference".equals(field) ? HOLD : KEYS.get(field);
+        }
     }
 
     private static final Map<String, Key> KEYS = Stream.of(Key.values())
@@ -72,134 +51,48 @@ public final class AuditLog {
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
     /** An entry and its place. */
-    public record Logged(long leaf, String kind, Entry entry, byte[] hash) {}
+    public record Logged(long leaf, String kind, Entry entry, byte[] hash) {
+        /** The leaf's hash. It is computed from the entry unless one was stored. */
+        @Override
+        public byte[] hash() {
+            return hash == null ? entry.leafHash() : hash;
+        }
+    }
 
     private final MerkleTree tree;
-    private final EntryQueue queue;
-    private final EntryWriter writer = new EntryWriter();
-
-    /** The key of its salts is never stored, so that erasing them leaves no way to derive them. */
-    private final EntryWriter personalWriter = new EntryWriter();
-
-    /** Holds until the next statement, which may be an erasure. */
-    private Map<Long, Boolean> erasedByAccount = new HashMap<>();
-
-    private Transaction keyed;
+    private final SegmentWriter writer;
 
     /** Goes on after the last stored entry. */
     public AuditLog(Transaction transaction) {
         tree = new MerkleTree(hashes(transaction), size(transaction));
-        queue = new EntryQueue(tree);
+        writer = new SegmentWriter(tree);
     }
 
     /** The number of entries appended, committed or not. */
     public long size() {
-        return queue.size();
+        return tree.size();
+    }
+
+    /** Whether the store has exactly the entries of this instance, which it has not after a rollback or another's append. */
+    public boolean isCurrent(Transaction transaction) {
+        long size = Segments.endLeaf(transaction);
+        return tree.size() == (size == 0 ? RowEntries.count(transaction) : size);
     }
 
     /** The number of stored entries. */
     public static long size(Transaction transaction) {
-        return transaction.number("SELECT MAX(leaf) + 1 FROM audit_entry");
+        long size = new Segments(transaction).endLeaf();
+        return size == 0 ? RowEntries.count(transaction) : size;
     }
 
     /** Appends an event. @param sequence its number in the stream, or 0 for one of supervision's own @return its leaf */
     public long append(Transaction transaction, long sequence, long timeNs, Record event) {
-        long leaf = queue.size();
-        Salts salts = writer.salts();
-        if (transaction != keyed) {
-            // So that a copy of the store says nothing about the salts of later entries.
-            keyed = transaction;
-            salts.drawKey();
-        }
-        byte[] key = salts.key();
-        int firstSalt = salts.count();
-        Indexer fields = new Indexer(transaction, leaf);
-        EventFields.write(sequence, timeNs, event, fields);
-        Entry entry = writer.finish();
-        if (event instanceof ExchangeEvent.HoldChanged hold && hold.reference() != 0) {
-            index(transaction, Key.HOLD, hold.reference(), leaf);
-        }
-        if (fields.isPersonal && fields.accountId > 0) {
-            EventFields.write(sequence, timeNs, event, personalWriter);
-            Entry personal = personalWriter.finish();
-            byte[] body = personalBody(transaction, personal, fields.accountId, sequence != 0);
-            add(transaction, event, personal, () -> body);
-        } else {
-            add(transaction, event, entry, () -> PackedEntries.pack(entry, key, firstSalt));
-        }
-        return leaf;
-    }
-
-    /** State images repeat what has been erased. What an officer writes later is new, and goes with the next erasure. */
-    private byte[] personalBody(Transaction transaction, Entry entry, long accountId, boolean isFromStream) {
-        if (isFromStream && isErased(transaction, accountId)) {
-            return entry.disclosing(name -> !PERSONAL.contains(name)).bytes();
-        }
-        index(transaction, Key.PERSON, accountId, queue.size());
-        return SealedEntries.seal(transaction, queue.size(), entry.bytes());
-    }
-
-    /** A query waits for all queued entries, which a backlog of labelled orders cannot afford for each. */
-    private boolean isErased(Transaction transaction, long accountId) {
-        Map<Long, Boolean> known = erasedByAccount;
-        if (!known.containsKey(accountId)) {
-            known.put(
-                    accountId,
-                    transaction.number("SELECT COUNT(*) FROM audit_erased WHERE account = ?", accountId) > 0);
-            // This statement has erased nothing.
-            erasedByAccount = known;
-        }
-        return known.get(accountId);
-    }
-
-    private void add(Transaction transaction, Record event, Entry entry, Supplier<byte[]> body) {
-        if (queue.isEmpty()) {
-            transaction.beforeNextStatement(() -> {
-                queue.flush(transaction);
-                erasedByAccount = new HashMap<>();
-            });
-        }
-        queue.add(transaction, event.getClass().getSimpleName(), entry, body);
-    }
-
-    /** Passes an entry's fields to the writer, indexes its keys, and notes whose personal data it may hold. */
-    private final class Indexer implements EventFields.Sink {
-        private final Transaction transaction;
-        private final long leaf;
-        private long accountId;
-        private boolean isPersonal;
-
-        Indexer(Transaction transaction, long leaf) {
-            this.transaction = transaction;
-            this.leaf = leaf;
-        }
-
-        @Override
-        public void number(String name, long value) {
-            writer.number(name, value);
-            if (value != 0) {
-                accountId = "accountId".equals(name) ? value : accountId;
-                isPersonal |= PERSONAL.contains(name);
-                if (KEYS.containsKey(name)) {
-                    index(transaction, KEYS.get(name), value, leaf);
-                }
-            }
-        }
-
-        @Override
-        public void text(String name, String value) {
-            writer.text(name, value);
-            isPersonal |= PERSONAL.contains(name) && !value.isEmpty();
-        }
-    }
-
-    private static void index(Transaction transaction, Key key, long id, long leaf) {
-        transaction.defer("INSERT INTO audit_key VALUES (?, ?, ?) ON CONFLICT DO NOTHING", key.name(), id, leaf);
+        writer.append(transaction, sequence, timeNs, event);
+        return tree.size() - 1;
     }
 
     /** The checkpoint over all entries, which is signed now unless there is one. */
     public Checkpoint checkpoint(Transaction transaction, NoteKey key) {
-        // The query also brings the queued entries into the tree.
         return latest(transaction).filter(last -> last.size() == tree.size()).orElseGet(() -> {
             Checkpoint signed = Checkpoint.sign(key, tree.size(), tree.root());
             transaction.update("INSERT INTO audit_checkpoint VALUES (?, ?)", signed.size(), signed.toString());
@@ -214,6 +107,23 @@ public final class AuditLog {
                 row -> Checkpoint.parse(row.getString(1)));
     }
 
+    /**
+     * Deletes checkpoints, but for the last in each stretch of 4,096 entries. Copies of them still verify, since they need only the tree.
+     *
+     * @param fromSize checkpoints before its stretch are not looked at
+     * @param keptSize one more that stays
+     */
+    public static void thinCheckpoints(Transaction transaction, long fromSize, long keptSize) {
+        long from = fromSize - fromSize % SegmentWriter.SEGMENT_ENTRIES;
+        transaction.update(
+                "DELETE FROM audit_checkpoint WHERE size >= ? AND size <> ? AND size NOT IN (SELECT MAX(size)"
+                        + " FROM audit_checkpoint WHERE size >= ? GROUP BY size / " + SegmentWriter.SEGMENT_ENTRIES
+                        + ")",
+                from,
+                keptSize,
+                from);
+    }
+
     /** The stored checkpoint of this size. */
     public static Checkpoint checkpointAt(Transaction transaction, long size) {
         return transaction
@@ -226,32 +136,36 @@ public final class AuditLog {
 
     /** The entries with this key, oldest first. */
     public static List<Logged> find(Transaction transaction, Key key, long id) {
-        return transaction.query(
-                "SELECT e.* FROM audit_key k JOIN audit_entry e ON e.leaf = k.leaf WHERE k.kind = ? AND k.id = ?"
-                        + " ORDER BY k.leaf",
-                row -> logged(transaction, row),
-                key.name(),
-                id);
+        Segments segments = new Segments(transaction);
+        return Stream.concat(
+                        RowEntries.find(transaction, key, id).stream(),
+                        segments.find(key, id).stream()
+                                .map(segments::logged)
+                                .filter(logged ->
+                                        key != Key.PERSON || logged.entry().withheld() == 0))
+                .toList();
     }
 
     /** One entry. */
     public static Optional<Logged> get(Transaction transaction, long leaf) {
-        return transaction.first("SELECT * FROM audit_entry WHERE leaf = ?", row -> logged(transaction, row), leaf);
+        List<Logged> found = new ArrayList<>();
+        read(transaction, leaf, leaf + 1, found::add);
+        return found.stream().findFirst();
     }
 
-    /** Reads the entries from one leaf up to another, a page at a time. */
+    /** The entry of the exchange's event with this number; empty if the log has none, as for a heartbeat. */
+    public static Optional<Logged> ofEvent(Transaction transaction, long sequence) {
+        Segments segments = new Segments(transaction);
+        return sequence <= 0
+                ? Optional.empty()
+                : segments.ofEvent(sequence).map(segments::logged).or(() -> RowEntries.ofEvent(transaction, sequence));
+    }
+
+    /** Reads the entries from one leaf up to another, a segment at a time. */
     public static void read(Transaction transaction, long from, long to, Consumer<Logged> taker) {
-        List<Logged> page;
-        long next = from;
-        do {
-            page = transaction.query(
-                    "SELECT * FROM audit_entry WHERE leaf >= ? AND leaf < ? ORDER BY leaf LIMIT " + PAGE,
-                    row -> logged(transaction, row),
-                    next,
-                    to);
-            page.forEach(taker);
-            next = page.isEmpty() ? to : page.getLast().leaf() + 1;
-        } while (page.size() == PAGE);
+        RowEntries.read(transaction, from, to, taker);
+        Segments segments = new Segments(transaction);
+        segments.read(Math.max(from, RowEntries.count(transaction)), to, entry -> taker.accept(segments.logged(entry)));
     }
 
     /** The proof that an entry is under a checkpoint. */
@@ -263,21 +177,20 @@ public final class AuditLog {
                 checkpoint);
     }
 
-    /** Drops the values and salts of an account's personal fields, now and in later entries. No hash changes. @return entries changed */
+    /**
+     * Drops the values and salts of an account's personal fields, now and in later entries. No hash changes.
+     *
+     * @return the number of rewritten entries, which are those of older releases; segments only lose the account's key
+     */
     public static int erase(Transaction transaction, int accountId) {
-        List<Logged> entries = find(transaction, Key.PERSON, accountId);
-        entries.forEach(logged -> transaction.update(
-                "UPDATE audit_entry SET body = ? WHERE leaf = ?",
-                logged.entry().disclosing(name -> !PERSONAL.contains(name)).bytes(),
-                logged.leaf()));
-        transaction.update("DELETE FROM audit_key WHERE kind = ? AND id = ?", Key.PERSON.name(), accountId);
-        transaction.update("INSERT INTO audit_erased VALUES (?) ON CONFLICT DO NOTHING", accountId);
-        return entries.size();
+        PersonKeys.erase(transaction, accountId);
+        return RowEntries.erase(transaction, accountId);
     }
 
     /** Encrypts the entries with personal fields that were stored in plain text. No hash changes. */
     public static void encrypt(Transaction transaction) {
         SealedEntries.sealAll(transaction);
+        PersonKeys.sealAll(transaction);
     }
 
     /** The max number of fields that erasure takes from an entry of this kind. Supervision's own have one, their text. */
@@ -285,33 +198,8 @@ public final class AuditLog {
         return PERSONAL_COUNTS.getOrDefault(kind, 1L);
     }
 
-    /** The stored hashes. */
+    /** The stored hashes, to be used before the transaction appends more. */
     public static MerkleTree.Hashes hashes(Transaction transaction) {
-        return new MerkleTree.Hashes() {
-            @Override
-            public byte[] get(int level, long index) {
-                return (level == 0
-                                ? transaction.first(
-                                        "SELECT hash FROM audit_entry WHERE leaf = ?", row -> row.getBytes(1), index)
-                                : transaction.first(
-                                        "SELECT hash FROM audit_node WHERE level = ? AND place = ?",
-                                        row -> row.getBytes(1),
-                                        level,
-                                        index))
-                        .orElseThrow(() -> new IllegalStateException(
-                                "the audit log lacks entries from " + (index << level) + "; run calx audit check"));
-            }
-
-            @Override
-            public void put(int level, long index, byte[] hash) {
-                transaction.defer("INSERT INTO audit_node VALUES (?, ?, ?)", level, index, hash);
-            }
-        };
-    }
-
-    private static Logged logged(Transaction transaction, ResultSet row) throws SQLException {
-        long leaf = row.getLong("leaf");
-        Entry entry = new Entry(PackedEntries.unpack(SealedEntries.open(transaction, leaf, row.getBytes("body"))));
-        return new Logged(leaf, row.getString("kind"), entry, row.getBytes("hash"));
+        return new StoredHashes(transaction);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * One entry of the log: fields, each behind its own salted commitment, so that any can be withheld or erased.
@@ -17,24 +18,32 @@ import java.util.function.Predicate;
 public final class Entry {
     static final int SALT_BYTES = 16;
 
-    private final byte[] bytes;
+    private final Map<String, String> knownFields;
+    private final Supplier<byte[]> source;
 
     /** Wraps the bytes of an entry; the other methods throw {@link IllegalArgumentException} if they are malformed. */
     public Entry(byte[] bytes) {
-        this.bytes = bytes;
+        this(null, () -> bytes);
+    }
+
+    /** An entry whose bytes are made on demand. */
+    Entry(Map<String, String> knownFields, Supplier<byte[]> source) {
+        this.knownFields = knownFields;
+        this.source = source;
     }
 
     /** As it is stored and disclosed. */
     public byte[] bytes() {
-        return bytes;
+        return source.get();
     }
 
     /** The leaf's hash, which withholding fields does not change. */
     public byte[] leafHash() {
+        byte[] bytes = bytes();
         // A field takes more than 20 bytes, and its commitment 32.
         byte[] leaf = new byte[1 + bytes.length / (Integer.BYTES + SALT_BYTES) * Sha256.BYTES];
         int[] length = {1};
-        forEach((at, size, open) -> {
+        forEach(bytes, (at, size, open) -> {
             if (open) {
                 Sha256.into(leaf, length[0], bytes, at, size);
             } else {
@@ -47,10 +56,14 @@ public final class Entry {
 
     /** The fields that are not withheld, in order. */
     public Map<String, String> fields() {
+        if (knownFields != null) {
+            return new LinkedHashMap<>(knownFields);
+        }
+        byte[] bytes = bytes();
         Map<String, String> fields = new LinkedHashMap<>();
-        forEach((at, size, open) -> {
+        forEach(bytes, (at, size, open) -> {
             if (open) {
-                String[] pair = pair(at, size);
+                String[] pair = pair(bytes, at, size);
                 fields.put(pair[0], pair[1]);
             }
         });
@@ -60,28 +73,29 @@ public final class Entry {
     /** The number of fields of which only the commitment is left. */
     public int withheld() {
         int[] count = {0};
-        forEach((at, size, open) -> count[0] += open ? 0 : 1);
+        forEach(bytes(), (at, size, open) -> count[0] += open ? 0 : 1);
         return count[0];
     }
 
     /** The same entry with only the commitments of the fields whose names fail this test. */
     public Entry disclosing(Predicate<String> names) {
+        byte[] bytes = bytes();
         ByteBuffer out = ByteBuffer.allocate(2 * bytes.length);
-        forEach((at, size, open) -> {
-            if (open && names.test(pair(at, size)[0])) {
+        forEach(bytes, (at, size, open) -> {
+            if (open && names.test(pair(bytes, at, size)[0])) {
                 out.putInt(size).put(bytes, at, size);
             } else {
-                out.putInt(0).put(commitment(at, size, open));
+                out.putInt(0).put(commitment(bytes, at, size, open));
             }
         });
         return new Entry(Arrays.copyOf(out.array(), out.position()));
     }
 
-    private byte[] commitment(int at, int size, boolean open) {
+    private static byte[] commitment(byte[] bytes, int at, int size, boolean open) {
         return open ? Sha256.ofPart(bytes, at, size) : Arrays.copyOfRange(bytes, at, at + size);
     }
 
-    private String[] pair(int at, int size) {
+    private static String[] pair(byte[] bytes, int at, int size) {
         String[] pair = new String(bytes, at + SALT_BYTES, size - SALT_BYTES, UTF_8).split("=", 2);
         if (pair.length < 2) {
             throw new IllegalArgumentException("a field of the entry has no name");
@@ -93,7 +107,7 @@ public final class Entry {
         void visit(int at, int size, boolean open);
     }
 
-    private void forEach(Visitor visitor) {
+    private static void forEach(byte[] bytes, Visitor visitor) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         while (in.hasRemaining()) {
             int length = in.remaining() < Integer.BYTES ? -1 : in.getInt();

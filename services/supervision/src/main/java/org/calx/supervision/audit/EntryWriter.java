@@ -10,6 +10,7 @@ import org.agrona.ExpandableArrayBuffer;
 public final class EntryWriter implements EventFields.Sink {
     private final Salts salts = new Salts();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final byte[] salt = new byte[Entry.SALT_BYTES];
     private int length;
 
     @Override
@@ -33,14 +34,11 @@ public final class EntryWriter implements EventFields.Sink {
         return entry;
     }
 
-    Salts salts() {
-        return salts;
-    }
-
     /** @return the offset of the value */
     private int begin(String name) {
         int at = length + Integer.BYTES;
-        salts.putNext(buffer, at);
+        salts.next(salt, 1);
+        buffer.putBytes(at, salt);
         at += Entry.SALT_BYTES;
         at += buffer.putStringWithoutLengthAscii(at, name);
         buffer.putByte(at, (byte) '=');

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -20,6 +21,18 @@ public final class EventFields {
         @Override
         protected List<Getter> computeValue(Class<?> type) {
             return Stream.of(type.getRecordComponents()).map(Getter::of).toList();
+        }
+    };
+
+    private static final ClassValue<Constructor<?>> CONSTRUCTORS = new ClassValue<>() {
+        @Override
+        protected Constructor<?> computeValue(Class<?> type) {
+            try {
+                return type.getDeclaredConstructor(
+                        GETTERS.get(type).stream().map(Getter::type).toArray(Class<?>[]::new));
+            } catch (NoSuchMethodException e) {
+                throw new IllegalStateException(e);
+            }
         }
     };
 
@@ -140,10 +153,12 @@ public final class EventFields {
         } else if (type == List.class) {
             return List.of();
         } else if (type.isEnum()) {
-            return Stream.of(type.getEnumConstants())
-                    .filter(c -> ((Enum<?>) c).name().equals(text))
-                    .findFirst()
-                    .orElse(null);
+            for (Object constant : type.getEnumConstants()) {
+                if (((Enum<?>) constant).name().equals(text)) {
+                    return constant;
+                }
+            }
+            return null;
         }
         String prefix = name.isEmpty() ? "" : name + ".";
         return type.isRecord() && fields.keySet().stream().anyMatch(key -> key.startsWith(prefix))
@@ -153,12 +168,13 @@ public final class EventFields {
 
     private static Object build(Class<?> type, String prefix, Map<String, String> fields) {
         List<Getter> getters = GETTERS.get(type);
+        Object[] values = new Object[getters.size()];
+        for (int i = 0; i < values.length; i++) {
+            Getter getter = getters.get(i);
+            values[i] = value(getter.type, prefix.isEmpty() ? getter.name : prefix + getter.name, fields);
+        }
         try {
-            return type.getDeclaredConstructor(
-                            getters.stream().map(Getter::type).toArray(Class<?>[]::new))
-                    .newInstance(getters.stream()
-                            .map(c -> value(c.type, prefix + c.name, fields))
-                            .toArray());
+            return CONSTRUCTORS.get(type).newInstance(values);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("the fields do not make a " + type.getSimpleName(), e);
         }

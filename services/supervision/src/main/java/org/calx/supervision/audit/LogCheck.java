@@ -8,18 +8,19 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.calx.app.UserError;
 import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
 
 /**
- * Recomputes a stored log and locates the first damage. A changed, dropped or moved entry is located exactly. Whoever also
- * rewrites its hash leaves a range of 16 entries, and whoever rewrites the whole tree the range between two checkpoints.
+ * Recomputes a stored log and locates the first damage: the segment that cannot be read, the tile of 256 entries that lacks its stored hash,
+ * or, if the whole tree was rewritten, the range between two checkpoints. In the rows of older releases it is exact, or within 16 entries.
  */
 public final class LogCheck implements MerkleTree.Hashes {
     /** The entries, both included, among which the log is damaged. */
     public record Damage(long firstEntry, long lastEntry, String reason) {}
 
-    private static final int PAGE = 2_000;
+    private static final int PAGE = SegmentWriter.SEGMENT_ENTRIES;
 
     private final NoteKey key;
     private final NavigableMap<Long, List<Checkpoint>> kept = new TreeMap<>();
@@ -28,6 +29,8 @@ public final class LogCheck implements MerkleTree.Hashes {
     private Checkpoint nextStored;
     private long provenSize;
     private long lastSequence;
+    private boolean isInCommand;
+    private long rowCount;
     private Damage damage;
 
     private LogCheck(NoteKey key) {
@@ -44,12 +47,20 @@ public final class LogCheck implements MerkleTree.Hashes {
                 store.transact(AuditLog::latest).map(Checkpoint::size).orElse(0L),
                 kept.isEmpty() ? 0 : check.kept.lastKey());
         long size = store.transact(AuditLog::size);
+        check.rowCount = store.transact(RowEntries::count);
         for (long leaf = 0; leaf < size && check.damage == null; leaf += PAGE) {
             long from = leaf;
             store.transact(transaction -> {
                 check.transaction = transaction;
                 check.nextStored = check.storedAfter(from);
-                AuditLog.read(transaction, from, Math.min(size, from + PAGE), check::take);
+                try {
+                    AuditLog.read(transaction, from, Math.min(size, from + PAGE), check::take);
+                } catch (UserError e) {
+                    if (!(e.getCause() instanceof DamagedEntries lost)) {
+                        throw e;
+                    }
+                    check.found(Math.min(lost.firstLeaf, check.tree.size()), lost.lastLeaf, lost.getMessage());
+                }
                 return null;
             });
         }
@@ -84,24 +95,30 @@ public final class LogCheck implements MerkleTree.Hashes {
         long leaf = logged.leaf();
         Map<String, String> fields = logged.entry().fields();
         long sequence = Long.parseLong(fields.getOrDefault("eventSequence", "0"));
-        if (!Arrays.equals(logged.entry().leafHash(), logged.hash())
+        // Commands that changed nothing are left out of segments.
+        boolean maySkip = leaf >= rowCount && !isInCommand && sequence > lastSequence;
+        int withheld = logged.entry().withheld();
+        if (leaf < rowCount && !Arrays.equals(logged.entry().leafHash(), logged.hash())
                 || !logged.kind().equals(fields.get("event"))) {
             found(leaf, leaf, "the entry was changed");
-        } else if (sequence != 0 && lastSequence != 0 && sequence != lastSequence + 1) {
+        } else if (sequence != 0 && lastSequence != 0 && sequence != lastSequence + 1 && !maySkip) {
             found(leaf, leaf, "event " + sequence + " stands where event " + (lastSequence + 1) + " belongs");
-        } else if (logged.entry().withheld() > 0 && !isErased(fields)) {
+        } else if (withheld > 0 && !isErased(fields)) {
             found(leaf, leaf, "fields were removed from an entry that was not erased");
-        } else if (logged.entry().withheld() > AuditLog.personalFields(logged.kind())) {
+        } else if (withheld > AuditLog.personalFields(logged.kind())) {
             found(leaf, leaf, "more than personal fields were removed from the entry");
         }
-        lastSequence = sequence == 0 ? lastSequence : sequence;
+        if ("EventsLost".equals(logged.kind())) {
+            lastSequence = Long.parseLong(fields.get("survivedSequence"));
+            isInCommand = false;
+        } else if (sequence != 0) {
+            lastSequence = sequence;
+            isInCommand = !"CommandResult".equals(logged.kind()) && !"TimerFired".equals(logged.kind());
+        }
     }
 
     private boolean isErased(Map<String, String> fields) {
-        return transaction.number(
-                        "SELECT COUNT(*) FROM audit_erased WHERE account = ?",
-                        Long.parseLong(fields.getOrDefault("accountId", "0")))
-                > 0;
+        return PersonKeys.isErased(transaction, Long.parseLong(fields.getOrDefault("accountId", "0")));
     }
 
     private void compare(Checkpoint checkpoint) {
@@ -132,12 +149,14 @@ public final class LogCheck implements MerkleTree.Hashes {
 
     @Override
     public void put(int level, long index, byte[] hash) {
-        if (transaction.number(
-                        "SELECT COUNT(*) FROM audit_node WHERE level = ? AND place = ? AND hash = ?",
-                        level,
-                        index,
-                        hash)
-                == 0) {
+        boolean isStored = level >= StoredHashes.TILE_LEVELS || index + 1 << level <= rowCount;
+        if (isStored
+                && transaction.number(
+                                "SELECT COUNT(*) FROM audit_node WHERE level = ? AND place = ? AND hash = ?",
+                                level,
+                                index,
+                                hash)
+                        == 0) {
             found(
                     Math.max(provenSize, index << level),
                     (index + 1 << level) - 1,

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The stored form of entries without personal fields, in which the key of their {@link Salts} replaces the salts: a mark, the key, the first salt's
+ * The form in which an older release stored entries without personal fields, in which the key of their {@link Salts} replaces the salts: a mark, the key, the first salt's
  * number in 4 bytes, and each field's {@code name=value} after a length of 1 byte. Other entries of the transaction hold the same key, so nothing
  * can be erased from such an entry.
  */
@@ -13,26 +13,8 @@ final class PackedEntries {
     private static final byte MARK = -2;
 
     private static final int HEAD_BYTES = 1 + Salts.KEY_BYTES + Integer.BYTES;
-    private static final int MAX_FIELD_BYTES = 255;
 
     private PackedEntries() {}
-
-    /** An entry with a longer field stays plain. @param entry with no field withheld */
-    static byte[] pack(Entry entry, byte[] key, int firstSalt) {
-        ByteBuffer in = ByteBuffer.wrap(entry.bytes());
-        ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + in.capacity());
-        out.put(MARK).put(key).putInt(firstSalt);
-        while (in.hasRemaining()) {
-            int length = in.getInt() - Entry.SALT_BYTES;
-            if (length > MAX_FIELD_BYTES) {
-                return entry.bytes();
-            }
-            int at = in.position() + Entry.SALT_BYTES;
-            out.put((byte) length).put(entry.bytes(), at, length);
-            in.position(at + length);
-        }
-        return Arrays.copyOf(out.array(), out.position());
-    }
 
     /** Other forms are returned as they are. So is a malformed one: that is a damaged entry, which {@link LogCheck} locates. */
     static byte[] unpack(byte[] stored) {

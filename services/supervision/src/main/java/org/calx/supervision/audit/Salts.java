@@ -6,7 +6,6 @@ import java.security.SecureRandom;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
-import org.agrona.MutableDirectBuffer;
 
 /** Unpredictable bytes at the speed of the log: salt n is block n of AES in counter mode under a random key. Not thread-safe. */
 final class Salts {
@@ -18,7 +17,7 @@ final class Salts {
 
     private final Cipher cipher = newCipher();
     private byte[] key;
-    private byte[] ready;
+    private final byte[] ready = new byte[ZEROS.length];
     private int usedBytes;
     private int count;
 
@@ -30,9 +29,8 @@ final class Salts {
     void drawKey() {
         key = new byte[KEY_BYTES];
         RANDOM.nextBytes(key);
-        init(cipher, key, 0);
-        ready = new byte[0];
-        usedBytes = 0;
+        init(cipher, key, counter(0));
+        usedBytes = ready.length;
         count = 0;
     }
 
@@ -45,27 +43,49 @@ final class Salts {
         return count;
     }
 
-    void putNext(MutableDirectBuffer out, int at) {
-        if (usedBytes == ready.length) {
-            ready = cipher.update(ZEROS);
-            usedBytes = 0;
+    /** Puts the next salts at the start of an array. */
+    void next(byte[] out, int salts) {
+        int length = salts * Entry.SALT_BYTES;
+        for (int at = 0; at < length; ) {
+            if (usedBytes == ready.length) {
+                refill();
+            }
+            int part = Math.min(length - at, ready.length - usedBytes);
+            System.arraycopy(ready, usedBytes, out, at, part);
+            usedBytes += part;
+            at += part;
         }
-        out.putBytes(at, ready, usedBytes, Entry.SALT_BYTES);
-        usedBytes += Entry.SALT_BYTES;
-        count++;
+        count += salts;
+    }
+
+    private void refill() {
+        try {
+            cipher.update(ZEROS, 0, ZEROS.length, ready);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+        usedBytes = 0;
     }
 
     /** Derives consecutive salts again. */
     static byte[] of(byte[] key, int first, int count) {
-        Cipher reader = READER.get();
-        init(reader, key, first);
-        return reader.update(new byte[count * Entry.SALT_BYTES]);
+        return crypt(key, counter(first), new byte[count * Entry.SALT_BYTES]);
     }
 
-    private static void init(Cipher cipher, byte[] key, int first) {
-        byte[] counter = ByteBuffer.allocate(Entry.SALT_BYTES)
+    /** Encrypts or decrypts with the stream that starts at a counter of 16 bytes. */
+    static byte[] crypt(byte[] key, byte[] counter, byte[] input) {
+        Cipher reader = READER.get();
+        init(reader, key, counter);
+        return reader.update(input);
+    }
+
+    private static byte[] counter(int first) {
+        return ByteBuffer.allocate(Entry.SALT_BYTES)
                 .putInt(Entry.SALT_BYTES - Integer.BYTES, first)
                 .array();
+    }
+
+    private static void init(Cipher cipher, byte[] key, byte[] counter) {
         try {
             cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(counter));
         } catch (GeneralSecurityException e) {

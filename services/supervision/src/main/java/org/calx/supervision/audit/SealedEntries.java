@@ -6,7 +6,7 @@ import java.util.List;
 import org.calx.service.store.PersonalColumn;
 import org.calx.service.store.Transaction;
 
-/** The stored form of entries with personal fields. The others, which are most, are not encrypted. */
+/** The form in which older releases stored entries with personal fields. The others, which are most, are not encrypted. */
 final class SealedEntries {
     /** Precedes a ciphertext. A plain entry begins with a length, which is never negative. */
     private static final byte MARK = -1;
@@ -18,7 +18,7 @@ final class SealedEntries {
 
     private SealedEntries() {}
 
-    static byte[] seal(Transaction transaction, long leaf, byte[] body) {
+    private static byte[] seal(Transaction transaction, long leaf, byte[] body) {
         if (transaction.vault().isEmpty()) {
             return body;
         }

@@ -67,7 +67,9 @@ public final class Replay {
     public static final String TABLE =
             "CREATE TABLE market_day (day INTEGER PRIMARY KEY, first_leaf BIGINT NOT NULL, carry BYTEA NOT NULL);";
 
-    private static final int PAGE = 1_000;
+    /** As much as a segment of the log holds. */
+    private static final int PAGE = 4_096;
+
     private static final Map<String, Class<?>> KINDS = Stream.of(
                     OrderAccepted.class,
                     OrderRested.class,
@@ -162,6 +164,15 @@ public final class Replay {
         return new Replay(transaction, "first_leaf <= ?", leaf, toLeaf);
     }
 
+    /** Passes on those entries from one leaf up to another that the market or a rule has a use for. */
+    public static void events(Transaction transaction, long from, long to, Consumer<Step> taker) {
+        AuditLog.read(transaction, from, to, logged -> {
+            if (KINDS.containsKey(logged.kind())) {
+                taker.accept(Step.of(logged));
+            }
+        });
+    }
+
     /** Stores the start of a business date. */
     public static void beginDay(Transaction transaction, long firstLeaf, Market market) {
         beginDay(transaction, firstLeaf, market.day(), market.carry());
@@ -199,7 +210,7 @@ public final class Replay {
 
     /** Passes on the next page. @return whether more is to come */
     public boolean advance(Transaction transaction, Consumer<Step> taker) {
-        long end = Math.min(to, next + PAGE);
+        long end = Math.min(to, next - next % PAGE + PAGE);
         AuditLog.read(transaction, next, end, logged -> taker.accept(Step.of(logged)));
         next = end;
         return next < to;

@@ -19,6 +19,7 @@ import org.calx.api.event.ExchangeEvent.ValuationSet;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.ProductSpec;
 import org.calx.model.Side;
+import org.calx.supervision.market.internal.StateTransfer;
 import org.calx.support.Money;
 
 /** One instrument: its visible orders in priority, its prices and who holds it. */
@@ -167,5 +168,32 @@ public final class Book {
             levels(order.side).remove(order.priceTicks);
         }
         order.resting = false;
+    }
+
+    /** Saves a book, or restores one. Its orders refer to it, so the market transfers them afterwards. */
+    public static Book transfer(StateTransfer state, Book book) {
+        return state.shared(Book.class, book, known -> {
+            InstrumentSpec spec = state.plain(known == null ? null : known.spec);
+            ProductSpec product = state.plain(known == null ? null : known.product);
+            Book own = known == null ? new Book(spec, product) : known;
+            own.markMicros = state.of(own.markMicros);
+            own.lastTicks = state.of(own.lastTicks);
+            own.volumeLots = state.of(own.volumeLots);
+            own.openInterestLots = state.of(own.openInterestLots);
+            own.valuationMicros = state.of(own.valuationMicros);
+            state.all(own.positions, state::plain);
+            state.all(own.openValuesMicros, state::plain);
+            state.all(own.groupPositions, state::plain);
+            return own;
+        });
+    }
+
+    void transferOrders(StateTransfer state) {
+        for (Side side : Side.values()) {
+            state.all(
+                    levels(side),
+                    level -> state.all(
+                            level == null ? new LinkedHashSet<Order>() : level, order -> Order.transfer(state, order)));
+        }
     }
 }

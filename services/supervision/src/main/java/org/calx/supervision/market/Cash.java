@@ -1,5 +1,6 @@
 package org.calx.supervision.market;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -7,9 +8,11 @@ import java.util.TreeMap;
 import org.calx.api.event.ExchangeEvent.ImageBalance;
 import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.model.Currency;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** Customers' cash balances. */
-final class Cash {
+final class Cash implements Stateful {
     private final Map<Currency, Map<Integer, Long>> balances = new EnumMap<>(Currency.class);
 
     void post(Posted e) {
@@ -32,5 +35,13 @@ final class Cash {
                 .flatMap(currency -> balances.get(currency).entrySet().stream()
                         .map(each -> new ImageBalance(each.getKey(), currency, each.getValue())))
                 .toList();
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        for (Currency currency :
+                state.all(new ArrayList<>(balances.keySet()), each -> state.of(Currency.class, each))) {
+            state.all(balances.computeIfAbsent(currency, _ -> new TreeMap<>()), state::plain);
+        }
     }
 }

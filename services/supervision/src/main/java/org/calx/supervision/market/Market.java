@@ -45,9 +45,11 @@ import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
 import org.calx.model.Side;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** The venue's state after the events so far. It ignores events about instruments and orders that it does not know. */
-public final class Market {
+public final class Market implements Stateful {
     private final Map<Integer, Book> books = new TreeMap<>();
     private final Map<Long, Order> orders = new HashMap<>();
     private final Map<Integer, Integer> groups = new HashMap<>();
@@ -167,6 +169,22 @@ public final class Market {
             events.add(new ImageBegin(0));
         }
         return events;
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        List<Record> events = state.all(new ArrayList<>(standing.values()), state::plain);
+        if (state.isRestoring()) {
+            events.forEach(this::applyStanding);
+        }
+        state.all(books, book -> Book.transfer(state, book));
+        books.values().forEach(book -> book.transferOrders(state));
+        state.all(orders, order -> Order.transfer(state, order));
+        state.all(settledDays, state::plain);
+        state.into(cash);
+        nowNs = state.of(nowNs);
+        day = state.of(day);
+        inImage = state.of(inImage);
     }
 
     /** Applies an event of the exchange or one of the {@link Facts}. */

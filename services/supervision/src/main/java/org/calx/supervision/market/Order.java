@@ -2,6 +2,7 @@ package org.calx.supervision.market;
 
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
+import org.calx.supervision.market.internal.StateTransfer;
 
 /** An order that is entering, waiting or resting. Only {@link Market} changes it. */
 public final class Order {
@@ -33,5 +34,28 @@ public final class Order {
         this.side = side;
         this.timeInForce = timeInForce;
         this.enteredNs = enteredNs;
+    }
+
+    static Order transfer(StateTransfer state, Order order) {
+        return state.shared(Order.class, order, known -> {
+            Order from = known == null ? new Order(0, 0, 0, null, null, null, 0) : known;
+            Order to = new Order(
+                    state.of(from.id),
+                    state.of(from.accountId),
+                    state.of(from.groupId),
+                    Book.transfer(state, from.book),
+                    state.of(Side.class, from.side),
+                    state.of(TimeInForce.class, from.timeInForce),
+                    state.of(from.enteredNs));
+            to.priceTicks = state.of(from.priceTicks);
+            to.quantityLots = state.of(from.quantityLots);
+            to.remainingLots = state.of(from.remainingLots);
+            to.restedNs = state.of(from.restedNs);
+            to.shownLots = state.of(from.shownLots);
+            to.firstShownLots = state.of(from.firstShownLots);
+            to.resting = state.of(from.resting);
+            to.displayLots = state.of(from.displayLots);
+            return to;
+        });
     }
 }

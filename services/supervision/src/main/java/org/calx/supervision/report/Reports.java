@@ -3,12 +3,11 @@ package org.calx.supervision.report;
 import java.io.Writer;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
@@ -29,6 +28,8 @@ import org.calx.supervision.surveillance.Threshold;
 
 /** The reports of a business date. They read the store in short transactions, so the service may go on running. */
 public final class Reports {
+    private static final int MAX_NAMED_ACCOUNTS = 20;
+
     private final Store store;
     private final LongFunction<Parties> parties;
 
@@ -48,6 +49,11 @@ public final class Reports {
     }
 
     private Replay replay(LocalDate date) {
+        return replays(date, 1).getFirst();
+    }
+
+    /** Replays of the same entries, for a report that must know its totals first and cannot hold a day's trades in memory. */
+    private List<Replay> replays(LocalDate date, int count) {
         return store.transact(transaction -> {
             if (transaction.number("SELECT COUNT(*) FROM market_day WHERE day = ?", date.toEpochDay()) == 0) {
                 throw new UserError(
@@ -55,7 +61,9 @@ public final class Reports {
                         "the audit log has no business date " + date + "; its last is "
                                 + LocalDate.ofEpochDay(transaction.number("SELECT MAX(day) FROM market_day")));
             }
-            return Replay.ofDays(transaction, date.toEpochDay(), date.toEpochDay());
+            return Stream.generate(() -> Replay.ofDays(transaction, date.toEpochDay(), date.toEpochDay()))
+                    .limit(count)
+                    .toList();
         });
     }
 
@@ -87,36 +95,36 @@ public final class Reports {
      * @throws UserError if a party has no identifier, since a report without its trades would be false
      */
     public long transactions(LocalDate date, Writer out) {
-        List<Deal> deals = new ArrayList<>();
-        deals(date, deals);
-        Function<Deal, Parties> atTrade = partiesAtTrade();
-        List<Integer> unknown = deals.stream()
-                .flatMap(deal -> Stream.of(deal.buyer(), deal.seller())
-                        .filter(account -> !TradeReports.isIdentified(atTrade.apply(deal), account)))
-                .distinct()
-                .sorted()
-                .limit(20)
-                .toList();
+        List<Replay> passes = replays(date, 2);
+        NavigableSet<Integer> unknown = new TreeSet<>();
+        long[] count = {0};
+        deals(passes.getFirst(), reported -> {
+            count[0]++;
+            Stream.of(reported.deal().buyer(), reported.deal().seller())
+                    .filter(account -> !TradeReports.isIdentified(reported.parties(), account))
+                    .forEach(unknown::add);
+        });
         if (!unknown.isEmpty()) {
             throw new UserError(
                     ExitCode.FAILED,
-                    "accounts " + unknown + " traded, but have no approved application; onboard them first");
+                    "accounts " + unknown.stream().limit(MAX_NAMED_ACCOUNTS).toList()
+                            + " traded, but have no approved application; onboard them first");
         }
-        TradeReports.transactions(out, atTrade, deals, tradedAt(deals));
-        return deals.size();
+        TradeReports.transactions(out, taker -> deals(passes.getLast(), taker));
+        return count[0];
     }
 
     /** Writes {@code auth.030}. @return the number of reports in it */
     public long derivatives(LocalDate date, Writer out) {
-        List<Deal> deals = new ArrayList<>();
-        Market end = deals(date, deals);
+        List<Replay> passes = replays(date, 2);
+        long[] count = {0};
+        Market end = deals(passes.getFirst(), _ -> count[0]++);
         long next = store.transact(transaction ->
                 transaction.number("SELECT MIN(first_leaf) FROM market_day WHERE day > ?", date.toEpochDay()));
         return TradeReports.derivatives(
                 out,
-                partiesAtTrade(),
-                deals,
-                tradedAt(deals),
+                taker -> deals(passes.getLast(), taker),
+                count[0],
                 end,
                 parties.apply(next == 0 ? Long.MAX_VALUE : next - 1));
     }
@@ -135,42 +143,25 @@ public final class Reports {
         return taxYear.result(year, method, rates);
     }
 
-    private Market deals(LocalDate date, List<Deal> deals) {
-        Replay replay = replay(date);
+    /** @return the market at the end */
+    private Market deals(Replay replay, Consumer<TradeReports.Reported> taker) {
         Market market = replay.market(new Conduct() {});
         replay.finish(store, step -> {
             if (step.event() != null) {
-                Deal.of(step, market).ifPresent(deals::add);
+                Deal.of(step, market).map(deal -> reported(deal, step)).ifPresent(taker);
                 market.apply(step.timeNs(), step.event());
             }
         });
         return market;
     }
 
-    /** A correction names the parties as its trade did. */
-    private Function<Deal, Parties> partiesAtTrade() {
-        if (parties.apply(0) == parties.apply(Long.MAX_VALUE)) {
-            return _ -> parties.apply(0);
-        }
-        Map<Long, Long> leaves = new HashMap<>();
-        return deal -> parties.apply(leaves.computeIfAbsent(
-                deal.tradeId(),
-                id -> store.transact(t -> t.number(
-                        "SELECT MIN(leaf) FROM audit_key WHERE kind = ? AND id = ?", AuditLog.Key.TRADE.name(), id))));
-    }
-
-    /** A correction repeats the time of its trade, which may be of an earlier date. */
-    private Map<Long, Instant> tradedAt(List<Deal> deals) {
-        Map<Long, Instant> times = new HashMap<>();
-        deals.forEach(deal -> times.computeIfAbsent(
-                deal.tradeId(),
-                id -> deal.action() == Deal.Action.NEW
-                        ? deal.time()
-                        : Instant.ofEpochSecond(
-                                0,
-                                Replay.Step.of(store.transact(t -> AuditLog.find(t, AuditLog.Key.TRADE, id))
-                                                .getFirst())
-                                        .timeNs())));
-        return times;
+    /** A correction repeats the time and the parties of its trade, which may be of an earlier date. */
+    private TradeReports.Reported reported(Deal deal, Replay.Step step) {
+        Replay.Step trade = deal.action() == Deal.Action.NEW
+                ? step
+                : Replay.Step.of(store.transact(t -> AuditLog.find(t, AuditLog.Key.TRADE, deal.tradeId()))
+                        .getFirst());
+        return new TradeReports.Reported(
+                deal, parties.apply(trade.logged().leaf()), Instant.ofEpochSecond(0, trade.timeNs()));
     }
 }

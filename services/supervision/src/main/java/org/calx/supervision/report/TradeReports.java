@@ -3,10 +3,8 @@ package org.calx.supervision.report;
 import java.io.Writer;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.calx.model.Currency;
 import org.calx.model.Side;
 import org.calx.supervision.customer.Application;
@@ -17,6 +15,14 @@ import org.calx.supervision.market.Market;
 
 /** Transactions as {@code auth.016.001.03} and derivatives as {@code auth.030.001.04}. */
 final class TradeReports {
+    /** A deal with the parties and the time of its trade. */
+    record Reported(Deal deal, Parties parties, Instant tradedAt) {}
+
+    /** Passes on a day's deals in order. */
+    interface Deals {
+        void forEach(Consumer<Reported> taker);
+    }
+
     private TradeReports() {}
 
     /** Whether auth.016 can name this account: by its LEI, or as a person with a date of birth and an identifier. */
@@ -30,11 +36,11 @@ final class TradeReports {
     }
 
     /** An adjusted trade is cancelled and reported again, as RTS 22 has no amendment. */
-    static void transactions(
-            Writer out, Function<Deal, Parties> atTrade, List<Deal> deals, Map<Long, Instant> tradedAt) {
+    static void transactions(Writer out, Deals deals) {
         try (Xml xml = new Xml(out, "auth.016.001.03").open("FinInstrmRptgTxRpt")) {
-            for (Deal deal : deals) {
-                Parties parties = atTrade.apply(deal);
+            deals.forEach(reported -> {
+                Deal deal = reported.deal;
+                Parties parties = reported.parties;
                 String id = parties.mic() + deal.tradeId();
                 if (deal.action() != Deal.Action.NEW) {
                     xml.newLine()
@@ -57,7 +63,7 @@ final class TradeReports {
                             .end();
                     xml.put("OrdrTrnsmssn/TrnsmssnInd", false)
                             .open("Tx")
-                            .put("TradDt", tradedAt.get(deal.tradeId()))
+                            .put("TradDt", reported.tradedAt)
                             .put("TradgCpcty", "AOTC")
                             .put("Qty/Unit", deal.lots())
                             .signed(
@@ -74,7 +80,7 @@ final class TradeReports {
                             .put("AddtlAttrbts/SctiesFincgTxInd", false)
                             .end();
                 }
-            }
+            });
         }
     }
 
@@ -95,21 +101,16 @@ final class TradeReports {
     }
 
     /** The clearing house's side of each trade with buyer and seller, and then each open position at the day's end. */
-    static int derivatives(
-            Writer out,
-            Function<Deal, Parties> atTrade,
-            List<Deal> deals,
-            Map<Long, Instant> tradedAt,
-            Market end,
-            Parties parties) {
-        int count = 2 * deals.size()
+    static long derivatives(Writer out, Deals deals, long dealCount, Market end, Parties parties) {
+        long count = 2 * dealCount
                 + end.books().stream().mapToInt(book -> book.positions().size()).sum();
         try (Xml xml = new Xml(out, "auth.030.001.04")
                 .open("DerivsTradRpt")
                 .put("RptHdr/NbRcrds", count)
                 .open("TradData")) {
             xml.put("DataSetActn", count == 0 ? "NOTX" : null);
-            for (Deal deal : deals) {
+            deals.forEach(reported -> {
+                Deal deal = reported.deal;
                 String action =
                         switch (deal.action()) {
                             case NEW -> "New";
@@ -119,7 +120,7 @@ final class TradeReports {
                 for (Side side : Side.values()) {
                     counterparties(
                             xml.newLine().open("Rpt/" + action),
-                            atTrade.apply(deal),
+                            reported.parties,
                             side == Side.BUY ? deal.buyer() : deal.seller(),
                             side,
                             deal.time());
@@ -128,11 +129,11 @@ final class TradeReports {
                                     parties,
                                     deal,
                                     "T" + deal.tradeId() + side.name().charAt(0),
-                                    tradedAt.get(deal.tradeId()))
+                                    reported.tradedAt)
                             .put("Lvl", "TCTN")
                             .end();
                 }
-            }
+            });
             for (Book book : end.books()) {
                 book.positions().forEach((account, lots) -> {
                     Deal held = new Deal(

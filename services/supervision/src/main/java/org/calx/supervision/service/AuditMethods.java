@@ -73,13 +73,13 @@ final class AuditMethods {
     AuditMethods(Desk desk) {
         ServiceMethods<Transaction> methods = desk.methods();
         this.desk = desk;
-        methods.stored(
+        methods.blocking(
                 ServiceMethods.query("get_checkpoint", Access.PUBLIC, "Returns the audit log's newest checkpoint.")
                         .params(Since.class)
                         .returns(Head.class)
                         .example(new Since(0), new Head("calx/audit+…", "calx/audit\n7\n…", List.of())),
-                (t, caller, p) -> head(t, p.oldSize));
-        methods.stored(
+                (caller, p) -> head(p.oldSize));
+        methods.blocking(
                 ServiceMethods.query(
                                 "get_receipts",
                                 Access.READ,
@@ -105,31 +105,40 @@ final class AuditMethods {
                 this::orderLife);
     }
 
-    private Head head(Transaction transaction, long oldSize) {
-        Checkpoint newest =
-                AuditLog.latest(transaction).orElseGet(() -> desk.journal().checkpoint(transaction));
+    private Head head(long oldSize) {
+        Checkpoint newest = desk.transact(
+                t -> AuditLog.latest(t).orElseGet(() -> desk.journal().checkpoint(t)));
         if (oldSize > newest.size()) {
             throw ApiException.invalid("old_size", "the log has " + newest.size() + " signed entries");
         }
-        return new Head(
-                desk.journal().key(transaction).toString(),
+        return desk.read(transaction -> new Head(
+                Published.verifierKey(transaction).toString(),
                 newest.toString(),
                 MerkleTree.consistency(AuditLog.hashes(transaction), oldSize, newest.size()).stream()
                         .map(Base64.getEncoder()::encodeToString)
-                        .toList());
+                        .toList()));
     }
 
-    private Receipts receipts(Transaction transaction, Caller caller, Wanted wanted) {
+    private Receipts receipts(Caller caller, Wanted wanted) {
+        Checkpoint newest = desk.transact(desk.journal()::checkpoint);
+        return desk.read(transaction -> receipts(transaction, caller, wanted, newest));
+    }
+
+    private static Receipts receipts(Transaction transaction, Caller caller, Wanted wanted, Checkpoint newest) {
         long after = Desk.parseId(wanted.continuation.orElse(""), -1);
         List<AuditLog.Logged> own = entriesOf(transaction, wanted.kind, wanted.id, caller.accountId()).stream()
-                .filter(logged -> logged.leaf() > after)
+                .filter(logged -> logged.leaf() > after && logged.leaf() < newest.size())
                 .limit(PAGE)
                 .toList();
         return new Receipts(
-                desk.journal().key(transaction).toString(),
-                desk.receipts(transaction, own, fields -> ownFields(fields, caller.accountId())
-                        .and(name ->
-                                wanted.fields.map(names -> names.contains(name)).orElse(true))),
+                Published.verifierKey(transaction).toString(),
+                Desk.receipts(
+                        transaction,
+                        own,
+                        fields -> ownFields(fields, caller.accountId()).and(name -> wanted.fields
+                                .map(names -> names.contains(name))
+                                .orElse(true)),
+                        () -> newest),
                 own.size() < PAGE
                         ? Optional.empty()
                         : Optional.of("" + own.getLast().leaf()));

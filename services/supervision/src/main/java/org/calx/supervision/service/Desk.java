@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.calx.app.UserError;
 import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.method.Access;
@@ -17,6 +19,7 @@ import org.calx.service.method.ApiError;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 import org.calx.service.method.ServiceApi;
+import org.calx.service.store.StoreException;
 import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.Checkpoint;
@@ -32,6 +35,7 @@ record Desk(
     static final ApiError TOO_LONG =
             new ApiError(34_003, "replay_too_long", "The replay takes too long for a call; use the command line.");
 
+    private static final System.Logger LOG = System.getLogger("org.calx.supervision");
     private static final Duration MAX_REPLAY = Duration.ofSeconds(8);
 
     ServiceMethods<Transaction> methods() {
@@ -52,6 +56,17 @@ record Desk(
             throw e.getCause() instanceof ApiException answer
                     ? answer
                     : ApiError.SERVICE_UNAVAILABLE.because(e.getCause().toString());
+        }
+    }
+
+    /** From a blocking method: reads beside the service's thread, which must not wait for a cold file. */
+    <T> T read(Function<Transaction, T> work) {
+        try {
+            return runtime.read(MAX_REPLAY, work);
+        } catch (UserError | StoreException e) {
+            // The message may name the venue's files.
+            LOG.log(System.Logger.Level.WARNING, e.getMessage());
+            throw ApiError.SERVICE_UNAVAILABLE.because("this part of the audit log cannot be read now");
         }
     }
 
@@ -91,9 +106,19 @@ record Desk(
             Transaction transaction,
             List<AuditLog.Logged> entries,
             Function<Map<String, String>, Predicate<String>> shown) {
-        Checkpoint checkpoint = journal.covering(
-                transaction,
-                entries.stream().mapToLong(AuditLog.Logged::leaf).max().orElse(0));
+        return receipts(transaction, entries, shown, () -> journal.checkpoint(transaction));
+    }
+
+    /** @param newest covers the entries, and is used unless a cosigned checkpoint does */
+    static List<String> receipts(
+            Transaction transaction,
+            List<AuditLog.Logged> entries,
+            Function<Map<String, String>, Predicate<String>> shown,
+            Supplier<Checkpoint> newest) {
+        Checkpoint checkpoint = Published.cosigned(
+                        transaction,
+                        entries.stream().mapToLong(AuditLog.Logged::leaf).max().orElse(0))
+                .orElseGet(newest);
         return entries.stream()
                 .map(logged -> AuditLog.receipt(transaction, logged, checkpoint)
                         .disclosing(shown.apply(logged.entry().fields()))

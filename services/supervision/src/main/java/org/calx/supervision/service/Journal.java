@@ -3,6 +3,7 @@ package org.calx.supervision.service;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -13,19 +14,27 @@ import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.Checkpoint;
 import org.calx.supervision.audit.NoteKey;
-import org.calx.supervision.history.Backtest;
 import org.calx.supervision.history.Replay;
 import org.calx.supervision.surveillance.Alert;
 import org.calx.supervision.surveillance.Surveillance;
+import org.calx.supervision.surveillance.Threshold;
 
 /** The audit log and the surveillance that follows it. Both are caches of the store, and are rebuilt whenever they differ from it. */
 final class Journal {
     /** The thresholds from here on, by which an alert can be explained later. */
     record ThresholdsSet(String thresholds) {}
 
+    /** One tile. */
+    private static final int HOT_ENTRIES = 256;
+
+    /** The exchange has lost the events after this one, and later entries use their numbers again. */
+    record EventsLost(long survivedSequence) {}
+
     private final Settings settings;
     private final LongSupplier clockNs;
     private final List<Alert> raised = new ArrayList<>();
+    private final SavedState saved;
+    private long thinnedSize = -1;
     private BiConsumer<Transaction, Alert> alerts;
     private Transaction checked;
     private AuditLog log;
@@ -33,6 +42,11 @@ final class Journal {
     private NoteKey key;
 
     Journal(Settings settings, LongSupplier clockNs) {
+        this(settings, clockNs, new SavedState(SavedState.MIN_ENTRIES));
+    }
+
+    Journal(Settings settings, LongSupplier clockNs, SavedState saved) {
+        this.saved = saved;
         this.settings = settings;
         this.clockNs = clockNs;
     }
@@ -82,13 +96,32 @@ final class Journal {
     }
 
     Checkpoint checkpoint(Transaction transaction) {
-        load(transaction);
+        saveIfDue(transaction);
         return log.checkpoint(transaction, key);
     }
 
-    /** The newest cosigned checkpoint that covers this leaf, or else one that is signed now. */
-    Checkpoint covering(Transaction transaction, long leaf) {
-        return Published.cosigned(transaction, leaf).orElseGet(() -> checkpoint(transaction));
+    /** Call it between two events. */
+    void saveIfDue(Transaction transaction) {
+        load(transaction);
+        if (saved.isDue(log.size())) {
+            saved.save(transaction, log.size(), surveillance);
+        }
+    }
+
+    /** The leaf before which the log is seldom read: that of closed business dates, but for what a start needs of the tree. */
+    long coldEnd(Transaction transaction) {
+        load(transaction);
+        return Math.min(transaction.number(SavedState.DAY_LEAF), log.size() - HOT_ENTRIES);
+    }
+
+    /** Keeps few of the checkpoints that were signed since the last call. */
+    void thinCheckpoints(Transaction transaction) {
+        load(transaction);
+        long cosignedSize =
+                Published.cosigned(transaction, 0).map(Checkpoint::size).orElse(0L);
+        long size = AuditLog.latest(transaction).map(Checkpoint::size).orElse(0L);
+        AuditLog.thinCheckpoints(transaction, thinnedSize < 0 ? size : thinnedSize, cosignedSize);
+        thinnedSize = size;
     }
 
     /** The sizes differ after a start, a takeover and a rollback. */
@@ -97,27 +130,25 @@ final class Journal {
             return;
         }
         checked = transaction;
-        if (log != null && log.size() == AuditLog.size(transaction)) {
+        if (log != null && log.isCurrent(transaction)) {
             return;
         }
         log = new AuditLog(transaction);
         key = loadKey(transaction);
-        Backtest today = new Backtest(
-                Replay.around(transaction, log.size(), log.size()),
-                settings.published().thresholds(),
-                null,
-                raised::add);
-        boolean more = true;
-        while (more) {
-            more = today.advance(transaction);
-            raised.clear();
-        }
-        surveillance = today.surveillance();
+        // The entries since the saved state are replayed with the thresholds that they had.
+        Map<Threshold, Double> applied = Threshold.defaults();
+        Published.setting(transaction, "published")
+                .ifPresent(_ -> applied.putAll(Published.read(transaction).thresholds()));
+        surveillance = saved.load(transaction, log.size(), applied, raised::add);
+        raised.clear();
+        applied.putAll(settings.published().thresholds());
         Published.set(transaction, "published", ApiJson.MAPPER.writeValueAsString(settings.published()));
+        Published.set(transaction, Published.COLD_FOLDER, settings.coldFolder().toString());
         String thresholds = settings.published().thresholds().toString();
         if (!Published.setting(transaction, "thresholds").equals(Optional.of(thresholds))) {
             Published.set(transaction, "thresholds", thresholds);
             log.append(transaction, 0, nowNs(), new ThresholdsSet(thresholds));
+            saved.save(transaction, log.size(), surveillance);
         }
     }
 

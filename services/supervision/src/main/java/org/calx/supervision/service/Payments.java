@@ -30,6 +30,7 @@ final class Payments {
 
     private final Desk desk;
     private final PayeeCheck payees;
+    private final TradedValues tradedValues = new TradedValues();
     private String sessionKey = "";
 
     Payments(Desk desk, PayeeCheck payees) {
@@ -127,15 +128,8 @@ final class Payments {
             Transaction transaction, long timeNs, int instrumentId, long priceTicks, long lots, int... accounts) {
         Book book = desk.journal().surveillance(transaction).market().book(instrumentId);
         for (int account : book == null ? new int[0] : accounts) {
-            // Capped, so that a day's sum cannot overflow.
-            transaction.defer(
-                    "INSERT INTO account_act VALUES (?, 'TRADING', ?, ?, ?, ?, '') ON CONFLICT (account, kind, currency, id)"
-                            + " DO UPDATE SET micros = account_act.micros + excluded.micros, time_ns = excluded.time_ns WHERE account_act.micros < 1000000000000000000",
-                    account,
-                    book.product.currency().name(),
-                    timeNs / DAY_NS,
-                    timeNs,
-                    Math.min(100_000_000_000_000_000L, (long) Math.abs(book.worth(priceTicks, lots) * 1e6)));
+            tradedValues.add(transaction, account, book.product.currency(), timeNs, (long)
+                    Math.abs(book.worth(priceTicks, lots) * 1e6));
         }
     }
 

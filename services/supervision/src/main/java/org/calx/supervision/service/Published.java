@@ -14,6 +14,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.method.ApiJson;
@@ -27,6 +28,7 @@ import org.calx.supervision.customer.Application;
 import org.calx.supervision.history.Parties;
 import org.calx.supervision.report.TaxYear;
 import org.calx.supervision.surveillance.Threshold;
+import org.calx.support.internal.cold.ColdFiles;
 
 /**
  * The settings that reports need. The service keeps them in its store, so that a copy of the store and its key are enough to make reports.
@@ -41,6 +43,7 @@ public record Published(
         String jurisdiction,
         Map<String, TaxYear.Rates> taxes,
         Map<Threshold, Double> thresholds) {
+    static final String COLD_FOLDER = "cold folder";
 
     /** Opens the service's store: a SQLite file or a PostgreSQL URL. @throws UserError if it is no store of this service */
     public static Store open(String place) {
@@ -52,11 +55,26 @@ public record Published(
                 : Store.sqlite(Path.of(place));
         try {
             store.transact(Published::read);
+            coldFolder(store, place).ifPresent(folder -> store.useColdFiles(ColdFiles.in(folder)));
             return store;
         } catch (StoreException | NoSuchElementException e) {
             store.close();
             throw new UserError(ExitCode.USAGE, store + " is not one that the supervision service has written", e);
         }
+    }
+
+    /** Looks where a venue that was moved or copied has them, and then where the service wrote them. */
+    private static Optional<Path> coldFolder(Store store, String place) {
+        Stream<Path> near = Store.isUrl(place)
+                ? Stream.of()
+                : Stream.of("../" + ColdFiles.KEY, ColdFiles.KEY)
+                        .map(Path.of(place).toAbsolutePath()::resolveSibling);
+        Optional<Path> recorded =
+                store.transact(transaction -> setting(transaction, COLD_FOLDER)).map(Path::of);
+        return Stream.concat(near, recorded.stream())
+                .map(folder -> folder.resolve(SupervisionProvider.NAME))
+                .filter(Files::isDirectory)
+                .findFirst();
     }
 
     /** The same, with the key of its personal data, for a store that is away from the service's key file. */

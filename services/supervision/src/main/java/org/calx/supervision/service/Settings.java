@@ -21,6 +21,7 @@ import org.calx.supervision.audit.NoteKey;
 import org.calx.supervision.customer.Identifiers;
 import org.calx.supervision.report.TaxYear;
 import org.calx.supervision.surveillance.Threshold;
+import org.calx.support.internal.cold.ColdFiles;
 import org.calx.support.internal.proxy.ProxySetting;
 
 /**
@@ -31,6 +32,8 @@ import org.calx.support.internal.proxy.ProxySetting;
  * @param identityConfig the configuration file of the identity service; it need not exist
  * @param houseAccounts the venue's own accounts, which need no application
  * @param retentionYears how long after erasure a customer's identifiers are kept for reports
+ * @param tiers whether the segments of closed business dates move to cold files
+ * @param coldFolder holds the cold files of all services
  */
 record Settings(
         String origin,
@@ -46,7 +49,9 @@ record Settings(
         Path identityConfig,
         Set<Integer> houseAccounts,
         int retentionYears,
-        AutoApproval autoApproval) {
+        AutoApproval autoApproval,
+        boolean tiers,
+        Path coldFolder) {
 
     static Settings of(ConfigFile config) {
         String origin = config.text("log-origin", "calx/audit");
@@ -79,7 +84,11 @@ record Settings(
                 config.beside(config.text("identity-config", "service-identity.conf")),
                 houseAccounts(config),
                 config.whole("retention-years", 0, 50, 5),
-                AutoApproval.of(config));
+                AutoApproval.of(config),
+                config.yes("tiers", false),
+                config.beside(config.text(ColdFiles.KEY + ".folder", ColdFiles.KEY))
+                        .toAbsolutePath()
+                        .normalize());
     }
 
     private static Set<Integer> houseAccounts(ConfigFile config) {

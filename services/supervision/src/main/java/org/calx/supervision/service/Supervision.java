@@ -2,12 +2,15 @@ package org.calx.supervision.service;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.AccountOpened;
 import org.calx.api.event.ExchangeEvent.CommandResult;
+import org.calx.api.event.ExchangeEvent.EventsRetained;
+import org.calx.api.event.ExchangeEvent.TimerFired;
 import org.calx.service.Erasure;
 import org.calx.service.Problem;
 import org.calx.service.Service;
@@ -17,8 +20,9 @@ import org.calx.service.internal.SharedFacts;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.Checkpoint;
+import org.calx.supervision.audit.internal.ColdSegments;
 
-/** The service: it puts every event into the audit log and before the rules, and signs a checkpoint each second. */
+/** The service: it puts what happens into the audit log and before the rules, and signs a checkpoint each second. */
 final class Supervision implements Service {
     private static final long TICK_NS = 1_000_000_000L;
     private static final long SWEEP_NS = 60 * TICK_NS;
@@ -36,7 +40,9 @@ final class Supervision implements Service {
     private final Departures departures;
     private final PartyRegister gridGroups;
     private final Register register;
+    private final Optional<ColdSegments> coldSegments;
     private boolean isRegisterComplete;
+    private boolean isInLoggedCommand;
     private long tickedNs;
     private boolean areHouseAccountsReleased;
 
@@ -55,6 +61,7 @@ final class Supervision implements Service {
         this.gridGroups = gridGroups;
         this.runtime = runtime;
         journal = new Journal(settings, clockNs);
+        coldSegments = settings.tiers() ? Optional.of(new ColdSegments(Thread::startVirtualThread)) : Optional.empty();
         enforcement = new Enforcement(runtime);
         Cases cases = new Cases(journal, enforcement);
         journal.onAlert(cases::raise);
@@ -91,6 +98,21 @@ final class Supervision implements Service {
     }
 
     @Override
+    public void onEvent(
+            Transaction transaction, long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        boolean isHistory = isInLoggedCommand || !isEmpty(event);
+        isInLoggedCommand = isHistory && !lastOfCommand;
+        if (isHistory) {
+            onEvent(transaction, sequence, timestampNs, event);
+        }
+    }
+
+    /** Whether an event says nothing about the venue, unless it ends a command that has done something. */
+    private static boolean isEmpty(ExchangeEvent event) {
+        return event instanceof CommandResult || event instanceof TimerFired || event instanceof EventsRetained;
+    }
+
+    @Override
     public void onEvent(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {
         journal.append(transaction, sequence, timestampNs, (Record) event);
         if (Accounts.onEvent(transaction, event)) {
@@ -111,6 +133,16 @@ final class Supervision implements Service {
     }
 
     @Override
+    public void onLostEvents(Transaction transaction, long survived) {
+        journal.record(transaction, new Journal.EventsLost(survived));
+    }
+
+    @Override
+    public void beforeCommit(Transaction transaction) {
+        journal.saveIfDue(transaction);
+    }
+
+    @Override
     public void onResult(Transaction transaction, String tag, CommandResult result) {
         enforcement.onResult(transaction, tag, result);
     }
@@ -128,7 +160,10 @@ final class Supervision implements Service {
         if (sweptNs == 0 || nowNs - sweptNs >= SWEEP_NS) {
             sweptNs = nowNs;
             screening.retry();
-            runtime.transact(transaction -> Identities.expire(transaction, journal.nowNs()));
+            runtime.transact(transaction -> {
+                journal.thinCheckpoints(transaction);
+                return Identities.expire(transaction, journal.nowNs());
+            });
         }
         if (!areHouseAccountsReleased) {
             areHouseAccountsReleased = runtime.transact(transaction -> {
@@ -145,6 +180,7 @@ final class Supervision implements Service {
                 payees.retry(transaction);
                 Checkpoint checkpoint = journal.checkpoint(transaction);
                 witnesses.work(transaction, checkpoint);
+                coldSegments.ifPresent(cold -> cold.work(transaction, journal.coldEnd(transaction), nowNs));
                 return checkpoint.size();
             });
             work += signedSize == signedBefore ? 0 : 1;
@@ -167,7 +203,12 @@ final class Supervision implements Service {
         return Stream.of(
                         screening.problems().stream(),
                         gridGroups.problem("new ones are missing from the control groups").stream(),
-                        payees.identity().bankAccountsProblem().stream())
+                        payees.identity().bankAccountsProblem().stream(),
+                        coldSegments.flatMap(ColdSegments::failure).stream()
+                                .map(cause -> new Problem(
+                                        Problem.Kind.UNREADABLE_INPUT,
+                                        "the audit log's closed days stay in the store, since a cold file cannot be written: "
+                                                + cause)))
                 .flatMap(problems -> problems)
                 .toList();
     }

@@ -19,8 +19,9 @@ import org.calx.service.method.ServiceApi;
 import org.calx.service.store.PersonalData;
 import org.calx.service.store.Transaction;
 import org.calx.service.store.Vault;
-import org.calx.supervision.audit.AuditLog;
+import org.calx.supervision.audit.internal.AuditTables;
 import org.calx.supervision.history.Replay;
+import org.calx.support.internal.cold.ColdFiles;
 import org.calx.support.internal.proxy.ProxySetting;
 
 /** Registers {@code calx service supervision}. */
@@ -64,7 +65,9 @@ public final class SupervisionProvider implements ServiceProvider, PersonalData 
                 "identity-config",
                 "house-accounts",
                 "retention-years",
-                "taxes");
+                "taxes",
+                "tiers",
+                ColdFiles.KEY);
     }
 
     @Override
@@ -80,7 +83,7 @@ public final class SupervisionProvider implements ServiceProvider, PersonalData 
     @Override
     public List<String> migrations() {
         return List.of(
-                AuditLog.TABLES + Replay.TABLE + """
+                AuditTables.ROWS + Replay.TABLE + """
             CREATE TABLE setting (name TEXT PRIMARY KEY, value TEXT NOT NULL);
             CREATE TABLE day_summary (day INTEGER PRIMARY KEY, bulletin TEXT NOT NULL, profiles TEXT NOT NULL);
             CREATE TABLE rule (name TEXT PRIMARY KEY, expression TEXT NOT NULL, officer TEXT NOT NULL);
@@ -106,7 +109,8 @@ public final class SupervisionProvider implements ServiceProvider, PersonalData 
                 state TEXT NOT NULL, due_ns BIGINT NOT NULL, remedy TEXT NOT NULL, UNIQUE (kind, subject, account));
             """,
                 PersonalData.MIGRATION,
-                Accounts.TABLE + Identities.TABLES + Customers.LINKS + CustomerCountries.TABLE);
+                Accounts.TABLE + Identities.TABLES + Customers.LINKS + CustomerCountries.TABLE,
+                AuditTables.SEGMENTS + SavedState.TABLE);
     }
 
     @Override
@@ -139,6 +143,7 @@ public final class SupervisionProvider implements ServiceProvider, PersonalData 
 
     @Override
     public void check(ConfigFile config) {
+        ColdFiles.of(config, NAME);
         Settings.of(config);
     }
 }

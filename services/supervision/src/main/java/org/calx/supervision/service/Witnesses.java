@@ -4,10 +4,12 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.calx.app.UserError;
 import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.Checkpoint;
@@ -24,7 +26,7 @@ final class Witnesses {
 
     private static final class Contact {
         long knownSize;
-        long askedSize;
+        Checkpoint asked;
         long cosignedSize;
         CompletableFuture<Http.Reply> answer;
     }
@@ -55,12 +57,16 @@ final class Witnesses {
                 contact.answer = null;
             }
             if (contact.cosignedSize < newest.size()) {
-
-                String body = Witness.request(
-                        contact.knownSize,
-                        MerkleTree.consistency(AuditLog.hashes(transaction), contact.knownSize, newest.size()),
-                        newest);
-                contact.askedSize = newest.size();
+                List<byte[]> proof;
+                try {
+                    proof = MerkleTree.consistency(AuditLog.hashes(transaction), contact.knownSize, newest.size());
+                } catch (UserError e) {
+                    // A witness that was long away needs a cold file, whose loss must not stop the service.
+                    states.put(key.name(), e.getMessage());
+                    return;
+                }
+                String body = Witness.request(contact.knownSize, proof, newest);
+                contact.asked = newest;
                 contact.answer = http.sendAsync(
                         HttpRequest.newBuilder(witnesses.get(key)).POST(HttpRequest.BodyPublishers.ofString(body)));
             }
@@ -70,14 +76,19 @@ final class Witnesses {
     private static String take(Transaction transaction, NoteKey key, Contact contact, Http.Reply answer) {
         if (answer.status() == 409) {
             long size = Desk.parseId(answer.text().strip(), 0);
-            if (size > contact.askedSize) {
+            if (size > contact.asked.size()) {
                 return "has cosigned size " + size
                         + ", which this log has not reached: the store may have lost entries";
             }
             contact.knownSize = size;
             return "knows size " + size;
         }
-        Checkpoint asked = AuditLog.checkpointAt(transaction, contact.askedSize);
+        // It may have been thinned out meanwhile.
+        transaction.update(
+                "INSERT INTO audit_checkpoint VALUES (?, ?) ON CONFLICT DO NOTHING",
+                contact.asked.size(),
+                contact.asked.toString());
+        Checkpoint asked = AuditLog.checkpointAt(transaction, contact.asked.size());
         Optional<String> line = answer.text()
                 .lines()
                 .filter(each -> key.verifies(asked.text(), each))

@@ -15,10 +15,12 @@ import org.calx.service.method.Field;
 import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Fill;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 import org.calx.support.Money;
 
 /** The day's public figures for each instrument. It samples the open books once a second, and alerts when one thins. */
-public final class Bulletin implements Conduct {
+public final class Bulletin implements Conduct, Stateful {
     private static final int LEVELS = 5;
     private static final int MIN_SAMPLES = 300;
     private static final int THIN_SAMPLES = 30;
@@ -50,8 +52,8 @@ public final class Bulletin implements Conduct {
             @Field(value = "Price change in the taker's direction for each 100 lots.", unit = "ticks")
             Optional<BigDecimal> impactTicks) {}
 
-    private static final class Day {
-        final LongSummaryStatistics prices = new LongSummaryStatistics();
+    private static final class Day implements Stateful {
+        LongSummaryStatistics prices = new LongSummaryStatistics();
         Book book;
         long openTicks;
         Long settlementMicros;
@@ -62,6 +64,25 @@ public final class Bulletin implements Conduct {
         long depthLots;
         long samples;
         int thinSamples;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            prices = new LongSummaryStatistics(
+                    state.of(prices.getCount()),
+                    state.of(prices.getMin()),
+                    state.of(prices.getMax()),
+                    state.of(prices.getSum()));
+            book = Book.transfer(state, book);
+            settlementMicros = state.plain(settlementMicros);
+            openTicks = state.of(openTicks);
+            blockLots = state.of(blockLots);
+            pushedTicks = state.of(pushedTicks);
+            spreadTicks = state.of(spreadTicks);
+            twoSidedSamples = state.of(twoSidedSamples);
+            depthLots = state.of(depthLots);
+            samples = state.of(samples);
+            thinSamples = state.of(thinSamples);
+        }
     }
 
     private final Watch watch;
@@ -156,5 +177,11 @@ public final class Bulletin implements Conduct {
         return count == 0
                 ? Optional.empty()
                 : Optional.of(BigDecimal.valueOf(sum).divide(BigDecimal.valueOf(count), 2, RoundingMode.HALF_EVEN));
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.objects(days, Day::new);
+        sampledNs = state.of(sampledNs);
     }
 }

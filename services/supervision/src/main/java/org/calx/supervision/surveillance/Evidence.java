@@ -2,9 +2,11 @@ package org.calx.supervision.surveillance;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** How often a pattern occurred, and the latest orders that made it. */
-final class Evidence {
+final class Evidence implements Stateful {
     private static final int MAX_ORDERS = 32;
 
     final Deque<Long> orderIds = new ArrayDeque<>(2);
@@ -16,5 +18,11 @@ final class Evidence {
         }
         orderIds.add(orderId);
         return this;
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.all(orderIds, state::plain);
+        count = state.of(count);
     }
 }

@@ -16,16 +16,23 @@ import org.calx.supervision.market.Facts;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Market;
 import org.calx.supervision.market.Order;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /**
  * A group that knows of a client's order trades first, on the same side and at a better price. It knows from its journal, as the
  * counterparty of a proposed block, or presumably as the client's clearing member, which takes repetition to alert.
  */
-final class FrontRunning implements Conduct {
+final class FrontRunning implements Conduct, Stateful {
     private static final int MAX_FILLS = 32;
     private static final int MEMBER_REPEATS = 3;
 
-    private record Knowledge(int groupId, Side side, long sinceNs) {}
+    private record Knowledge(int groupId, Side side, long sinceNs) {
+        static Knowledge transfer(StateTransfer state, Knowledge known) {
+            Knowledge from = known == null ? new Knowledge(0, null, 0) : known;
+            return new Knowledge(state.of(from.groupId), state.of(Side.class, from.side), state.of(from.sinceNs));
+        }
+    }
 
     private final Watch watch;
     private final Map<Long, Deque<Fill>> fills = new HashMap<>();
@@ -130,5 +137,16 @@ final class FrontRunning implements Conduct {
                     client.accountId(),
                     evidence.count);
         }
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.all(
+                fills,
+                own -> state.all(own == null ? new ArrayDeque<Fill>(2) : own, fill -> Fill.transfer(state, fill)));
+        state.all(journal, known -> Knowledge.transfer(state, known));
+        state.all(blocks, known -> Knowledge.transfer(state, known));
+        state.objects(repeats, Evidence::new);
+        tradedBlock = state.of(tradedBlock != null) ? Knowledge.transfer(state, tradedBlock) : null;
     }
 }

@@ -12,12 +12,14 @@ import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Order;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /**
  * The cycles of {@link Spoofing} that stay under its sizes: many small orders against few, or a modest imbalance again and again. A market
  * maker does either now and then, so they count only where they make up much of a group's trading.
  */
-final class Layering implements Conduct {
+final class Layering implements Conduct, Stateful {
     /** Layers outnumber the orders of the other side by this factor. */
     private static final int ORDER_RATIO = 3;
 
@@ -29,7 +31,7 @@ final class Layering implements Conduct {
     private static final int KEPT_FILLS = 32;
 
     /** A group in an instrument or a product. The arrays are by side. */
-    private static final class Trader {
+    private static final class Trader implements Stateful {
         final int[] restingOrders = new int[2];
         final long[] shownLots = new long[2];
         final Cycle[] cycles = new Cycle[2];
@@ -39,10 +41,23 @@ final class Layering implements Conduct {
         int layeredCycles;
         int modestCycles;
         int filledOrders;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            for (int side = 0; side < cycles.length; side++) {
+                restingOrders[side] = state.of(restingOrders[side]);
+                cycles[side] = state.of(cycles[side], Cycle::new);
+            }
+            state.of(shownLots);
+            state.all(fills, fill -> Fill.transfer(state, fill));
+            layeredCycles = state.of(layeredCycles);
+            modestCycles = state.of(modestCycles);
+            filledOrders = state.of(filledOrders);
+        }
     }
 
     /** The fills of one order, and what was withdrawn from the other side after them. */
-    private static final class Cycle {
+    private static final class Cycle implements Stateful {
         final Set<Long> prices = new HashSet<>();
         final Evidence withdrawn = new Evidence();
         Fill fill;
@@ -52,6 +67,19 @@ final class Layering implements Conduct {
         long withdrawnLots;
         boolean isLayered;
         boolean isModest;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            state.all(prices, state::plain);
+            state.into(withdrawn);
+            fill = Fill.transfer(state, fill);
+            ownOrders = state.of(ownOrders);
+            ownLots = state.of(ownLots);
+            opposedOrders = state.of(opposedOrders);
+            withdrawnLots = state.of(withdrawnLots);
+            isLayered = state.of(isLayered);
+            isModest = state.of(isModest);
+        }
     }
 
     private final Watch watch;
@@ -183,5 +211,10 @@ final class Layering implements Conduct {
                 cycle.ownLots,
                 cycles,
                 trader.filledOrders);
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.objects(traders, Trader::new);
     }
 }

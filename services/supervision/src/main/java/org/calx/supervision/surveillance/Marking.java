@@ -20,16 +20,18 @@ import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Facts;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Order;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** Marking the close or the index: the price is computed again without one group, and the difference valued on its position. */
-final class Marking implements Conduct {
+final class Marking implements Conduct, Stateful {
     private static final double MIN_TICKS = 0.999;
     /** Enough to change the rounded price more often than not. */
     private static final double MIN_TRADED_TICKS = 0.5;
 
     private static final int GAIN_TO_COST = 3;
 
-    private static final class Share {
+    private static final class Share implements Stateful {
         final Evidence evidence = new Evidence();
         long lots;
         long valueTicks;
@@ -37,6 +39,30 @@ final class Marking implements Conduct {
         long netValueTicks;
         /** The same lots at the mid that each order met. */
         double midValueTicks;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            state.into(evidence);
+            lots = state.of(lots);
+            valueTicks = state.of(valueTicks);
+            netLots = state.of(netLots);
+            netValueTicks = state.of(netValueTicks);
+            midValueTicks = state.of(midValueTicks);
+        }
+    }
+
+    /** The closing trades of an instrument that has settled. */
+    private static final class Settled implements Stateful {
+        final Map<Integer, Share> groups = new TreeMap<>();
+        Book book;
+        Share total;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            state.objects(groups, Share::new);
+            book = Book.transfer(state, book);
+            total = state.of(total, Share::new);
+        }
     }
 
     private final Watch watch;
@@ -46,8 +72,8 @@ final class Marking implements Conduct {
     private final Map<Integer, Map<Integer, Share>> takers = new HashMap<>();
     private final Map<Integer, Long> closingSinceNs = new HashMap<>();
 
-    /** Checks the closing trades of the latest settlement. A curve names its rule only in the next event. */
-    private Runnable checkTrades = () -> {};
+    /** The latest settlement, or null if it had no closing trades. A curve names its rule only in the next event. */
+    private Settled settled;
 
     private long lastOrderId;
     private double lastMidTicks;
@@ -90,21 +116,29 @@ final class Marking implements Conduct {
             closingSinceNs.putIfAbsent(e.marketId(), watch.market.nowNs());
         } else if (event instanceof SettlementPriceSet e && watch.market.book(e.instrumentId()) != null) {
             Book book = watch.market.book(e.instrumentId());
-            Share total = totals.remove(book.id());
-            Map<Integer, Share> groups = takers.remove(book.id());
-            checkTrades =
-                    total == null ? () -> {} : () -> groups.forEach((group, own) -> byTrades(book, group, own, total));
+            settled = totals.containsKey(book.id()) ? new Settled() : null;
+            if (settled != null) {
+                settled.book = book;
+                settled.total = totals.remove(book.id());
+                settled.groups.putAll(takers.remove(book.id()));
+            }
             if (e.tier() == SettlementTier.VOLUME_WEIGHTED) {
-                checkTrades.run();
+                checkTrades();
             } else if (e.tier() == SettlementTier.BOOK_MID) {
                 Stream.of(Side.values()).forEach(side -> byOrders(book, side));
             }
         } else if (event instanceof SettlementExplained e
                 && e.price().rule() == PriceRule.TRADES
                 && watch.market.book(e.instrumentId()) != null) {
-            checkTrades.run();
+            checkTrades();
         } else if (event instanceof Facts.IndexInfluence e) {
             byInputs(e);
+        }
+    }
+
+    private void checkTrades() {
+        if (settled != null) {
+            settled.groups.forEach((group, own) -> byTrades(settled.book, group, own, settled.total));
         }
     }
 
@@ -203,5 +237,15 @@ final class Marking implements Conduct {
                 }
             }
         }
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.objects(totals, Share::new);
+        state.all(takers, groups -> state.objects(groups == null ? new TreeMap<>() : groups, Share::new));
+        state.all(closingSinceNs, state::plain);
+        settled = state.of(settled, Settled::new);
+        lastOrderId = state.of(lastOrderId);
+        lastMidTicks = state.of(lastMidTicks);
     }
 }

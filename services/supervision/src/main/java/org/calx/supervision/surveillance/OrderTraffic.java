@@ -9,13 +9,15 @@ import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Order;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** Quote stuffing, and the daily counts of abnormal trading that China's futures exchanges set for each contract. */
-final class OrderTraffic implements Conduct {
+final class OrderTraffic implements Conduct, Stateful {
     private static final int MESSAGES_PER_FILL = 100;
     private static final long SHORT_LIFE_NS = Watch.SECOND_NS / 10;
 
-    private static final class Counts {
+    private static final class Counts implements Stateful {
         final Evidence recent = new Evidence();
         long secondStartNs;
         int messages;
@@ -24,6 +26,18 @@ final class OrderTraffic implements Conduct {
         int cancels;
         int largeCancels;
         int selfTrades;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            state.into(recent);
+            secondStartNs = state.of(secondStartNs);
+            messages = state.of(messages);
+            shortLived = state.of(shortLived);
+            fills = state.of(fills);
+            cancels = state.of(cancels);
+            largeCancels = state.of(largeCancels);
+            selfTrades = state.of(selfTrades);
+        }
     }
 
     private final Watch watch;
@@ -131,5 +145,10 @@ final class OrderTraffic implements Conduct {
                                 || order.timeInForce == TimeInForce.FILL_OR_KILL)
                 || watch.market.isHedger(accountId, book)
                 || watch.market.isMaker(accountId, book);
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.objects(counts, Counts::new);
     }
 }

@@ -13,9 +13,11 @@ import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Facts;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Order;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** Evaluates the armed rules on each order, amendment, cancellation and fill. */
-final class OwnRules implements Conduct {
+final class OwnRules implements Conduct, Stateful {
     private final Watch watch;
     private final Profiles profiles;
     private final Map<Facts.RuleSet, CelRule> rules = new LinkedHashMap<>();
@@ -110,5 +112,13 @@ final class OwnRules implements Conduct {
                         rule.expression());
             }
         });
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        List<Facts.RuleSet> armed = state.plain(List.copyOf(rules.keySet()));
+        if (state.isRestoring()) {
+            armed.forEach(this::saw);
+        }
     }
 }

@@ -10,9 +10,11 @@ import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Market;
 import org.calx.supervision.market.Order;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** Counts each {@link Measure}. */
-final class Profiles implements Conduct {
+final class Profiles implements Conduct, Stateful {
     private static final int MEASURES = Measure.values().length;
 
     final Map<Integer, long[]> byGroup = new HashMap<>();
@@ -66,5 +68,10 @@ final class Profiles implements Conduct {
         if (event instanceof OrderRejected e) {
             of(market.group(e.accountId()))[Measure.REJECTS.ordinal()]++;
         }
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.all(byGroup, counts -> state.of(counts == null ? new long[MEASURES] : counts));
     }
 }

@@ -5,17 +5,19 @@ import java.util.Map;
 import org.calx.model.Side;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Fill;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /**
  * A group builds a position and unloads it at a profit, after pushing the price itself or into a burst of others' buying. The
  * mirror image, with a short position, counts too.
  */
-final class PumpAndDump implements Conduct {
+final class PumpAndDump implements Conduct, Stateful {
     private static final int MIN_PUSHES = 3;
     private static final int MIN_TICKS = 5;
 
     /** A position built since the group was last flat or turned. */
-    private static final class Run {
+    private static final class Run implements Stateful {
         final Evidence pushes = new Evidence();
         Side side;
         long lots;
@@ -26,9 +28,23 @@ final class PumpAndDump implements Conduct {
         long lastPushOrderId;
         long pushedNs;
         long builtNs;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            state.into(pushes);
+            side = state.of(Side.class, side);
+            lots = state.of(lots);
+            costTicks = state.of(costTicks);
+            unloadedLots = state.of(unloadedLots);
+            proceedsTicks = state.of(proceedsTicks);
+            pushedTicks = state.of(pushedTicks);
+            lastPushOrderId = state.of(lastPushOrderId);
+            pushedNs = state.of(pushedNs);
+            builtNs = state.of(builtNs);
+        }
     }
 
-    private static final class Bar {
+    private static final class Bar implements Stateful {
         final PumpSignal signal = new PumpSignal();
         long startNs;
         long openTicks;
@@ -37,6 +53,18 @@ final class PumpAndDump implements Conduct {
         int orderFills;
         double rise;
         long burstStartNs;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            state.into(signal);
+            startNs = state.of(startNs);
+            openTicks = state.of(openTicks);
+            sweeps = state.of(sweeps);
+            orderId = state.of(orderId);
+            orderFills = state.of(orderFills);
+            rise = state.of(rise);
+            burstStartNs = state.of(burstStartNs);
+        }
     }
 
     private final Watch watch;
@@ -133,5 +161,11 @@ final class PumpAndDump implements Conduct {
                             ? "after moving the price " + run.pushedTicks + " ticks itself"
                             : "into a burst of sweeping buys");
         }
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.objects(runs, Run::new);
+        state.objects(bars, Bar::new);
     }
 }

@@ -1,7 +1,10 @@
 package org.calx.supervision.surveillance;
 
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
+
 /** Finds a burst of buys that sweep the book, in a series of 15-second bars. It needs no accounts. */
-public final class PumpSignal {
+public final class PumpSignal implements Stateful {
     /** The length of a bar. */
     public static final int BAR_SECONDS = 15;
 
@@ -35,5 +38,12 @@ public final class PumpSignal {
     boolean isBurst(long sweeps, double rise) {
         return (sweeps >= MIN_SWEEPS && rise >= MIN_RISE || sweeps >= MIN_SWEEPS_ALONE)
                 && sweeps >= BASELINE_MULTIPLE * usualSweeps;
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        lastSeconds = state.of(lastSeconds);
+        firedSeconds = state.of(firedSeconds);
+        usualSweeps = state.of(usualSweeps);
     }
 }

@@ -5,9 +5,11 @@ import java.util.List;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Facts.SelfTrade;
 import org.calx.supervision.market.Fill;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** Trades inside a group that are too far apart for {@link WashTrades}: in several instruments, or on several business dates. */
-final class SelfTrades implements Conduct {
+final class SelfTrades implements Conduct, Stateful {
     private final Watch watch;
     private final List<SelfTrade> trades = new ArrayList<>();
 
@@ -53,5 +55,10 @@ final class SelfTrades implements Conduct {
                     own.stream().map(SelfTrade::instrumentId).distinct().count(),
                     day - own.getFirst().day() + 1);
         }
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.all(trades, state::plain);
     }
 }

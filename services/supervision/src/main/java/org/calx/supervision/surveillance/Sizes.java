@@ -14,9 +14,11 @@ import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Facts;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Order;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** Large positions, pooled by control group, and fat fingers. */
-final class Sizes implements Conduct {
+final class Sizes implements Conduct, Stateful {
     private static final int MIN_HISTORY_ORDERS = 10;
     private static final int MIN_LOTS = 200;
     private static final int MIN_TICKS = 20;
@@ -136,5 +138,11 @@ final class Sizes implements Conduct {
                     lots,
                     Math.max(lots, book.openInterestLots));
         }
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.all(usual, own -> state.of(own == null ? new long[2] : own));
+        marketOrderId = state.of(marketOrderId);
     }
 }

@@ -10,33 +10,53 @@ import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Order;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /**
  * Spoofing and layering: a group shows much more on one side than on the other, trades on the small side, and withdraws the
  * large one. Sizes are those shown, so an iceberg counts with its tip. Also large orders that are flashed without any fill.
  */
-final class Spoofing implements Conduct {
+final class Spoofing implements Conduct, Stateful {
     private static final int DEPTH_LEVELS = 10;
     private static final int BLATANT_RATIO = 10;
     private static final int AWAY_TICKS = 10;
     private static final int FLASH_MIN_LOTS = 50;
 
     /** One side of a group in an instrument or a product. */
-    private static final class Stance {
+    private static final class Stance implements Stateful {
         final Evidence cycles = new Evidence();
         final Evidence flashes = new Evidence();
         long shownLots;
         boolean layered;
         Cycle cycle;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            state.into(cycles);
+            state.into(flashes);
+            shownLots = state.of(shownLots);
+            layered = state.of(layered);
+            cycle = state.of(cycle, Cycle::new);
+        }
     }
 
     /** A genuine fill, and what was withdrawn from the other side after it. */
-    private static final class Cycle {
+    private static final class Cycle implements Stateful {
         final Set<Long> prices = new HashSet<>();
         Fill fill;
         long genuineLots;
         long withdrawnLots;
         boolean counted;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            state.all(prices, state::plain);
+            fill = Fill.transfer(state, fill);
+            genuineLots = state.of(genuineLots);
+            withdrawnLots = state.of(withdrawnLots);
+            counted = state.of(counted);
+        }
     }
 
     private final Watch watch;
@@ -168,5 +188,15 @@ final class Spoofing implements Conduct {
 
     private static long othersDepth(Order order) {
         return order.book.depth(order.side, DEPTH_LEVELS, other -> other.groupId != order.groupId);
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.all(stances, sides -> {
+            Stance[] both = sides == null ? new Stance[] {new Stance(), new Stance()} : sides;
+            state.into(both[0]);
+            state.into(both[1]);
+            return both;
+        });
     }
 }

@@ -10,16 +10,19 @@ import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Fill;
 import org.calx.supervision.market.Market;
 import org.calx.supervision.market.Order;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /**
  * All rules over one business date. The next date starts a new instance from {@link #carry}, which bounds memory and lets
- * a restart or a backtest begin at any date with exactly the state that the live run had.
+ * a backtest begin at any date with exactly the state that the live run had.
  */
-public final class Surveillance implements Conduct {
+public final class Surveillance implements Conduct, Stateful {
     private final Market market = new Market(this);
     private final Map<Threshold, Double> thresholds;
     private final Consumer<Alert> alerts;
     private final Profiles profiles = new Profiles(market);
+    private final Watch watch;
     private final Bulletin bulletin;
     private final SelfTrades selfTrades;
     private final Conduct[] rules;
@@ -28,7 +31,7 @@ public final class Surveillance implements Conduct {
     public Surveillance(Map<Threshold, Double> thresholds, List<Record> carry, Consumer<Alert> alerts) {
         this.thresholds = thresholds;
         this.alerts = alerts;
-        Watch watch = new Watch(market, thresholds, alerts);
+        watch = new Watch(market, thresholds, alerts);
         bulletin = new Bulletin(watch);
         selfTrades = new SelfTrades(watch);
         rules = new Conduct[] {
@@ -116,6 +119,15 @@ public final class Surveillance implements Conduct {
     private void all(Consumer<Conduct> call) {
         for (Conduct rule : rules) {
             call.accept(rule);
+        }
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.into(market);
+        state.into(watch);
+        for (Conduct rule : rules) {
+            state.into((Stateful) rule);
         }
     }
 }

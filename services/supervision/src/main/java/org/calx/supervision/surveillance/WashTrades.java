@@ -4,15 +4,19 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Conduct;
 import org.calx.supervision.market.Fill;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** Trades without a change of owner: inside a group, round a ring of up to four groups, or to pass money to one counterparty. */
-final class WashTrades implements Conduct {
+final class WashTrades implements Conduct, Stateful {
     private static final int MAX_RING = 4;
     private static final int MAX_LINKS = 64;
     private static final double SIZE_TOLERANCE = 0.15;
@@ -20,18 +24,29 @@ final class WashTrades implements Conduct {
     private static final double OFF_MARK = 0.03;
     private static final int OFF_MARK_TICKS = 8;
 
+    /** A busy day has more chance rings than fit into memory, and few of them come round again. */
+    private static final int MAX_TALLIES = 100_000;
+
     private record Link(Fill buy, Fill sell) {}
 
-    private static final class Tally {
+    private static final class Tally implements Stateful {
         final Evidence evidence = new Evidence();
         long lots;
         double loss;
+
+        @Override
+        public void transfer(StateTransfer state) {
+            state.into(evidence);
+            lots = state.of(lots);
+            loss = state.of(loss);
+        }
     }
 
     private final Watch watch;
     private final Map<Long, Long> volumes = new HashMap<>();
     private final Map<Long, Deque<Link>> sales = new HashMap<>();
-    private final Map<List<Object>, Tally> tallies = new HashMap<>();
+    /** The least recently counted first. */
+    private final SequencedMap<List<Object>, Tally> tallies = new LinkedHashMap<>();
 
     WashTrades(Watch watch) {
         this.watch = watch;
@@ -147,6 +162,10 @@ final class WashTrades implements Conduct {
 
     private Tally count(List<Object> key, List<Link> links) {
         Tally tally = tallies.computeIfAbsent(key, absent -> new Tally());
+        tallies.putLast(key, tally);
+        if (tallies.size() > MAX_TALLIES) {
+            tallies.pollFirstEntry();
+        }
         links.forEach(link -> tally.evidence.add(link.buy.orderId()).add(link.sell.orderId()));
         tally.evidence.count++;
         tally.lots += links.getFirst().buy.lots();
@@ -159,5 +178,18 @@ final class WashTrades implements Conduct {
 
     private Deque<Link> salesOf(Fill party) {
         return sales.computeIfAbsent(Watch.key(party.groupId(), party.book().id()), key -> new ArrayDeque<>(2));
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.all(volumes, state::plain);
+        state.all(
+                sales,
+                own -> state.all(
+                        own == null ? new ArrayDeque<Link>(2) : own,
+                        link -> new Link(
+                                Fill.transfer(state, link == null ? null : link.buy),
+                                Fill.transfer(state, link == null ? null : link.sell))));
+        state.objects(tallies, Tally::new);
     }
 }

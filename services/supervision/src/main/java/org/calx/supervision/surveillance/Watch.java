@@ -10,9 +10,11 @@ import java.util.function.Consumer;
 import org.calx.model.CancelReason;
 import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Market;
+import org.calx.supervision.market.internal.StateTransfer;
+import org.calx.supervision.market.internal.Stateful;
 
 /** What the rules of one day share: the market, the thresholds and the way to raise an alert. */
-final class Watch {
+final class Watch implements Stateful {
     static final long SECOND_NS = 1_000_000_000L;
 
     final Market market;
@@ -58,5 +60,10 @@ final class Watch {
     /** Whether the owner chose to cancel, rather than a protection, a disconnect or the venue. */
     static boolean isVoluntary(CancelReason reason) {
         return reason == CancelReason.REQUESTED || reason == CancelReason.MASS_CANCEL;
+    }
+
+    @Override
+    public void transfer(StateTransfer state) {
+        state.all(raised, state::plain);
     }
 }

@@ -16,18 +16,19 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.model.SenderRole;
 import org.calx.model.Side;
 import org.calx.service.method.Caller;
+import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.Checkpoint;
-import org.calx.supervision.audit.Entry;
-import org.calx.supervision.audit.EntryWriter;
 import org.calx.supervision.audit.LogCheck;
 import org.calx.supervision.audit.NoteKey;
 import org.calx.supervision.audit.Receipt;
@@ -128,46 +129,96 @@ class AuditTrailTest {
         }
     }
 
+    /** A restart closes the first segment. -1 stands for that one's last entry and -2 for the log's. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        UPDATE audit_entry SET body = (SELECT body FROM audit_entry WHERE leaf = 41) WHERE leaf = 40|40|40
-        UPDATE audit_entry SET body = x'01' WHERE leaf = 40|40|40
-        DELETE FROM audit_entry WHERE leaf = 40|40|40
-        DELETE FROM audit_entry WHERE leaf = 0|0|0
-        UPDATE audit_entry SET leaf = -leaf WHERE leaf IN (40, 44); UPDATE audit_entry SET leaf = 84 + leaf WHERE leaf < 0|40|40
-        DELETE FROM audit_entry WHERE leaf >= 40; DELETE FROM audit_checkpoint|40|-1
+        UPDATE audit_body SET body = substr(body, 1, 200) WHERE first_leaf = 0|-1
+        UPDATE audit_body SET body = x'01' WHERE first_leaf = 0|-1
+        DELETE FROM audit_body WHERE first_leaf = 0|-1
+        DELETE FROM audit_segment WHERE first_leaf = 0|-1
+        DELETE FROM audit_segment; DELETE FROM audit_chunk; DELETE FROM audit_checkpoint|-2
         """)
-    void tamperingIsLocated(String statements, long first, long last) throws IOException {
+    void tamperingIsLocated(String statements, long last) throws IOException {
         try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
+            venue.restart();
+            venue.order(ACCOUNT, Side.BUY, 240, 1);
+            venue.work();
             NoteKey key = venue.store.transact(Published::verifierKey);
             Checkpoint kept = venue.store.transact(AuditLog::latest).orElseThrow();
+            long closed = venue.store.transact(t -> t.number("SELECT MIN(end_leaf) FROM audit_segment"));
             assertThat(LogCheck.run(venue.store, key, List.of(kept))).isEmpty();
             Stream.of(statements.split(";"))
                     .forEach(sql -> venue.store.transact(transaction -> transaction.update(sql)));
             LogCheck.Damage damage =
                     LogCheck.run(venue.store, key, List.of(kept)).orElseThrow();
             assertThat(List.of(damage.firstEntry(), damage.lastEntry()))
-                    .containsExactly(first, last < 0 ? kept.size() - 1 : last);
+                    .containsExactly(0L, (last == -1 ? closed : kept.size()) - 1);
         }
     }
 
     @Test
-    void anEntryForgedWithItsHashIsLocatedWithinSixteen() throws IOException {
+    void heartbeatsAndCommandsThatChangeNothingAddNoEntry() throws IOException {
         try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
-            venue.store.transact(transaction -> {
-                EntryWriter writer = new EntryWriter();
-                AuditLog.get(transaction, 40)
-                        .orElseThrow()
-                        .entry()
-                        .fields()
-                        .forEach((name, value) -> writer.text(name, "timeNs".equals(name) ? "1" : value));
-                Entry forged = writer.finish();
-                return transaction.update(
-                        "UPDATE audit_entry SET body = ?, hash = ? WHERE leaf = 40", forged.bytes(), forged.leafHash());
+            long size = venue.store.transact(AuditLog::size);
+            long sequence = venue.lastEventSequence();
+            venue.send(venue.operator.heartbeat());
+            assertThat(venue.send(venue.operator.cancelOrder(ACCOUNT, 999)).accepted())
+                    .isFalse();
+            venue.work();
+
+            assertThat(venue.lastEventSequence()).isGreaterThan(sequence + 2);
+            assertThat(venue.store.<Long>transact(AuditLog::size)).isEqualTo(size);
+            venue.order(ACCOUNT, Side.BUY, 240, 1);
+            venue.work();
+            AuditLog.Logged last = venue.store
+                    .transact(t -> AuditLog.get(t, AuditLog.size(t) - 1))
+                    .orElseThrow();
+            assertThat(last.kind()).isEqualTo("CommandResult");
+            assertThat(LogCheck.run(venue.store, venue.store.transact(Published::verifierKey), List.of()))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void eventNumbersMayGoBackOnlyAfterALossThatTheLogStates() throws IOException {
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
+            NoteKey key = venue.store.transact(Published::verifierKey);
+            Function<Transaction, Void> repeat = t -> {
+                venue.service.onEvent(t, 8, 1, false, new ExchangeEvent.MarkSet(1, 2_500_000));
+                return null;
+            };
+            venue.store.transact(t -> {
+                venue.service.onLostEvents(t, 5);
+                return repeat.apply(t);
             });
-            assertThat(LogCheck.run(venue.store, venue.store.transact(Published::verifierKey), List.of())
-                            .orElseThrow())
-                    .matches(damage -> damage.firstEntry() == 32 && damage.lastEntry() == 47);
+            assertThat(LogCheck.run(venue.store, key, List.of())).isEmpty();
+
+            venue.store.transact(repeat);
+            assertThat(LogCheck.run(venue.store, key, List.of()).map(LogCheck.Damage::reason))
+                    .contains("event 8 stands where event 9 belongs");
+        }
+    }
+
+    @Test
+    void anOrderThatTradesTakesUnder200Bytes() throws IOException {
+        int orders = 1_200;
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
+            for (int i = 0; i < orders / 2; i++) {
+                Side side = i % 2 == 0 ? Side.BUY : Side.SELL;
+                venue.makerOrder(side, 250, 1);
+                assertThat(venue.order(ACCOUNT, side.opposite(), 250, 1).accepted())
+                        .isTrue();
+            }
+            venue.work();
+            venue.restart();
+            venue.order(ACCOUNT, Side.BUY, 240, 1);
+            venue.work();
+
+            assertThat(venue.store.<List<AuditLog.Logged>>transact(
+                            t -> AuditLog.find(t, AuditLog.Key.TRADE, orders / 2)))
+                    .hasSize(1);
+            assertThat(venue.store.<Long>transact(t -> t.number("SELECT SUM(bytes) FROM audit_segment")))
+                    .isBetween(1L, 200L * orders);
         }
     }
 
@@ -223,27 +274,9 @@ class AuditTrailTest {
     private static List<String> ciphertexts(SupervisedVenue venue, int accountId) {
         return venue.store.transact(t -> t.query(
                 "SELECT application FROM customer WHERE account = ?1 UNION ALL SELECT content FROM document WHERE account = ?1"
-                        + " UNION ALL SELECT body FROM audit_entry JOIN audit_key k USING (leaf) WHERE k.kind = 'PERSON' AND id = ?1",
+                        + " UNION ALL SELECT secret FROM audit_person WHERE account = ?1",
                 row -> new String(row.getBytes(1), 0, 32, StandardCharsets.ISO_8859_1),
                 accountId));
-    }
-
-    @Test
-    void anErasureCannotHideMoreThanPersonalFields() throws IOException {
-        try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
-            long order = venue.order(ACCOUNT, Side.BUY, 240, 1).reference();
-            venue.work();
-            venue.service.erase(ACCOUNT);
-            AuditLog.Logged accepted = venue.store
-                    .transact(t -> AuditLog.find(t, AuditLog.Key.ORDER, order))
-                    .getFirst();
-            Entry hidden = accepted.entry().disclosing(name -> !name.matches("label.*|priceTicks"));
-            venue.store.transact(
-                    t -> t.update("UPDATE audit_entry SET body = ? WHERE leaf = ?", hidden.bytes(), accepted.leaf()));
-            assertThat(LogCheck.run(venue.store, venue.store.transact(Published::verifierKey), List.of()))
-                    .map(LogCheck.Damage::firstEntry)
-                    .contains(accepted.leaf());
-        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +22,10 @@ import org.calx.model.Currency;
 import org.calx.model.Side;
 import org.calx.service.CustomerCountries;
 import org.calx.service.method.Caller;
+import org.calx.service.store.Transaction;
+import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.LogCheck;
+import org.calx.supervision.audit.MerkleTree;
 import org.calx.supervision.customer.Application;
 import org.calx.supervision.report.Reports;
 import org.calx.testkit.venue.SmallVenue;
@@ -89,6 +93,10 @@ class IdentityHistoryTest {
 
     private String transactions() {
         venue.work();
+        return storedTransactions();
+    }
+
+    private String storedTransactions() {
         StringWriter out = new StringWriter();
         Reports.asOfEachEvent(
                         venue.store, venue.store.transact(t -> Published.read(t).partiesByLeaf(t)))
@@ -180,18 +188,55 @@ class IdentityHistoryTest {
         venue.order(ACCOUNT, Side.BUY, 251, 1);
         venue.work();
         venue.store.transact(t -> {
+            storeLogAsRows(t);
             Stream.of("account", "identity_version", "reviewed_document", "customer_link", "customer_country")
                     .forEach(table -> t.update("DROP TABLE " + table));
             t.update("DELETE FROM calx_migration WHERE part = 'supervision' AND version > 2");
             return t.update("DELETE FROM setting WHERE name = ?", Identities.STARTED);
         });
-        assertThat(transactions()).contains("Avant");
+        assertThat(storedTransactions()).contains("Avant");
         venue.restart();
         venue.call(TRADER, "submit_application", "application", person("Juana Despues", "PA"));
         assertThat(transactions()).contains("Avant");
         assertThat(publishedCountry()).contains("FR");
         assertThat(venue.store.<String>transact(t -> Accounts.loggedName(t, ACCOUNT)))
                 .isEqualTo("trader");
+    }
+
+    /** As older releases did. */
+    private static void storeLogAsRows(Transaction t) {
+        List<AuditLog.Logged> entries = new ArrayList<>();
+        AuditLog.read(t, 0, Long.MAX_VALUE, entries::add);
+        MerkleTree.Hashes nodes = new MerkleTree.Hashes() {
+            @Override
+            public byte[] get(int level, long index) {
+                throw new IllegalStateException("appending reads no hashes");
+            }
+
+            @Override
+            public void put(int level, long index, byte[] hash) {
+                t.update("INSERT INTO audit_node VALUES (?, ?, ?) ON CONFLICT DO NOTHING", level, index, hash);
+            }
+        };
+        MerkleTree tree = new MerkleTree(nodes, 0);
+        for (AuditLog.Logged each : entries) {
+            t.update(
+                    "INSERT INTO audit_entry VALUES (?, ?, ?, ?)",
+                    each.leaf(),
+                    each.kind(),
+                    each.entry().bytes(),
+                    each.hash());
+            tree.append(nodes, each.hash());
+            if ("AccountOpened".equals(each.kind())) {
+                t.update(
+                        "INSERT INTO audit_key VALUES ('PERSON', ?, ?)",
+                        Long.valueOf(each.entry().fields().get("accountId")),
+                        each.leaf());
+            }
+        }
+        Stream.of("chunk", "segment", "body", "cold", "index", "person")
+                .forEach(name -> t.update("DROP TABLE audit_" + name));
+        t.update("DROP TABLE surveillance_state");
     }
 
     @Test

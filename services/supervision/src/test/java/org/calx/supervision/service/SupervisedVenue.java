@@ -84,7 +84,7 @@ final class SupervisedVenue extends SmallVenue {
     void configure(String config) throws IOException {
         Path path = Files.writeString(file.resolveSibling("service.conf"), config);
         Set<String> keys = new HashSet<>(new SupervisionProvider().configKeys());
-        keys.add(Fact.SECTION);
+        keys.addAll(List.of(Fact.SECTION, "store"));
         ConfigFile read = ConfigFile.read(path, keys);
         settings = Settings.of(read);
         identity = new IdentityLookup(read, settings.identityConfig());

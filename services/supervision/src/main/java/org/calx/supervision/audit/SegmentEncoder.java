@@ -1,0 +1,80 @@
+package org.calx.supervision.audit;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.calx.supervision.audit.internal.ByteWriter;
+
+/**
+ * Writes the bytes of one segment: the format's version, the first leaf, and then items that each begin with a tag.
+ *
+ * <p>A salt key holds for the entries after it. A shape gets the next free tag, with which its entries begin. In an entry, a number is the
+ * difference to the last of the same name, and a text is 0 and the text itself the first time, and its number from then on.
+ */
+final class SegmentEncoder {
+    static final int VERSION = 1;
+    static final int SALT_KEY_TAG = 0;
+    static final int SHAPE_TAG = 1;
+    static final int FIRST_ENTRY_TAG = 2;
+
+    final ByteWriter out = new ByteWriter();
+
+    private final Map<String, List<Shape>> shapesByKind = new HashMap<>();
+    private final Map<String, long[]> lastByName = new HashMap<>();
+    private final Map<String, Integer> texts = new HashMap<>();
+    private int nextTag = FIRST_ENTRY_TAG;
+
+    SegmentEncoder(long firstLeaf) {
+        out.unsigned(VERSION);
+        out.unsigned(firstLeaf);
+    }
+
+    void saltKey(byte[] key) {
+        out.unsigned(SALT_KEY_TAG);
+        out.bytes(key);
+    }
+
+    /** Writes nothing. */
+    Shape shapeOf(Row row) {
+        List<Shape> shapes = shapesByKind.computeIfAbsent(row.kind(), _ -> new ArrayList<>());
+        for (Shape shape : shapes) {
+            if (shape.fits(row)) {
+                return shape;
+            }
+        }
+        shapes.add(Shape.of(row, lastByName));
+        return shapes.getLast();
+    }
+
+    /** @param shape as {@link #shapeOf} gives it */
+    void add(Shape shape, Row row) {
+        if (shape.tag == 0) {
+            shape.tag = nextTag++;
+            out.unsigned(SHAPE_TAG);
+            shape.write(out);
+        }
+        out.unsigned(shape.tag);
+        for (int field = 1; field < row.count; field++) {
+            Object value = row.values[field];
+            if (value == null) {
+                out.signed(row.numbers[field] - shape.lastNumbers[field][0]);
+                shape.lastNumbers[field][0] = row.numbers[field];
+            } else if (value instanceof PersonalField personal) {
+                out.bytes(personal.commitment());
+                out.bytes(personal.ciphertext());
+            } else {
+                text((String) value);
+            }
+        }
+    }
+
+    private void text(String text) {
+        Integer number = texts.get(text);
+        out.unsigned(number == null ? 0 : number);
+        if (number == null) {
+            out.text(text);
+            texts.put(text, texts.size() + 1);
+        }
+    }
+}

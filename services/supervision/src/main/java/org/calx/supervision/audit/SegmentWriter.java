@@ -1,0 +1,150 @@
+package org.calx.supervision.audit;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.calx.service.Secrets;
+import org.calx.service.store.Transaction;
+import org.calx.supervision.audit.internal.ByteWriter;
+
+/**
+ * Appends entries to the open segment and to the tree. Each transaction stores the bytes that it has added as a chunk, and a full segment
+ * replaces its chunks. After a rollback the writer is ahead of the store, and must be replaced.
+ */
+final class SegmentWriter {
+    /** A segment ends where the log's size is a multiple of this. */
+    static final int SEGMENT_ENTRIES = 4_096;
+
+    private final MerkleTree tree;
+    private final Row row = new Row();
+    private final Salts salts = new Salts();
+    private final LeafHasher hasher = new LeafHasher();
+    private final PersonKeys personKeys = new PersonKeys();
+    private byte[] entrySalts = new byte[0];
+
+    /** Null until the first entry. */
+    private SegmentEncoder encoder;
+
+    private SegmentIndex index;
+    private long firstLeaf;
+    private long storedLeaves;
+    private int storedBytes;
+    private boolean isChunkDue;
+    private Transaction keyed;
+    private MerkleTree.Hashes hashes;
+
+    SegmentWriter(MerkleTree tree) {
+        this.tree = tree;
+    }
+
+    void append(Transaction transaction, long sequence, long timeNs, Record event) {
+        if (encoder == null) {
+            closeInherited(transaction);
+            begin();
+        }
+        if (transaction != keyed) {
+            // So that a copy of the store says nothing about the salts of later entries.
+            keyed = transaction;
+            hashes = AuditLog.hashes(transaction);
+            salts.drawKey();
+        }
+        row.fill(sequence, timeNs, event);
+        Shape shape = encoder.shapeOf(row);
+        long personId = personOf(shape);
+        // This may store a chunk, so it comes before any byte of the entry.
+        Optional<byte[]> personKey = personId == 0 ? Optional.empty() : keyOf(transaction, personId, sequence);
+        drawSalts();
+        if (personId != 0) {
+            seal(shape, personKey);
+            shape = encoder.shapeOf(row);
+        }
+        encoder.add(shape, row);
+        index.add(shape, row.numbers);
+        tree.append(hashes, hasher.hash(shape, row.numbers, row.values, entrySalts));
+
+        if (tree.size() % SEGMENT_ENTRIES == 0) {
+            index.close(transaction, firstLeaf, tree.size(), encoder.out.compressed());
+            begin();
+        }
+        if (!isChunkDue) {
+            isChunkDue = true;
+            transaction.beforeNextStatement(() -> storeChunk(transaction));
+        }
+    }
+
+    private void begin() {
+        firstLeaf = tree.size();
+        storedLeaves = firstLeaf;
+        storedBytes = 0;
+        encoder = new SegmentEncoder(firstLeaf);
+        index = new SegmentIndex();
+        keyed = null;
+    }
+
+    /** An earlier writer's open segment is closed short, since its encoder is gone. */
+    private static void closeInherited(Transaction transaction) {
+        Segments segments = new Segments(transaction);
+        List<StoredEntry> entries = segments.open();
+        if (!entries.isEmpty()) {
+            SegmentIndex inherited = new SegmentIndex();
+            entries.forEach(entry -> inherited.add(entry.shape(), entry.numbers()));
+            inherited.close(
+                    transaction,
+                    entries.getFirst().leaf(),
+                    entries.getLast().leaf() + 1,
+                    ByteWriter.compress(segments.openBytes()));
+        }
+    }
+
+    /** The account whose personal data the row has, or 0. */
+    private long personOf(Shape shape) {
+        for (int field : shape.personalFields) {
+            if (!row.isEmpty(field) && shape.accountField >= 0) {
+                return Math.max(0, row.numbers[shape.accountField]);
+            }
+        }
+        return 0;
+    }
+
+    private Optional<byte[]> keyOf(Transaction transaction, long accountId, long sequence) {
+        return sequence == 0
+                ? Optional.of(PersonKeys.findOrCreate(transaction, accountId, tree.size()))
+                : personKeys.forEvent(transaction, accountId, tree.size());
+    }
+
+    private void drawSalts() {
+        if (salts.count() == 0) {
+            encoder.saltKey(salts.key());
+        }
+        if (entrySalts.length < row.count * Entry.SALT_BYTES) {
+            entrySalts = new byte[row.count * Entry.SALT_BYTES];
+        }
+        salts.next(entrySalts, row.count);
+    }
+
+    /** Without a key, only commitments that cannot be opened are kept. */
+    private void seal(Shape shape, Optional<byte[]> personKey) {
+        byte[] key = personKey.orElseGet(() -> Secrets.randomBytes(Salts.KEY_BYTES));
+        for (int field : shape.personalFields) {
+            if (!row.isEmpty(field)) {
+                byte[] nonce = Arrays.copyOfRange(entrySalts, field * Entry.SALT_BYTES, (field + 1) * Entry.SALT_BYTES);
+                PersonalField sealed = PersonalField.seal(row, field, key, nonce);
+                row.values[field] = personKey.isPresent() ? sealed : sealed.withheld();
+            }
+        }
+    }
+
+    private void storeChunk(Transaction transaction) {
+        isChunkDue = false;
+        personKeys.onStatement();
+        if (storedLeaves < tree.size()) {
+            transaction.defer(
+                    "INSERT INTO audit_chunk VALUES (?, ?, ?)",
+                    storedLeaves,
+                    tree.size(),
+                    encoder.out.from(storedBytes));
+            storedLeaves = tree.size();
+            storedBytes = encoder.out.length();
+        }
+    }
+}
