@@ -185,7 +185,7 @@ def _offer(name: str, quote: grid.InstanceQuote, currency: str) -> list[str]:
     )
     if "offer_end_s" in quote:
         end = minute(quote["offer_end_s"])
-        lines.append(f"The provider's offer ends at {end}: nothing runs or is added beyond that")
+        lines.append(f"The provider's offer ends at {end}: neither machines nor disk can be rented beyond that")
     lines.append(f"Held now: {_money(quote['held'])} {currency}")
     return lines + ([f"It waits: {quote['obstacle']}"] if "obstacle" in quote else [])
 

@@ -11,7 +11,7 @@ from typing import Any
 
 from calx.api import grid
 from calx.client import Client
-from calx.errors import CalxError
+from calx.errors import ApiError, CalxError
 
 _LOCAL_URL = "http://127.0.0.1:8080"
 
@@ -39,10 +39,15 @@ def log_in(url: str) -> str:
     if "CLIENT_ID" in os.environ and "CLIENT_SECRET" in os.environ:
         client_id, secret = os.environ["CLIENT_ID"], os.environ["CLIENT_SECRET"]
     else:
-        print(f"Sign in at {venue}/#security/keys and create an API key that may trade.", file=sys.stderr)
+        print(f'Sign in at {venue}/#security/keys and create a key with the scopes "Read and trade".', file=sys.stderr)
         client_id, secret = _ask("Client ID: ", False), _ask("Client secret: ", True)
     with Client(venue, client_id, secret) as client:
         client.send(grid.get_spending())
+        try:
+            client.send(grid.get_upload_ticket())
+        except ApiError as error:
+            reason = error.data.get("reason", error.name) if isinstance(error.data, dict) else error.name
+            print(f"This key cannot start or rent anything: {reason}", file=sys.stderr)
     _write({"url": venue, "keys": logins["keys"] | {venue: {"client_id": client_id, "client_secret": secret}}})
     return f"Logged in to {venue}. The key is in {_file()}, which only you can read."
 

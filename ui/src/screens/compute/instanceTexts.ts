@@ -30,7 +30,7 @@ const en = {
   limit: 'Limit',
   limitIs: (budget: string, hours: string) =>
     `Renews by the hour up to ${budget} (${hours} hours), while your cash lasts`,
-  offerEnds: 'The provider’s offer ends',
+  offerEnds: 'Machines and disk are offered until',
   heldNow: 'Held now',
   start: 'Start',
   startNamed: (name: string) => `Start ${name}`,
@@ -92,7 +92,7 @@ const zh: typeof en = {
   kept: (days) => `磁盘保留 ${days} 天，到期删除`,
   limit: '上限',
   limitIs: (budget, hours) => `资金充足时按小时续租，最多 ${budget}（${hours} 小时）`,
-  offerEnds: '服务商出租截止',
+  offerEnds: '机器和磁盘出租截止',
   heldNow: '现在冻结',
   start: '启动',
   startNamed: (name) => `启动 ${name}`,

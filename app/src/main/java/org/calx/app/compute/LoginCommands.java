@@ -37,6 +37,7 @@ final class LoginCommands {
                 Logins.Key key = ask(venue);
                 try (HttpRpc own = new HttpRpc(venue, key.clientId(), key.clientSecret())) {
                     own.call("private/grid.get_spending", new NoParams(), JsonNode.class);
+                    warnUnlessItMayTrade(own);
                 }
                 logins.add(venue, key);
             } catch (RpcException e) {
@@ -46,15 +47,25 @@ final class LoginCommands {
                         e);
             }
             System.out.println(
-                    "Logged in to " + venue + ". The key is in " + Logins.file() + ", which only you can read.");
+                    "Logged in to " + venue + ". The key is in " + logins.file() + ", which only you can read.");
             return ExitCode.OK;
+        }
+
+        /** The page offers a key that only reads first. A provider's key does not trade either, so it is stored all the same. */
+        private static void warnUnlessItMayTrade(HttpRpc own) {
+            try {
+                own.call("private/grid.get_upload_ticket", new NoParams(), JsonNode.class);
+            } catch (RpcException e) {
+                System.err.println("This key cannot start or rent anything: " + e.getMessage());
+            }
         }
 
         private Logins.Key ask(String venue) throws IOException {
             if (System.getenv("CLIENT_ID") != null && System.getenv("CLIENT_SECRET") != null) {
                 return new Logins.Key(System.getenv("CLIENT_ID"), System.getenv("CLIENT_SECRET"));
             }
-            System.err.println("Sign in at " + venue + "/#security/keys and create an API key that may trade.");
+            System.err.println(
+                    "Sign in at " + venue + "/#security/keys and create a key with the scopes \"Read and trade\".");
             return new Logins.Key(read("Client ID: ", false), read("Client secret: ", true));
         }
 

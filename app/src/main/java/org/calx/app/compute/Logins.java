@@ -21,10 +21,10 @@ import tools.jackson.databind.JsonNode;
  * @param url the venue of the latest login
  * @param keys by the venue's URL
  */
-record Logins(Optional<String> url, Map<String, Key> keys) {
+record Logins(Path file, Optional<String> url, Map<String, Key> keys) {
     record Key(String clientId, String clientSecret) {}
 
-    static Path file() {
+    private static Path usersFile() {
         Map<String, String> env = System.getenv();
         String folder = env.getOrDefault("XDG_CONFIG_HOME", "");
         return (folder.isEmpty()
@@ -34,10 +34,14 @@ record Logins(Optional<String> url, Map<String, Key> keys) {
                 .resolve("login.json");
     }
 
-    /** @throws UserError if the file is damaged */
+    /** Those of this user. @throws UserError if the file is damaged */
     static Logins read() {
+        return read(usersFile());
+    }
+
+    static Logins read(Path file) {
         try {
-            JsonNode root = ApiJson.MAPPER.readTree(Files.readAllBytes(file()));
+            JsonNode root = ApiJson.MAPPER.readTree(Files.readAllBytes(file));
             Map<String, Key> keys = new TreeMap<>();
             root.required("keys")
                     .forEachEntry((venue, key) -> keys.put(
@@ -45,13 +49,12 @@ record Logins(Optional<String> url, Map<String, Key> keys) {
                             new Key(
                                     key.required("client_id").asString(),
                                     key.required("client_secret").asString())));
-            return new Logins(root.path("url").stringValueOpt(), keys);
+            return new Logins(file, root.path("url").stringValueOpt(), keys);
         } catch (NoSuchFileException none) {
-            return new Logins(Optional.empty(), Map.of());
+            return new Logins(file, Optional.empty(), Map.of());
         } catch (IOException | JacksonException e) {
             // A parser's message may quote the secret.
-            throw new UserError(
-                    ExitCode.FAILED, "cannot read the login in " + file() + "; delete it, and log in again");
+            throw new UserError(ExitCode.FAILED, "cannot read the login in " + file + "; delete it, and log in again");
         }
     }
 
@@ -67,25 +70,27 @@ record Logins(Optional<String> url, Map<String, Key> keys) {
     void add(String venue, Key key) {
         Map<String, Key> next = new TreeMap<>(keys);
         next.put(normal(venue), key);
-        new Logins(Optional.of(normal(venue)), next).write();
+        new Logins(file, Optional.of(normal(venue)), next).write();
     }
 
     void remove(String venue) {
         Map<String, Key> next = new TreeMap<>(keys);
         next.remove(normal(venue));
-        new Logins(url.filter(next::containsKey), next).write();
+        new Logins(file, url.filter(next::containsKey), next).write();
     }
 
     private void write() {
         try {
             if (keys.isEmpty()) {
-                Files.deleteIfExists(file());
+                Files.deleteIfExists(file);
                 return;
             }
-            PrivateFiles.createFolder(file().getParent());
-            AtomicFile.writePrivate(file(), ApiJson.MAPPER.writeValueAsBytes(this), AtomicFile.Sync.FULL);
+            Map<String, Object> root = new TreeMap<>(Map.of("keys", keys));
+            url.ifPresent(latest -> root.put("url", latest));
+            PrivateFiles.createFolder(file.getParent());
+            AtomicFile.writePrivate(file, ApiJson.MAPPER.writeValueAsBytes(root), AtomicFile.Sync.FULL);
         } catch (IOException e) {
-            throw new UserError(ExitCode.FAILED, "cannot write " + file() + ": " + e.getMessage(), e);
+            throw new UserError(ExitCode.FAILED, "cannot write " + file + ": " + e.getMessage(), e);
         }
     }
 }

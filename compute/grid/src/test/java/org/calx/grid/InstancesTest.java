@@ -294,6 +294,30 @@ class InstancesTest extends MarketTestBase {
     }
 
     @Test
+    void theProvidersEndDateLimitsTheDiskAndIsQuoted() {
+        long endS = market.nowS + 2 * DAY;
+        market.call(
+                SELLER,
+                "set_cluster_offer",
+                Map.of("cluster_id", 1, "terms", Map.of("is_listed", true, "end_s", endS)),
+                JsonNode.class);
+        assertThat(market.call(
+                                ALICE,
+                                "get_instance_quote",
+                                pairs("name", "box", "image", "a", "model", "H100"),
+                                InstanceQuote.class)
+                        .offerEndS())
+                .contains(endS);
+        create();
+        host.pass(HOUR);
+        assertThat(box().state()).isEqualTo(InstanceState.RUNNING);
+        assertThat(stop().keptUntilS()).isEqualTo(endS);
+        assertThatThrownBy(() -> market.call(
+                        ALICE, "stop_instance", new StopInstance("box", Optional.of(3)), InstanceView.class))
+                .hasMessageContaining("keeps the disk until");
+    }
+
+    @Test
     void anAgentWithoutDisksGetsNoInstanceAndARepeatStartsNoSecond() {
         host.cluster.poll();
         assertThatThrownBy(this::create).hasMessageContaining("no provider that runs instances");

@@ -129,8 +129,8 @@ public final class InstanceCommands {
         lines.add("Disk: %d GB at %s %s a day, running or stopped; kept for %d days after a stop, then deleted"
                 .formatted(quote.diskGb(), text(quote.diskPerDay()), currency, quote.keepDays()));
         quote.offerEndS()
-                .ifPresent(endS -> lines.add(
-                        "The provider's offer ends at " + time(endS) + ": nothing runs or is added beyond that"));
+                .ifPresent(endS -> lines.add("The provider's offer ends at " + time(endS)
+                        + ": neither machines nor disk can be rented beyond that"));
         lines.add("Held now: " + text(quote.held()) + " " + currency);
         quote.obstacle().ifPresent(obstacle -> lines.add("It waits: " + text(obstacle)));
         return String.join(System.lineSeparator(), lines);
