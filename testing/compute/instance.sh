@@ -61,13 +61,14 @@ in_box java 'setsid sleep 86399 >/dev/null 2>&1 </dev/null &'
 kill -9 "$agent"
 start agent "$root/calx" provider run --dir agent --vacate
 agent=${daemons[0]}
-await in_box python "grep -l 86399 /proc/[0-9]*/cmdline | wc -l | grep -v '^[01]\$'"
+await in_box python "grep -qs '8639[9]' /proc/[0-9]*/cmdline"
 say "its processes outlive a crash of the agent"
 
 # As a power cut leaves it: neither agent nor container.
 job=$(api "$box" | jq .job_id)
 kill -9 "$agent"
-for file in agent/leases/*/calx-*-"$job"-1/*pid*; do kill -9 "$(grep -o '[0-9]*' "$file" | head -n 1)" 2>/dev/null || true; done
+run=$(echo agent/leases/*/calx-*-"$job"-1)
+kill -9 "$(cut -d ' ' -f 1 "$run/start")" "$(cat "$run/container.pid")"
 start agent "$root/calx" provider run --dir agent --vacate
 await holds "private/grid.get_job?job_id=$job" '.job.attempt == 2 and .job.state == "running"'
 [ "$(in_box python 'cat answer')" = 42 ]

@@ -64,7 +64,6 @@ async function story() {
   await user.go('compute/instances');
   await user.fill(page.getByRole('form'), { Name: 'box', Image: image, 'Disk (GB)': 2 });
   await user.see('The disk is kept for 7 days, then deleted');
-  await user.look('new-instance');
   await user.send('Start box');
   await becomes('running');
   console.log('started on the page');
@@ -81,7 +80,7 @@ async function story() {
   await becomes('stopped');
   await user.button('Start', box).click();
   await page.getByRole('dialog').getByText('Held now').waitFor();
-  await user.look('start-again');
+  if (shots) await page.screenshot({ path: `${shots}/start-again.png` });
   await page.getByRole('dialog').locator('[type=submit]:enabled').click();
   await becomes('running');
   const cell = 'import tqdm; print(open("answer").read(), open("/etc/note").read())';

@@ -42,6 +42,11 @@ def main(arguments: list[str] | None = None) -> int:
         if client_id is None and options.command not in ("prices", "templates", "ssh-config"):
             raise CalxError(f"run calx-compute login {options.url}, or set CLIENT_ID and CLIENT_SECRET to your API key")
         if options.command in ("ssh", "ssh-config", "cp"):
+            target = target_of(options.paths) if options.command == "cp" else options.lease
+            if isinstance(target, str) and options.command != "ssh-config":
+                # OpenSSH would bury the reason under its own complaint.
+                with Client(options.url, client_id, secret, timeout_s=_PATIENCE_S) as client:
+                    instance_commands.lease_of(client, target)
             return _openssh(options, words[end + 1 :])
         with Client(options.url, client_id, secret, timeout_s=_PATIENCE_S) as client:
             return _call(client, options)

@@ -120,7 +120,7 @@ def _result(
 
 def _instances(client: Client) -> Instances:
     def progress(view: grid.InstanceView) -> None:
-        print(_line(f"{view['name']} is {view['state']}: {view['message']}"), file=sys.stderr)
+        print(_line(f"{view['name']} is {view['state']}: {view.get('message')}"), file=sys.stderr)
 
     return Instances(client, progress)
 

@@ -53,14 +53,16 @@ class Instances:
             "max_disk_per_day": quote["disk_per_day"],
             "is_waiting": wait,
         }
-        for _ in range(_MAX_ALLOWANCE_ROUNDS):
+        rounds = 0
+        while True:
+            rounds += 1
             allow(self._client, quote["allowance"])
             view = self._client.send(grid.start_instance(request_id=secrets.token_hex(8), name=name, **limits, **spec))
             view = self._await(view, lambda each: detach and not self._is_pending(each))
             if view["state"] in _UP:
                 allow(self._client, Decimal(0))
                 return view
-            if "has not allowed this service" not in view.get("message", ""):
+            if "has not allowed this service" not in view.get("message", "") or rounds == _MAX_ALLOWANCE_ROUNDS:
                 break
         logs = f"; calx-compute logs {view['job_id']} prints its output" if "job_id" in view else ""
         raise CalxError(f"{name} is not running: {view.get('message', 'it was stopped')}{logs}")
@@ -72,7 +74,7 @@ class Instances:
     def running_lease(self, name: str) -> int:
         """The lease of an instance, once it has started. Raises `CalxError` if it is not running."""
         view = self._await(self.get(name), lambda each: each["state"] == "waiting")
-        if view["state"] != "running":
+        if view["state"] != "running" or "lease_id" not in view:
             why = f": {view['message']}" if "message" in view else ""
             advice = f"; calx-compute start {name} starts it" if view["state"] == "stopped" else ""
             raise CalxError(f"{name} is {view['state']}{why}{advice}")
@@ -103,7 +105,7 @@ class Instances:
     def _await(self, view: grid.InstanceView, is_enough: Callable[[grid.InstanceView], bool]) -> grid.InstanceView:
         shown = None
         while view["state"] in ("waiting", "starting") and not is_enough(view):
-            if view.get("message", shown) != shown:
+            if "message" in view and view["message"] != shown:
                 shown = view["message"]
                 self._progress(view)
             time.sleep(_POLL_S)

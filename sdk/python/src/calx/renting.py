@@ -66,7 +66,11 @@ def perform(steps: Generator[Any, Any, T], send: Callable[[Request[Any]], Any]) 
         step = next(steps)
         while True:
             try:
-                result = send(step) if isinstance(step, Request) else time.sleep(step)
+                result = None
+                if isinstance(step, Request):
+                    result = send(step)
+                else:
+                    time.sleep(step)
             except ApiError as error:
                 step = steps.throw(error)
             else:

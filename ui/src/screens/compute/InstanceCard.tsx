@@ -16,7 +16,7 @@ import {
   type Tone,
 } from '../../kit';
 import { InstanceTerms } from './InstanceTerms';
-import { SLOW_MS } from './useGrid';
+import { SLOW_MS, useGrid } from './useGrid';
 import { hasDisk, useInstances, type Endpoint, type Instance, type InstanceQuote } from './useInstances';
 
 const TONES: Partial<Record<Instance['state'], Tone>> = {
@@ -34,7 +34,7 @@ interface Props {
 
 /** The URLs of a running instance. */
 export function useEndpoints({ name, state, ports, files_only }: Instance) {
-  const { mayTrade } = useInstances('');
+  const { mayTrade } = useGrid();
   const isServing = mayTrade && state === 'running' && ports.length > 0 && !files_only;
   const { value } = usePolled<Endpoint[]>('private/grid.get_endpoints', isServing ? { name } : null, SLOW_MS);
   return value?.filter(({ kind }) => kind === 'instance') ?? [];

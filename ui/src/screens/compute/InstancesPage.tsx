@@ -3,11 +3,12 @@ import css from './compute.module.css';
 import { InstanceCard, useEndpoints } from './InstanceCard';
 import { JobOutput } from './Jobs';
 import { NewInstance } from './NewInstance';
-import { hasDisk, useInstances, type Instance } from './useInstances';
+import { useGrid } from './useGrid';
+import { hasDisk, type Instance } from './useInstances';
 
 /** The buyer's instances, beside the form that starts a new one. */
 export function InstancesPage({ currency }: { currency: string }) {
-  const { t, i } = useInstances(currency);
+  const { t, i } = useGrid();
   const answer = usePolled<Instance[]>('private/grid.get_instances');
   const cards = (instances: Instance[]) =>
     instances.toReversed().map((each) => <InstanceCard key={each.name} instance={each} currency={currency} />);
@@ -35,7 +36,7 @@ export function InstancesPage({ currency }: { currency: string }) {
 
 /** One instance, with its output and how to connect. */
 export function InstancePage({ name, currency }: { name: string; currency: string }) {
-  const { t, l } = useInstances(currency);
+  const { t, l } = useGrid();
   const answer = usePolled<Instance>('private/grid.get_instance', { name });
   return (
     <Page title={name} back={{ href: '#compute/instances', text: t.pages.instances.title }}>
@@ -61,7 +62,7 @@ export function InstancePage({ name, currency }: { name: string; currency: strin
 }
 
 function Connect({ instance }: { instance: Instance }) {
-  const { i, l } = useInstances('');
+  const { i, l } = useGrid();
   const endpoints = useEndpoints(instance);
   const ways: [string, string][] = [
     [i.logIn, `calx compute login ${window.location.origin}`],

@@ -15,7 +15,7 @@ const hasMachines = (lease: Lease) => isLive(lease) && lease.model !== 'disk';
 
 /** One lease: its cost, jobs, GPU use and history, and how to connect. */
 export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: number; info: Info }) {
-  const { t, l, format, price, whole, provider, mayTrade } = useGrid();
+  const { t, l, format, price, whole, provider, machines, mayTrade } = useGrid();
   const answer = usePolled<Lease>('private/grid.get_lease', { lease_id: leaseId });
   const back = { href: '#compute/leases', text: t.pages.leases.title };
   const lease = answer.value;
@@ -35,7 +35,7 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
   const costNote = isUnbilled ? l.estimated(format.money(lease.billed)) : l.costNote;
   const title = (
     <>
-      {t.lease} {leaseId}: {lease.gpus} × {lease.model} <StateBadge state={lease.state} />
+      {t.lease} {leaseId}: {machines(lease)} <StateBadge state={lease.state} />
       {lease.disputed && <Badge tone="warn">{l.disputed}</Badge>}
     </>
   );

@@ -25,7 +25,7 @@ export const StateBadge = ({ state }: { state: State }) => <Badge tone={TONES[st
 
 /** The leases that the account has rented, each with a link to its page, or else those that it has sold. */
 export function LeaseTable({ sold, empty }: { sold?: boolean; empty: ReactNode }) {
-  const { t, money, prices, span, provider } = useGrid();
+  const { t, money, prices, span, provider, machines } = useGrid();
   const method = sold ? 'private/grid.get_sales' : 'private/grid.get_leases';
   const { value, error } = usePolled<{ leases: Lease[] }>(method, { count: LEASES_SHOWN });
   const price = prices(value?.leases.map((lease) => lease.price) ?? []);
@@ -39,7 +39,7 @@ export function LeaseTable({ sold, empty }: { sold?: boolean; empty: ReactNode }
       columns={[
         { key: 'id', head: t.lease, start: true, cell: name },
         { key: 'state', head: t.state, start: true, cell: ({ state }) => <StateBadge state={state} /> },
-        { key: 'what', head: t.machines, start: true, cell: ({ gpus, model }) => `${gpus} × ${model}` },
+        { key: 'what', head: t.machines, start: true, cell: machines },
         { key: 'tier', head: t.tier, start: true, spare: true, cell: ({ tier }) => t.tiers[tier] },
         { key: 'provider', head: t.provider, start: true, spare: true, cell: provider },
         { key: 'when', head: t.when, start: true, spare: true, cell: span },

@@ -1,7 +1,5 @@
 import { Ask, Button, LinkButton, Meter, Money, Page, Stats, useAction, usePolled } from '../../kit';
 import { saveTable } from '../hedge/saveTable';
-import { useTranslated } from '../../sections/section';
-import { INSTANCE_TEXTS } from './instanceTexts';
 import { LeaseTable } from './LeaseTable';
 import type { Info, Spending } from './types';
 import { useGrid } from './useGrid';
@@ -13,10 +11,9 @@ interface BillPage {
 
 /** The buyer's leases, spending and bill. */
 export function LeasesPage({ currency }: Info) {
-  const { t, format, call, mayTrade } = useGrid();
+  const { t, i, format, call, mayTrade } = useGrid();
   const { run, busy, fault } = useAction();
   const spending = usePolled<Spending>('private/grid.get_spending').value;
-  const i = useTranslated(INSTANCE_TEXTS);
   const accrued = usePolled<{ accrued: number }>('private/grid.get_costs').value?.accrued;
   const { billed = 0, held = 0, budget } = spending ?? {};
 

@@ -4,6 +4,7 @@ import { useTranslated } from '../../sections/section';
 import { useVisitor } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
 import { BOOK_TEXTS } from './bookTexts';
+import { INSTANCE_TEXTS } from './instanceTexts';
 import { LEASE_TEXTS } from './leaseTexts';
 import { TEXTS } from './texts';
 import type { Info, Provided } from './types';
@@ -13,9 +14,10 @@ export const SLOW_MS = 10_000;
 
 const MONEY_DECIMALS = 6;
 
-/** The section's texts, formats and commands. The lease book's words are `b`, and those of a lease's page `l`. */
+/** The section's texts, formats and commands. The lease book's words are `b`, those of a lease's page `l`, and of instances `i`. */
 export function useGrid() {
   const t = useTranslated(TEXTS);
+  const i = useTranslated(INSTANCE_TEXTS);
   const format = useFormat();
   const { api } = useExchange();
   const { roles } = useVisitor();
@@ -29,6 +31,7 @@ export function useGrid() {
     t,
     b: useTranslated(BOOK_TEXTS),
     l: useTranslated(LEASE_TEXTS),
+    i,
     format,
     signedIn: roles.includes('read'),
     mayTrade: roles.includes('trade'),
@@ -39,6 +42,8 @@ export function useGrid() {
     whole: (value?: number) => format.lots(value ?? null),
     span: ({ start_s, end_s }: { start_s: number; end_s: number }) => `${time(start_s)} – ${time(end_s)}`,
     provider: ({ provider, simulated }: Provided) => (simulated ? `${provider} (${t.simulated})` : provider),
+    machines: ({ gpus, model }: { gpus: number; model: string }) =>
+      model === 'disk' ? `${gpus} GB ${i.disk}` : `${gpus} × ${model}`,
     call: <T>(method: string, params: object = {}) => api.call<T>(`private/grid.${method}`, params),
     /** Lets the service hold this much beyond what renewals need, unless it already may. */
     allow: async (needed: number) => {

@@ -1,6 +1,5 @@
 import { requestId } from '../../kit';
-import { useTranslated } from '../../sections/section';
-import { INSTANCE_TEXTS } from './instanceTexts';
+import type { INSTANCE_TEXTS } from './instanceTexts';
 import type { Provided } from './types';
 import { useGrid } from './useGrid';
 
@@ -58,12 +57,11 @@ export interface Endpoint {
 
 export const hasDisk = ({ state }: Instance) => state !== 'failed' && state !== 'expired';
 
-/** The section's helpers, with the instances' words as `i`. */
+/** The section's helpers, with those for instances. */
 export function useInstances(currency: string) {
   const grid = useGrid();
   return {
     ...grid,
-    i: useTranslated(INSTANCE_TEXTS),
     amount: (value: number) => `${grid.price(value)} ${currency}`,
     /** Starts an instance at no more than the prices that were shown. */
     start: async (spec: object, quote: InstanceQuote) => {

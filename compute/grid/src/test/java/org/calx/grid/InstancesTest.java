@@ -143,7 +143,7 @@ class InstancesTest extends MarketTestBase {
         assertThat(files.state()).isEqualTo(InstanceState.RUNNING);
         assertThat(market.lease(ALICE, files.leaseId().orElseThrow()).gpus()).isZero();
         assertThat(host.plan.jobs().getFirst().command()).doesNotContain("train");
-        stop();
+        assertThat(stop().price()).isEqualByComparingTo("2");
 
         assertThat(start(Map.of("is_waiting", true)).state()).isEqualTo(InstanceState.WAITING);
         market.restart();
@@ -299,7 +299,7 @@ class InstancesTest extends MarketTestBase {
         market.call(
                 SELLER,
                 "set_cluster_offer",
-                Map.of("cluster_id", 1, "terms", Map.of("is_listed", true, "end_s", endS)),
+                Map.of("cluster_id", 1, "terms", Map.of("listed", true, "end_s", endS)),
                 JsonNode.class);
         assertThat(market.call(
                                 ALICE,

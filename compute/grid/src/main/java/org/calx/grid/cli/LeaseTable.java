@@ -6,6 +6,7 @@ import static org.calx.grid.cli.Terminal.time;
 
 import java.util.List;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.state.Lease;
 
 /** Leases as the commands list them. */
 final class LeaseTable {
@@ -19,7 +20,7 @@ final class LeaseTable {
                         lease.leaseId(),
                         lease.state(),
                         lease.tier(),
-                        lease.gpus() + " x " + lease.model(),
+                        lease.gpus() + (Lease.DISK_MODEL.equals(lease.model()) ? " GB " : " x ") + lease.model(),
                         time(lease.startS()),
                         time(lease.endS()),
                         lease.price(),

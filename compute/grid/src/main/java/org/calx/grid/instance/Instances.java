@@ -157,8 +157,11 @@ public final class Instances {
         InstanceRentals.Place place = place(draft, request.spec());
         InstanceQuote quote = quote(draft, place);
         require(request, draft, quote);
-        draft.priceMicros =
-                request.maxPrice().map(max -> Amounts.micros("max_price", max)).orElse(place.priceMicros());
+        if (!draft.isFilesOnly) {
+            draft.priceMicros = request.maxPrice()
+                    .map(max -> Amounts.micros("max_price", max))
+                    .orElse(place.priceMicros());
+        }
         draft.userId = grid.actor.userOf(accountId);
         Map<String, String> secret = new TreeMap<>(secrets.open(draft).orElse(Map.of()));
         secret.keySet().removeAll(request.spec().env().orElse(Map.of()).keySet());
