@@ -36,7 +36,8 @@ END
     s/:8080/:$port/; s/venue.example/localhost/; s/apps.example/apps.localhost/"
   echo '}'
 } >nginx.conf
-start nginx nginx -p "$dir" -e stderr -c nginx.conf
+proxy() { start nginx nginx -p "$dir" -e stderr -c nginx.conf && nginx=${daemons[0]}; }
+proxy
 export CALX_URL=http://localhost:$front
 up() { start venue "$root/calx" up venue && venue=${daemons[0]} && await curl -f "$CALX_URL/api/v2/public/grid.get_info"; }
 up
@@ -89,21 +90,25 @@ summary='private/get_account_summary?currency=USD'
 agree() {
   billed=$(python-buyer bill | awk -F, 'NR > 1 { sum += $1 } END { printf "%.6f", sum }')
   held=$(api private/grid.get_leases | jq '[.leases[].held] | add')
-  holds "$summary" "(1000 - .balance - $billed | fabs) < 1e-7" && as_seller holds "$summary" "(.balance - 1000 - $billed | fabs) < 1e-7" &&
+  holds "$summary" "(1000 - .balance - $held - $billed | fabs) < 1e-7" && as_seller holds "$summary" "(.balance - 1000 - $billed | fabs) < 1e-7" &&
     holds private/calx.get_holds "([.[].held] | add) - $held | fabs < 1e-7"
 }
 await agree
 holds private/grid.get_costs '.accrued > 0' >/dev/null
 say "within the dispute window the bill and both ledgers have $billed, and $held is held"
 
-# Six hours are too long to wait for. Both commands are given while the venue is down.
+# Six hours are too long to wait for.
 kill "$venue" && wait "$venue" || true
 echo 'services.grid.dispute-window = 0s' >>venue/venue.conf
+up
+# Both commands are given while nothing answers.
+kill "$nginx" && wait "$nginx" || true
 python-buyer start box --wait --yes >/dev/null 2>run.log &
 waiting=($!)
 java-buyer instances >/dev/null 2>job.log &
 waiting+=($!)
-up
+sleep 5
+proxy
 for pid in "${waiting[@]}"; do wait "$pid"; done
 [ "$(in_box java 'tqdm --version >/dev/null && cat /etc/note')" = kept ]
 java-buyer stop box >/dev/null

@@ -25,6 +25,10 @@ _ID_PARAMS = {
     "private/grid.submit_job": "request_id",
     "private/grid.create_auction": "request_id",
     "private/grid.bid": "request_id",
+    "private/grid.start_instance": "request_id",
+    "private/grid.stop_instance": "name",
+    "private/grid.set_instance_autostop": "name",
+    "private/grid.set_renewal": "lease_id",
 }
 _SHAPES = json.loads((files("calx.api") / "shapes.json").read_text())
 
