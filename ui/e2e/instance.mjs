@@ -43,11 +43,8 @@ async function runInJupyter(code, printed) {
   const tab = await context.newPage();
   tab.setDefaultTimeout(SLOW_MS);
   // The server needs a moment after the container has started.
-  const endMs = Date.now() + SLOW_MS;
-  while (!(await tab.goto(url)).ok()) {
-    assert.ok(Date.now() < endMs, 'Jupyter does not answer');
-    await tab.waitForTimeout(2_000);
-  }
+  ssh('python', 'curl -fs --retry 300 --retry-connrefused --retry-delay 1 127.0.0.1:8888/api');
+  assert.ok((await tab.goto(url)).ok());
   await tab.goto(new URL('/lab?reset', tab.url()).href);
   await tab.locator('.jp-LauncherCard[data-category=Console]').first().click();
   await tab.locator('.jp-CodeConsole-banner', { hasText: 'IPython' }).waitFor();

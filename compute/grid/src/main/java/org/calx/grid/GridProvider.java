@@ -150,6 +150,11 @@ public final class GridProvider implements ServiceProvider {
         new LeaseSync(service, methods).declare(api);
         new TitleSync(service.grid).declare(api);
         shareFacts(service, api, config);
+        allowWhileRestricted(api);
+        return service;
+    }
+
+    private static void allowWhileRestricted(ServiceApi api) {
         api.rejectRestrictedWith(GridErrors.WRONG_STATE)
                 .allowWhileRestricted(
                         "release",
@@ -173,7 +178,6 @@ public final class GridProvider implements ServiceProvider {
                         "set_cluster_offer",
                         "remove",
                         "concede");
-        return service;
     }
 
     private static void shareFacts(GridService service, ServiceApi api, ConfigFile config) {
