@@ -51,8 +51,8 @@ public final class Templates {
 
     private static Template read(JsonNode node) {
         try {
-            Template template =
-                    ApiJson.MAPPER.treeToValue(Validator.read(Schemas.of(Template.class), node), Template.class);
+            JsonNode schema = Schemas.of(Template.class).deepCopy().put("additionalProperties", false);
+            Template template = ApiJson.MAPPER.treeToValue(Validator.read(schema, node), Template.class);
             InstanceSpecs.requireName(template.name());
             InstanceSpecs.requireImage(template.image());
             template.ports().ifPresent(InstanceSpecs::ports);
