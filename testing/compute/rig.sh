@@ -73,6 +73,9 @@ start_provider() {
   local options=()
   while [ "$1" != -- ]; do options+=("$1") && shift; done
   printf '[[registry]]\nlocation = "%s"\ninsecure = true\n' "$registry" >registries.conf
+  # $mirrored is IMAGE=REPOSITORY: the provider fetches that image from this repository of the local registry.
+  [ -z "${mirrored:-}" ] ||
+    printf '[[registry]]\nprefix = "%s"\nlocation = "%s"\ninsecure = true\n' "${mirrored%=*}" "$registry/${mirrored#*=}" >>registries.conf
   export CONTAINERS_REGISTRIES_CONF=$dir/registries.conf APPTAINER_NO_HTTPS=1
   calx provider join --dir agent --url "$CALX_URL" --price 3.60 "${options[@]}" \
     --token "$(as_seller api private/grid.create_join_token | jq -r .token)" >join.log 2>&1
@@ -83,7 +86,7 @@ start_provider() {
 push_blob() {
   local digest location
   digest=sha256:$(openssl dgst -sha256 -r "$1" | cut -c1-64)
-  location=$(curl -fsS -X POST -o /dev/null -w '%header{location}' "http://$registry/v2/train/blobs/uploads/")
+  location=$(curl -fsS -X POST -o /dev/null -w '%header{location}' "http://$registry/v2/${repository:-train}/blobs/uploads/")
   curl -fsS -T "$1" "$location&digest=$digest"
   echo "\"digest\": \"$digest\", \"size\": $(stat -c %s "$1")"
 }

@@ -103,7 +103,7 @@ class ClientTest(unittest.TestCase):
             (home / "src/link").symlink_to("data")
             store = Store(URL, lambda: self.client.send(grid.get_upload_ticket())["ticket"])
             store.download(store.upload(home / "src"), home / "copy")
-            self.assertEqual(["data", "link"], sorted(os.listdir(home / "copy")))
+            self.assertEqual([".gitignore", "data", "link"], sorted(os.listdir(home / "copy")))
             self.assertTrue((home / "src/data").read_bytes() == (home / "copy/link").read_bytes())
 
             (home / "src/data").write_text("small")

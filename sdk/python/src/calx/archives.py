@@ -2,17 +2,16 @@
 
 import hashlib
 import os
-import subprocess
 import tarfile
-import tempfile
 import time
 import urllib.error
 import urllib.request
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from pathlib import Path
 from ssl import SSLContext
 
 from calx.errors import CalxError
+from calx.folder import FolderFiles
 from calx.retry import backoff_s
 from calx.unpack import unpack
 
@@ -21,6 +20,7 @@ _PIECE_BYTES = 8 << 20
 _OWN_PIECES_BYTES = 4 << 20
 _BLOCK_BYTES = 1 << 16
 _MAX_TRIES = 30
+_PROJECT_DIGITS = 16
 _TIMEOUT_S = 300
 
 
@@ -37,9 +37,18 @@ class Store:
 
     def upload(self, folder: Path) -> str:
         """Uploads what the venue lacks of a folder, and returns the id of its archive."""
+        return self.upload_files(_chosen(folder))
+
+    def upload_files(self, chosen: FolderFiles, home: Path | None = None) -> str:
+        """The same for chosen files. `home` tells the agent which of a lease's earlier folders they replace."""
         self._index = []
-        for path in files(folder):
-            self._add(path, "./" + path.relative_to(folder).as_posix())
+        if home:
+            project = hashlib.sha256(os.fsencode(os.path.abspath(home))).hexdigest()[:_PROJECT_DIGITS].encode()
+            marker = tarfile.TarInfo("./.calx-project")
+            marker.size = len(project)
+            self._append(marker.tobuf(tarfile.GNU_FORMAT) + project.ljust(tarfile.BLOCKSIZE, b"\0"))
+        for name, (path, link_target) in sorted(chosen.entries.items()):
+            self._add(path, "./" + name, link_target)
         self._append(bytes(2 * tarfile.BLOCKSIZE))
         self._cut()
         return self._put("".join(self._index).encode())
@@ -62,12 +71,12 @@ class Store:
         partial.unlink()
         return skipped
 
-    def _add(self, path: Path, name: str) -> None:
+    def _add(self, path: Path, name: str, link_target: str | None) -> None:
         status = path.lstat()
         info = tarfile.TarInfo(name)
         info.mode, info.mtime = status.st_mode & 0o777, int(status.st_mtime)
-        if path.is_symlink():
-            info.type, info.linkname = tarfile.SYMTYPE, os.readlink(path)
+        if link_target is not None:
+            info.type, info.linkname = tarfile.SYMTYPE, link_target
         elif path.is_dir():
             info.type = tarfile.DIRTYPE
         elif path.is_file():
@@ -136,32 +145,12 @@ class Store:
 
 
 def files(folder: Path) -> list[Path]:
-    """What travels of a folder: not the names that start with a dot, or that a `.gitignore` in it excludes."""
+    """What travels of a folder: not what may hold secrets, belongs to this machine, or is ignored."""
+    root = folder.resolve()
+    return [folder / path.relative_to(root) for path, _ in _chosen(folder).entries.values()]
+
+
+def _chosen(folder: Path) -> FolderFiles:
     if not folder.is_dir():
         raise CalxError(f"folder: there is no folder {folder}")
-    ignored: set[Path] | None = None
-
-    def walk(parent: Path) -> Iterator[Path]:
-        nonlocal ignored
-        if ignored is None and (parent / ".gitignore").exists():
-            ignored = _ignored(folder)
-        for entry in sorted(parent.iterdir()):
-            if not entry.name.startswith(".") and entry not in (ignored or ()):
-                yield entry
-                if entry.is_dir() and not entry.is_symlink():
-                    yield from walk(entry)
-
-    return list(walk(folder))
-
-
-def _ignored(folder: Path) -> set[Path]:
-    """An empty repository stands in for the folder's own, so that only the `.gitignore` files in it count."""
-    with tempfile.TemporaryDirectory() as repository:
-        git = ["git", f"--git-dir={repository}"]
-        listing = "--work-tree=. ls-files -z --others --ignored --directory --exclude-per-directory=.gitignore"
-        try:
-            subprocess.run([*git, "init", "--quiet", "--bare", "--template="], check=True)
-            names = subprocess.run(git + listing.split(), cwd=folder, check=True, capture_output=True).stdout
-        except (OSError, subprocess.CalledProcessError) as error:
-            raise CalxError(f"folder: reading its .gitignore needs the program git: {error}") from error
-    return {folder / os.fsdecode(name) for name in names.split(b"\0") if name}
+    return FolderFiles().add(folder)

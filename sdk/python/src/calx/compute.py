@@ -13,7 +13,7 @@ from collections.abc import Callable, Sequence
 from decimal import Decimal
 from typing import Any
 
-from calx import instance_commands, login, serving
+from calx import arrays, instance_commands, login, serving
 from calx.api import grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
@@ -25,6 +25,7 @@ from calx.ssh import Ssh, target_of
 
 # How long a call waits for a venue that is restarting.
 _PATIENCE_S = 60
+_CONTROL = r"[\x00-\x1f\x7f-\x9f]"
 _BY_NAME = ("logs", "autostop", "renew", "ssh", "ssh-config", "forward", "tunnel")
 
 
@@ -85,12 +86,16 @@ def _parser() -> argparse.ArgumentParser:
     run("--env", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
     run("--secret", action="append", default=[], help="the NAME of a secret, or NAME=VALUE")
     run("--budget", type=instance_commands.amount, help="renew up to this cost (default without hours: a week's rent)")
+    run("--array", "--num-jobs", action="append", default=[], help="so many jobs, or NAME=A,B for each combination")
+    run("--wait", "--retry-until-up", action="store_true", help="wait for machines, at no cost, if none are free")
+    run("--max-price", type=instance_commands.amount, help="highest price of a GPU-hour or core-hour")
     run("--detach", action="store_true", help="return once the job is submitted")
     add("logs", "print a job's output", "job")("--follow", "-f", action="store_true", help="stream until the job ends")
     outputs = add("outputs", "download or delete a job's outputs", "job")
     outputs("folder", nargs="?")
     outputs("--delete", action="store_true", help="then delete them at the venue and the provider")
-    add("cancel", "cancel a job", "job")
+    add("cancel", "cancel a job", "job")("--array", action="store_true", help="and all of the array that it starts")
+    add("jobs", "list your latest jobs, or an array's, with their times and costs")("array", type=int, nargs="?")
     add("prices", "list what is offered, as JSON")
     rent = add("rent", "show the total of the cheapest match, ask, and reserve it")
     rent("--model", required=True)
@@ -98,6 +103,9 @@ def _parser() -> argparse.ArgumentParser:
     rent("--hours", type=float, required=True)
     rent("--tier", default="standard")
     rent("--max-price", type=float)
+    rent("--cpus", type=_at_least, help="at least so many cores in all")
+    rent("--memory", dest="memory_gib", type=_at_least, help="at least so many GiB of memory in all")
+    rent("--disk-size", dest="disk_gib", type=_at_least, help="at least so many GiB of disk in all")
     add("list", "list your latest leases and jobs, or show one lease, as JSON")("lease", type=int, nargs="?")
     add("release", "end a lease and its jobs", "lease")
     add("autostop", "release a lease, or stop an instance, after so many idle minutes; 0 keeps it", "lease", "minutes")
@@ -115,6 +123,17 @@ def _parser() -> argparse.ArgumentParser:
     return parser
 
 
+def _at_least(text: str) -> Decimal:
+    if not (number := re.fullmatch(r"(?i)(\d{1,9}(?:\.\d{1,6})?)(?:Gi?B)?\+?", text)):
+        raise argparse.ArgumentTypeError("must be a number such as 32 or 32+")
+    return Decimal(number[1])
+
+
+def _print_jobs(runs: list[grid.JobRun]) -> None:
+    for line in arrays.table(runs):
+        print(re.sub(_CONTROL, " ", line))
+
+
 def _call(client: Client, options: argparse.Namespace) -> int:
     jobs = Jobs(client, options.url)
     match options.command:
@@ -129,8 +148,12 @@ def _call(client: Client, options: argparse.Namespace) -> int:
         case "check":
             job = client.send(grid.check_lease(request_id=secrets.token_hex(8), lease_id=options.lease))
             return _logs(jobs, job["job_id"], True)
+        case "jobs":
+            _print_jobs(jobs.runs(options.array))
+        case "cancel" if options.array:
+            _print_jobs(client.send(grid.cancel_array(array_id=options.job))["jobs"][::-1])
         case "cancel":
-            _say(_describe(client.send(grid.cancel_job(job_id=options.job))))
+            _say(arrays.describe(client.send(grid.cancel_job(job_id=options.job))))
         case "outputs":
             _outputs(jobs, options)
         case "tunnel":
@@ -153,6 +176,7 @@ def _result(client: Client, options: argparse.Namespace) -> object:
             demand["hours"] = Decimal(str(options.hours))
             if options.max_price is not None:
                 demand["max_price"] = Decimal(str(options.max_price))
+            demand |= {name: vars(options)[name] for name in ("cpus", "memory_gib", "disk_gib") if vars(options)[name]}
             quote = client.send(grid.get_quote(**demand))
             _confirm(options, _offer(quote))
             demand["max_price"] = quote["price"]
@@ -259,6 +283,13 @@ def _run(client: Client, jobs: Jobs, options: argparse.Namespace) -> int:
             options, [*(limits or ["Limit: the job ends with its hours"]), _offer(quote, bool(limits))]
         )
 
+    counts: list[int] = []
+
+    def confirm_queue(plan: grid.BatchPlan) -> bool:
+        counts.append(plan["jobs"])
+        currency = client.send(grid.get_info())["currency"]
+        return "max_total" not in plan or _confirm(options, arrays.terms(plan, currency))
+
     job = jobs.run(
         options.file,
         lease_id=options.lease,
@@ -269,9 +300,22 @@ def _run(client: Client, jobs: Jobs, options: argparse.Namespace) -> int:
         confirm=confirm,
         renew=renew,
         budget=options.budget,
+        array=options.array,
+        wait=options.wait,
+        max_price=options.max_price,
+        confirm_queue=confirm_queue,
+        say=_say,
     )
-    print(f"job {job['job_id']} on lease {job['lease_id']}", file=sys.stdout if options.detach else sys.stderr)
-    return 0 if options.detach else _logs(jobs, job["job_id"], True)
+    job_id, shown = job["job_id"], sys.stdout if options.detach else sys.stderr
+    if (members := sum(counts)) > 1:
+        print(f"array {job_id} with the jobs {job_id} to {job_id + members - 1}", file=shown)
+        if options.detach:
+            return 0
+        code = arrays.follow(jobs, job_id, _say)
+        _print_jobs(jobs.runs(job_id, persist=True))
+        return code
+    print(f"job {job_id} " + (f"on lease {job['lease_id']}" if job["lease_id"] else "in the queue"), file=shown)
+    return 0 if options.detach else _logs(jobs, job_id, True)
 
 
 def _logs(jobs: Jobs, job_id: int, follow: bool) -> int:
@@ -281,11 +325,13 @@ def _logs(jobs: Jobs, job_id: int, follow: bool) -> int:
             sys.stdout.buffer.write(item)
             sys.stdout.buffer.flush()
         else:
-            _say(_describe(item))
+            _say(arrays.describe(item))
             code = 0 if item["state"] == "succeeded" or not follow else item.get("exit_code", 1) % 256 or 1
     status = jobs.status(job_id)
     if "note" in status and not status["job"].get("message", "").endswith(status["note"]):
         _say(f"outputs: {status['note']}")
+    if "outputs" in status:
+        _say(f"calx-compute outputs {job_id} FOLDER fetches its outputs")
     if follow and status["is_delivering"]:
         away = "its provider is away; " if status["is_provider_away"] else ""
         _say(f"{away}calx-compute outputs {job_id} FOLDER fetches its outputs once they have arrived")
@@ -297,7 +343,11 @@ def _outputs(jobs: Jobs, options: argparse.Namespace) -> None:
         raise CalxError("give a folder, --delete, or both")
     if options.folder:
         status = jobs.outputs(options.job, options.folder)
-        _say(status.get("note", f"the outputs are in {options.folder}"))
+        if status["is_delivering"]:
+            _say("these may be a checkpoint, or the outputs of an earlier attempt")
+        if "note" in status:
+            _say(status["note"])
+        _say(f"the outputs are in {options.folder}")
         if status["is_delivering"] and (options.delete or "note" in status):
             raise CalxError(f"more of job {options.job} waits at its provider; fetch it again later")
     if options.delete:
@@ -305,14 +355,9 @@ def _outputs(jobs: Jobs, options: argparse.Namespace) -> None:
         _say(f"the outputs of job {options.job} are deleted at the venue")
 
 
-def _describe(job: grid.JobView) -> str:
-    code = f", exit code {job['exit_code']}" if "exit_code" in job else ""
-    return f"job {job['job_id']} {job['state']}{code}" + (f": {job['message']}" if "message" in job else "")
-
-
 def _say(text: str) -> None:
     """Another party's text must not steer the terminal."""
-    print(re.sub(r"[\x00-\x1f\x7f-\x9f]", " ", text), file=sys.stderr)
+    print(re.sub(_CONTROL, " ", text), file=sys.stderr)
 
 
 if __name__ == "__main__":

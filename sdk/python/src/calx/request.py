@@ -15,7 +15,7 @@ R = TypeVar("R")
 Price = Decimal | str | int | float
 
 _QUERY = re.compile(
-    r"\w+/(\w+\.)?((get|list)_\w+|ticker|test|hello|status|subscribe|simulate_portfolio|what_if|resolve_order)"
+    r"\w+/(\w+\.)?((get|list|plan)_\w+|ticker|test|hello|status|subscribe|simulate_portfolio|what_if|resolve_order)"
 )
 # The methods that recognise a repeat, each with the parameter that identifies it. Others may ignore such a parameter.
 _ID_PARAMS = {
@@ -23,6 +23,10 @@ _ID_PARAMS = {
     "private/sell": "client_order_id",
     "private/grid.rent": "request_id",
     "private/grid.submit_job": "request_id",
+    "private/grid.run_job": "request_id",
+    "private/grid.run_batch": "request_id",
+    "private/grid.cancel_job": "job_id",
+    "private/grid.cancel_array": "array_id",
     "private/grid.create_auction": "request_id",
     "private/grid.bid": "request_id",
     "private/grid.start_instance": "request_id",

@@ -7,7 +7,7 @@ export type AuctionView = { auction_id: number; provider: string; model: string;
 export type Availability = { simulated: boolean; slots: Array<FreeSlot> };
 export type BarCountries = { countries: Array<string> };
 export type BasisView = { quote_id: number; instrument_name: string; side: "buy" | "sell"; lots: number; basis: Decimal; grade: "a" | "b" | "c"; region?: string };
-export type BatchPlan = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote; uploads: Array<LocalMount>; jobs: number; max_total?: Decimal; is_queued: boolean; notes: Array<string> };
+export type BatchPlan = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote; uploads: Array<LocalMount>; jobs: number; max_total?: Decimal; budget?: Decimal; is_queued: boolean; notes: Array<string> };
 export type Bill = { rows: Array<Record<string, string>>; continuation?: string };
 export type BookDepth = { model: string; node_gpus: number; start_s: number; end_s: number; bids: Array<BookLevel>; offers: Array<BookLevel> };
 export type BookLevel = { price: Decimal; gpus: number; grade: "a" | "b" | "c"; region?: string; all_or_nothing: boolean; automatic: boolean; simulated: boolean };
@@ -164,8 +164,8 @@ export type Methods = {
   /** Returns a ticket for connections through the relay to a port of a running job. */ 'private/grid.open_port': { params: { lease_id: number; job_id?: number; port: number }; result: RelayAccess };
   /** Returns where the relay listens. */ 'public/grid.get_relay': { params: Record<string, never>; result: RelayInfo };
   /** Returns a ticket for the agent's connections to the relay. */ 'public/grid.agent_open_relay': { params: { secret: string }; result: RelayAccess };
-  /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. */ 'private/grid.plan_batch': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number }; result: BatchPlan };
-  /** Runs such a file, and returns its first job. */ 'private/grid.run_batch': { params: { request_id: string; file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number; max_total?: Decimal | number; archive?: string; folder_sha256?: string }; result: JobView };
+  /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. */ 'private/grid.plan_batch': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number; budget?: Decimal | number }; result: BatchPlan };
+  /** Runs such a file, and returns its first job. */ 'private/grid.run_batch': { params: { request_id: string; file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number; budget?: Decimal | number; max_total?: Decimal | number; archive?: string; folder_sha256?: string }; result: JobView };
   /** Lists the account's jobs, or those of an array, with their times and costs. */ 'private/grid.get_job_runs': { params: { array_id?: number; count?: number; continuation?: string }; result: JobRunPage };
   /** Cancels the jobs of an array that are not over. */ 'private/grid.cancel_array': { params: { array_id: number }; result: JobRunPage };
   /** States the cores, memory and disk that come with each GPU or core of registered nodes. */ 'public/grid.agent_report_shares': { params: { secret: string; nodes: Array<NodeShare> }; result: Outcome };
@@ -182,7 +182,7 @@ export type Methods = {
   /** Reports the instances' disks that the cluster has, and returns which to keep and delete. */ 'public/grid.agent_sync_disks': { params: { secret: string; present: Array<number> }; result: DiskPlan };
   /** Returns the terms on which a job file's lease can renew. */ 'private/grid.plan_renewal': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; budget?: Decimal | number }; result: RenewalPlan };
   /** Lets a lease renew by the hour while it has a job, within a budget. */ 'private/grid.set_renewal': { params: { lease_id: number; budget: Decimal | number }; result: LeaseCost };
-  /** Returns the allowance that the account's renewals need. */ 'private/grid.get_renewal_allowance': { params: Record<string, never>; result: RenewalAllowance };
+  /** Returns the allowance that the account's renewals and waiting jobs need. */ 'private/grid.get_renewal_allowance': { params: Record<string, never>; result: RenewalAllowance };
   /** Returns what the account's open leases have cost so far, billed or not. */ 'private/grid.get_costs': { params: Record<string, never>; result: Costs };
   /** Lists the account's volumes. */ 'private/grid.get_volumes': { params: Record<string, never>; result: Array<VolumeView> };
   /** Deletes a volume that no job has. */ 'private/grid.delete_volume': { params: { name: string }; result: string };

@@ -9,6 +9,7 @@ const EVENTS_SHOWN = 6;
 export function OffersPanel({ offers, currency }: { offers: Answer<Offer[]>; currency: string }) {
   const { t, prices, whole, provider } = useGrid();
   const price = prices(offers.value?.flatMap((row) => [row.price, row.spot_price, row.guaranteed_price, row.green_price]) ?? []);
+  const share = (offer: Offer) => [offer.cpus, offer.memory_gib, offer.disk_gib].map((amount) => amount ?? '–').join(' / ');
   return (
     <List<Offer>
       title={t.offers}
@@ -25,6 +26,7 @@ export function OffersPanel({ offers, currency }: { offers: Answer<Offer[]>; cur
         { key: 'region', head: t.region, start: true, cell: ({ region }) => region },
         { key: 'grade', head: t.grade, start: true, spare: true, cell: ({ grade }) => grade.toUpperCase() },
         { key: 'free', head: t.free, cell: ({ available }) => whole(available) },
+        { key: 'share', head: t.unitShare, spare: true, cell: share },
         { key: 'spot', head: t.tiers.spot, cell: (offer) => price(offer.spot_price) },
         { key: 'price', head: t.tiers.standard, cell: (offer) => price(offer.price) },
         { key: 'guaranteed', head: t.tiers.guaranteed, cell: (offer) => price(offer.guaranteed_price) },

@@ -24,6 +24,9 @@ export interface Offer extends Provided {
   guaranteed_price?: number;
   green_price?: number;
   carbon?: number;
+  cpus?: number;
+  memory_gib?: number;
+  disk_gib?: number;
 }
 
 export interface Quote extends Provided {

@@ -15,6 +15,7 @@ import org.calx.grid.api.Renting.Replace;
 import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Tasks;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.service.Invoice;
 import picocli.CommandLine.Command;
@@ -25,7 +26,9 @@ import picocli.CommandLine.Parameters;
 final class BuyerCommands {
     private BuyerCommands() {}
 
-    @Command(name = "prices", description = "List what is offered: model, grade, region, price and carbon.")
+    @Command(
+            name = "prices",
+            description = "List what is offered: model, grade, region, price, carbon, cores, memory and disk.")
     static final class PricesCommand extends GridCall {
         @Option(names = "--model", paramLabel = "MODEL", description = "Only this model.")
         private String model;
@@ -38,6 +41,8 @@ final class BuyerCommands {
 
     @Command(name = "rent", description = "Show the total of the cheapest match, ask, and reserve it.")
     static final class RentCommand extends GridCall.Asking {
+        private static final String GIB = "(?i)\\d{1,9}(\\.\\d{1,6})?(Gi?B)?";
+
         @Option(
                 names = "--model",
                 required = true,
@@ -82,18 +87,40 @@ final class BuyerCommands {
                 description = "Start up to this much later, in the cleanest hours.")
         private int flexibleHours;
 
+        @Option(names = "--cpus", paramLabel = "N", description = "At least so many cores in all.")
+        private String cpus;
+
+        @Option(names = "--memory", paramLabel = "GIB", description = "At least so much memory in all.")
+        private String memory;
+
+        @Option(names = "--disk-size", paramLabel = "GIB", description = "At least so much disk in all.")
+        private String disk;
+
         @Override
         void run() {
-            buyer().rent(new Demand(
-                    model,
-                    gpus,
-                    hours,
-                    Optional.ofNullable(maxPrice),
-                    oneOf("--tier", Tier.values(), tier),
-                    Optional.ofNullable(start).map(time -> seconds("--start", time)),
-                    oneOf("--grade", GradeClass.values(), grade),
-                    Optional.ofNullable(region),
-                    flexibleHours));
+            buyer().rent(
+                            new Demand(
+                                    model,
+                                    gpus,
+                                    hours,
+                                    Optional.ofNullable(maxPrice),
+                                    oneOf("--tier", Tier.values(), tier),
+                                    Optional.ofNullable(start).map(time -> seconds("--start", time)),
+                                    oneOf("--grade", GradeClass.values(), grade),
+                                    Optional.ofNullable(region),
+                                    flexibleHours),
+                            new Sizing.Minimum(
+                                    atLeast("--cpus", cpus, "\\d{1,7}").map(BigDecimal::intValue),
+                                    atLeast("--memory", memory, GIB),
+                                    atLeast("--disk-size", disk, GIB)));
+        }
+
+        /** A job file's plus sign is allowed here too. */
+        private static Optional<BigDecimal> atLeast(String option, String text, String form) {
+            if (text != null && !text.matches(form + "\\+?")) {
+                throw new UserError(ExitCode.USAGE, option + " must be a number such as 32 or 32+, not " + text);
+            }
+            return Optional.ofNullable(text).map(given -> new BigDecimal(given.replaceAll("[^\\d.]", "")));
         }
 
         static <E extends Enum<E>> E oneOf(String option, E[] values, String text) {
@@ -143,9 +170,16 @@ final class BuyerCommands {
         @Parameters(paramLabel = "JOB", description = "The job's number.")
         private long job;
 
+        @Option(names = "--array", description = "Cancel all jobs of the array that starts with this job.")
+        private boolean isArray;
+
         @Override
         void run() {
-            buyer().cancel(job);
+            if (isArray) {
+                jobs().arrays().cancel(job);
+            } else {
+                buyer().cancel(job);
+            }
         }
     }
 

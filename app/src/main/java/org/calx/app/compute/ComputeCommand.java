@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
             BuyerCommands.RentCommand.class,
             RunningCommands.RunJobCommand.class,
             BuyerCommands.ListLeasesCommand.class,
+            JobsCommand.class,
             BuyerCommands.LogsCommand.class,
             RunningCommands.OutputsCommand.class,
             RunningCommands.SshCommand.class,

@@ -39,6 +39,23 @@ final class RunningCommands {
         private Long lease;
 
         @Option(
+                names = {"--array", "--num-jobs"},
+                paramLabel = "N|NAME=A,B",
+                description = "Run so many jobs, or one for each combination of these variables' values.")
+        private List<String> array = new ArrayList<>();
+
+        @Option(
+                names = {"--wait", "--retry-until-up"},
+                description = "Wait for machines, at no cost, if none are free at the price.")
+        private boolean mayWait;
+
+        @Option(
+                names = "--max-price",
+                paramLabel = "PRICE",
+                description = "Highest price of a GPU-hour or core-hour (default: today's lowest).")
+        private BigDecimal maxPrice;
+
+        @Option(
                 names = "--hours",
                 paramLabel = "HOURS",
                 description = "Rent the file's resources for at most this long.")
@@ -73,6 +90,7 @@ final class RunningCommands {
                 }
             }
             exitCode = jobs().withBudget(Optional.ofNullable(budget))
+                    .withBatch(array, mayWait, Optional.ofNullable(maxPrice))
                     .run(
                             file,
                             new JobCommands.Options(

@@ -68,7 +68,7 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-        Batch batch = new Batch(task, Optional.of(List.of("LR=0.1,0.01")), false, Optional.empty());
+        Batch batch = new Batch(task, Optional.of(List.of("LR=0.1,0.01")), false, Optional.empty(), Optional.empty());
         TaskPlan plan = new TaskPlan(Optional.empty(), true, true, Optional.of(DEMAND), Optional.empty());
         methods.stored(
                 query(
@@ -76,7 +76,8 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost.",
                                 batch,
-                                new BatchPlan(plan, List.of(), 2, Optional.of(TOTAL), true, List.of()))
+                                new BatchPlan(
+                                        plan, List.of(), 2, Optional.of(TOTAL), Optional.empty(), true, List.of()))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, request) -> batches.plan(caller.accountId(), request));
         methods.stored(

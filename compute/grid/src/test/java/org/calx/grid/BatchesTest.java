@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.calx.grid.api.Renewing.RenewalAllowance;
 import org.calx.grid.api.Renting;
 import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.LeasePage;
@@ -40,6 +41,7 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Digests;
 import org.calx.service.method.Caller;
+import org.calx.service.method.NoParams;
 import org.junit.jupiter.api.Test;
 
 /** Arrays, jobs that wait, and what jobs ask of their machines. A simulated job runs for 3 seconds. */
@@ -55,7 +57,7 @@ class BatchesTest extends MarketTestBase {
     private static Batch batch(String file, boolean mayWait, String maxPrice) {
         Task task = new Task(file, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         return new Batch(
-                task, Optional.empty(), mayWait, Optional.ofNullable(maxPrice).map(BigDecimal::new));
+                task, Optional.empty(), mayWait, Optional.ofNullable(maxPrice).map(BigDecimal::new), Optional.empty());
     }
 
     private BatchPlan plan(String file) {
@@ -111,6 +113,7 @@ class BatchesTest extends MarketTestBase {
 
         market.restart();
         pass(30);
+        assertThat(runs(array).getFirst().cost()).as("before it is billed").isEqualByComparingTo("0.024");
         market.settle();
 
         assertThat(runs(array))
@@ -163,6 +166,31 @@ class BatchesTest extends MarketTestBase {
         market.allow(ALICE, 29);
         pass(8);
         assertThat(job(job).state()).isEqualTo(JobState.SUCCEEDED);
+    }
+
+    @Test
+    void aWaitingJobKeepsItsAllowanceAndRenewsWithinItsBudget() {
+        market.cluster(SELLER, 1, "3.60", 0);
+        LeaseView taken = market.rent(BOB, h100(8, 5, Tier.STANDARD));
+        Batch waiting = batch(NODE, true, null);
+        assertThat(market.call(ALICE, "plan_batch", waiting, BatchPlan.class)
+                        .budget()
+                        .orElseThrow())
+                .as("168 hours at 28.80")
+                .isEqualByComparingTo("4838.40");
+        long job = run(
+                new Batch(waiting.task(), Optional.empty(), true, Optional.empty(), Optional.of(new BigDecimal(50))));
+        assertThat(market.call(ALICE, "get_renewal_allowance", new NoParams(), RenewalAllowance.class)
+                        .amount())
+                .isEqualByComparingTo("50");
+
+        market.act(BOB, "release", new LeaseId(taken.leaseId()));
+        for (int second : List.of(1, 1, 1_800)) {
+            market.skip(second);
+        }
+
+        assertThat(market.held(ALICE)).isEqualByComparingTo("50");
+        assertThat(job(job).state()).isEqualTo(JobState.QUEUED);
     }
 
     @Test

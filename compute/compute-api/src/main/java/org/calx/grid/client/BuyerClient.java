@@ -31,6 +31,7 @@ import org.calx.grid.api.Running.Logs;
 import org.calx.grid.api.Running.Upload;
 import org.calx.grid.api.Running.Uploaded;
 import org.calx.grid.api.Tasks.JobStatus;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.state.Digests;
 import org.calx.model.RejectReason;
@@ -97,12 +98,18 @@ public final class BuyerClient {
 
     /** Allows a quote's total and rents at no more than its price. @return the lease, once it is no longer pending */
     public LeaseView rent(Demand demand, Quote quote) {
+        return rent(demand, Sizing.Minimum.NONE, quote);
+    }
+
+    /** The same for machines that have at least so much in all. */
+    public LeaseView rent(Demand demand, Sizing.Minimum minimum, Quote quote) {
         return paid(
                 quote.total(),
                 () -> await(
                         call(
                                 "rent",
-                                new Rent(UUID.randomUUID().toString(), demand.atMost(quote.price())),
+                                new Sizing.Rent(
+                                        new Rent(UUID.randomUUID().toString(), demand.atMost(quote.price())), minimum),
                                 LeaseView.class),
                         lease -> lease.state() != LeaseState.PENDING));
     }
@@ -111,13 +118,13 @@ public final class BuyerClient {
      * Allows a total and makes a request that holds it. An account has one allowance, which another command may use up in between; the
      * request is then made again.
      *
-     * @param request returns its lease once the exchange has answered
+     * @param request returns its lease once the exchange has answered, or null for a job that must wait
      */
     public LeaseView paid(BigDecimal total, Supplier<LeaseView> request) {
         for (int round = 1; ; round++) {
             allow(total);
             LeaseView lease = request.get();
-            if (!lacksAllowance(lease) || round == MAX_ALLOWANCE_ROUNDS) {
+            if (lease == null || !lacksAllowance(lease) || round == MAX_ALLOWANCE_ROUNDS) {
                 return lease;
             }
             for (int pauses = ThreadLocalRandom.current().nextInt(Math.min(round, MAX_PAUSES) + 1);
@@ -172,8 +179,15 @@ public final class BuyerClient {
     /** The same, and passes on the job whenever it is polled before its end or while its outputs are on their way. */
     public JobView logs(long jobId, boolean follow, Consumer<byte[]> out, Consumer<JobView> waiting) {
         boolean isDelivered = false;
+        Logs logs = null;
         for (long offset = 0; ; ) {
-            Logs logs = call("get_logs", new GetLogs(jobId, offset), Logs.class);
+            GetLogs request = new GetLogs(jobId, offset);
+            logs = follow && logs != null
+                    ? persist("get_logs", request, Logs.class)
+                    : call("get_logs", request, Logs.class);
+            if (follow && !logs.data().isEmpty() && logs.job().state() == Work.JobState.RUNNING) {
+                waiting.accept(logs.job());
+            }
             out.accept(Base64.getDecoder().decode(logs.data()));
             offset = logs.offset();
             if (logs.data().isEmpty()) {
@@ -181,7 +195,7 @@ public final class BuyerClient {
                     return logs.job();
                 }
                 if (logs.job().state().isFinal()) {
-                    JobStatus status = status(jobId);
+                    JobStatus status = persist("get_job", new JobId(jobId), JobStatus.class);
                     isDelivered = !status.isDelivering()
                             || status.isProviderAway()
                             || status.note().isPresent();
@@ -237,6 +251,21 @@ public final class BuyerClient {
                 return rpc.call("private/grid." + name, params, result);
             } catch (RpcException e) {
                 if (!e.isTransient() || left == 0) {
+                    throw e;
+                }
+                pause.run();
+            }
+        }
+    }
+
+    /** As {@link #call}, for a method that the venue has answered before: it waits without a limit for the venue and its service to be back. */
+    public <T> T persist(String name, Object params, Class<T> result) {
+        while (true) {
+            try {
+                return rpc.call("private/grid." + name, params, result);
+            } catch (RpcException e) {
+                boolean isAway = e.isTransient() || e.error().matches("(?i)method.not.found|system_maintenance|retry");
+                if (!isAway || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
                 pause.run();

@@ -30,8 +30,6 @@ import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.LeasePage;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
-import org.calx.grid.api.Renting.Offer;
-import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Replace;
@@ -41,10 +39,11 @@ import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Selling.AuctionView;
 import org.calx.grid.api.Selling.PlaceBid;
-import org.calx.grid.api.Tasks.Features;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.money.Focus;
+import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
 import org.calx.service.Invoice;
 import org.calx.service.method.NoParams;
@@ -67,41 +66,19 @@ public final class Buyer {
 
     /** Prints what is offered. */
     public void prices(Optional<String> model) {
-        List<Offer> offers = rpc.list("public/grid.get_prices", new OfferFilter(model), Offer.class);
-        terminal.result(
-                Map.of("prices", offers),
-                () -> offers.isEmpty()
-                        ? "Nothing is offered."
-                        : table(
-                                        "MODEL,GRADE,REGION,FREE,PRICE,SPOT,GUARANTEED,GREEN,CARBON,PROVIDER",
-                                        offers,
-                                        offer -> List.of(
-                                                offer.model(),
-                                                offer.grade(),
-                                                offer.region(),
-                                                offer.available(),
-                                                offer.price(),
-                                                offer.spotPrice(),
-                                                offer.guaranteedPrice(),
-                                                offer.greenPrice(),
-                                                offer.carbon(),
-                                                provider(offer.provider(), offer.simulated())))
-                                + "\nPrices in " + client.info().currency()
-                                + " per GPU-hour, or per core-hour for CPU. Carbon in g/kWh." + features(offers));
-    }
-
-    private String features(List<Offer> offers) {
-        return rpc.list("public/grid.get_features", new NoParams(), Features.class).stream()
-                .filter(cluster -> !cluster.features().isEmpty()
-                        && offers.stream().anyMatch(offer -> offer.provider().equals(cluster.provider())))
-                .map(cluster ->
-                        "\n" + text(cluster.provider()) + " supports: " + text(String.join(", ", cluster.features())))
-                .collect(Collectors.joining());
+        new PriceList(rpc, client, terminal).print(model);
     }
 
     /** Shows the total, asks, and reserves. */
     public void rent(Demand demand) {
         show(accepted(client.rent(demand, confirmed(demand, "Total"))));
+    }
+
+    /** The same for machines that have at least so much in all. */
+    public void rent(Demand demand, Sizing.Minimum minimum) {
+        Quote quote = confirm(
+                demand, rpc.call("public/grid.get_quote", new Sizing.Demand(demand, minimum), Quote.class), "Total");
+        show(accepted(client.rent(demand, minimum, quote)));
     }
 
     private Quote confirmed(Demand demand, String totalName) {
@@ -173,12 +150,14 @@ public final class Buyer {
         quote.ifPresentOrElse(
                 best -> client.paid(best.total(), () -> {
                     last.set(request.get());
-                    return client.await(
-                            client.lease(last.get().leaseId()), lease -> lease.state() != LeaseState.PENDING);
+                    return last.get().leaseId() == 0
+                            ? null
+                            : client.await(
+                                    client.lease(last.get().leaseId()), lease -> lease.state() != LeaseState.PENDING);
                 }),
                 () -> last.set(request.get()));
         JobView job = last.get();
-        String submitted = "job " + job.jobId() + " on lease " + job.leaseId();
+        String submitted = "job " + job.jobId() + (job.leaseId() == 0 ? " in the queue" : " on lease " + job.leaseId());
         if (detach) {
             terminal.result(job, () -> submitted);
             return ExitCode.OK;
@@ -191,7 +170,7 @@ public final class Buyer {
     /** Prints a job's output. @return when following, as {@link #run} */
     public int logs(long jobId, boolean follow) {
         PrintStream output = terminal.json() ? terminal.err() : terminal.out();
-        AtomicReference<Optional<String>> shown = new AtomicReference<>(Optional.empty());
+        AtomicReference<String> shown = new AtomicReference<>();
         JobView job = client.logs(
                 jobId,
                 follow,
@@ -200,9 +179,10 @@ public final class Buyer {
                     output.flush();
                 },
                 waiting -> {
-                    if (!shown.getAndSet(waiting.message()).equals(waiting.message())
-                            && waiting.message().isPresent()) {
-                        terminal.err().println(JobReport.describe(waiting));
+                    String line = JobReport.describe(waiting);
+                    if (!line.equals(shown.getAndSet(line))
+                            && (waiting.message().isPresent() || waiting.state() == JobState.RUNNING)) {
+                        terminal.err().println(line);
                     }
                 });
         return JobReport.print(terminal, job, client.status(jobId), follow);

@@ -3,7 +3,6 @@ package org.calx.grid.cli;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,16 +12,15 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
-import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Tasks;
 import org.calx.grid.api.Tasks.JobStatus;
 import org.calx.grid.api.Tasks.Outputs;
-import org.calx.grid.api.Tasks.RunTask;
 import org.calx.grid.api.Tasks.Task;
-import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.Tasks.Ticket;
+import org.calx.grid.api.internal.Batching.Batch;
+import org.calx.grid.api.internal.Batching.BatchPlan;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.DataLink;
@@ -33,6 +31,7 @@ import org.calx.service.method.NoParams;
 /** The commands that run a job file and fetch its outputs. The service reads the file. */
 public final class JobCommands {
     private static final long PROGRESS_BYTES = 256 << 20;
+    private static final int MAX_DOWNLOAD_TRIES = 5;
 
     private final DataLink data;
     private final Runnable pause;
@@ -41,6 +40,9 @@ public final class JobCommands {
     private final Buyer buyer;
     private long movedBytes;
     private Optional<BigDecimal> budget = Optional.empty();
+    private List<String> array = List.of();
+    private boolean mayWait;
+    private Optional<BigDecimal> maxPrice = Optional.empty();
 
     /** @param pause waits between two polls */
     public JobCommands(Rpc rpc, DataLink data, Runnable pause, Terminal terminal) {
@@ -69,33 +71,54 @@ public final class JobCommands {
         return this;
     }
 
-    /** Submits a job, and unless detached streams its output. @return as {@link Buyer#logs} */
+    /**
+     * Sets how {@link #run} multiplies and queues a file's job.
+     *
+     * @param items a number of jobs, or variables with their values such as {@code LR=0.1,0.01}; empty for the file's array
+     * @param isPatient whether to wait for machines if none are free
+     * @param price the highest of a GPU-hour or core-hour
+     */
+    public JobCommands withBatch(List<String> items, boolean isPatient, Optional<BigDecimal> price) {
+        array = items;
+        mayWait = isPatient;
+        maxPrice = price;
+        return this;
+    }
+
+    /** Submits a job or an array, and unless detached follows it. @return as {@link Buyer#logs}; for an array 0 if all jobs succeeded */
     public int run(Path file, Options options) {
-        Task task = task(file, options);
-        TaskPlan plan;
-        try {
-            plan = client.call("plan_job", task, TaskPlan.class);
-        } catch (RpcException e) {
-            throw e.getMessage().startsWith("file ")
-                    ? JobFile.wrong(file, e.getMessage().substring("file ".length()), e)
-                    : e;
+        Batch batch = new Batch(
+                task(file, options), Optional.of(array).filter(items -> !items.isEmpty()), mayWait, maxPrice, budget);
+        BatchRun run = BatchRun.plan(client, file, batch);
+        BatchPlan plan = run.plan();
+        plan.notes().forEach(note -> terminal.err().println(Terminal.text(note)));
+        Optional<JobUpload> upload = JobUpload.of(file, plan, terminal);
+        JobRenewal renewal = plan.isQueued()
+                ? new JobRenewal(client, Optional.empty())
+                : JobRenewal.plan(client, batch.task(), budget);
+        if (plan.isQueued()) {
+            run.describe().ifPresent(terms -> terminal.confirm(terms, "Submit?"));
+        } else {
+            plan.plan()
+                    .quote()
+                    .ifPresent(quote -> buyer.confirm(plan.plan().demand().orElseThrow(), quote, renewal.describe()));
         }
-        Optional<Path> folder = plan.folder()
-                .map(written -> resolve(
-                        written, plan.isBesideFile() ? file.toAbsolutePath().getParent() : Path.of("")));
-        JobRenewal renewal = JobRenewal.plan(client, task, budget);
-        plan.quote().ifPresent(quote -> buyer.confirm(plan.demand().orElseThrow(), quote, renewal.describe()));
-        Optional<String> archive = folder.filter(_ -> plan.takesTar()).map(this::upload);
+        Optional<String> archive = upload.filter(_ -> plan.plan().takesTar()).map(this::upload);
         Optional<String> zip =
-                folder.filter(_ -> !plan.takesTar()).map(JobFolder::zip).map(client::upload);
-        return buyer.start(
-                plan.quote(),
-                options.detach(),
-                () -> renewal.apply(client.call(
-                        "run_job",
-                        new RunTask(
-                                UUID.randomUUID().toString(), task, plan.quote().map(Quote::price), archive, zip),
-                        JobView.class)));
+                upload.filter(_ -> !plan.plan().takesTar()).map(files -> client.upload(JobFolder.zip(files.files())));
+        if (!plan.isQueued()) {
+            return buyer.start(plan.plan().quote(), options.detach(), () -> renewal.apply(run.submit(archive, zip)));
+        }
+        run.total().ifPresent(client::allow);
+        JobView first = run.submit(archive, zip);
+        return plan.jobs() == 1
+                ? buyer.start(Optional.empty(), options.detach(), () -> first)
+                : arrays().start(first, plan.jobs(), options.detach());
+    }
+
+    /** The commands for many jobs at once. */
+    public ArrayCommands arrays() {
+        return new ArrayCommands(client, pause, terminal);
     }
 
     /** Repeats the benchmark on a lease. @return 0 if every node meets its grade */
@@ -140,29 +163,11 @@ public final class JobCommands {
         return new Task(JobFile.text(file), options.leaseId(), options.hours(), Optional.of(env), Optional.of(secrets));
     }
 
-    private static Path resolve(String written, Path base) {
-        try {
-            Path folder = written.matches("~(/.*)?")
-                    ? Path.of(System.getProperty("user.home") + written.substring(1))
-                    : base.resolve(written);
-            if (Files.isDirectory(folder)) {
-                return folder.toAbsolutePath().normalize();
-            }
-            throw new UserError(
-                    ExitCode.NOT_FOUND,
-                    "folder: there is no folder " + folder.toAbsolutePath().normalize());
-        } catch (InvalidPathException e) {
-            throw new UserError(ExitCode.USAGE, "folder: " + e.getReason(), e);
-        }
-    }
-
-    private String upload(Path folder) {
-        return FolderTar.pack(
-                folder,
-                archives(
-                        () -> client.call("get_upload_ticket", new NoParams(), Ticket.class)
-                                .ticket(),
-                        "uploaded")::upload);
+    private String upload(JobUpload files) {
+        return files.upload(archives(
+                () -> client.call("get_upload_ticket", new NoParams(), Ticket.class)
+                        .ticket(),
+                "uploaded"));
     }
 
     private Archives archives(Supplier<String> tickets, String verb) {
@@ -185,7 +190,7 @@ public final class JobCommands {
             status = client.status(jobId);
         }
         if (folder.isPresent()) {
-            download(status, folder.get());
+            status = downloadLatest(status, folder.get());
             // What was fetched is not all, and deleting now would discard the provider's copy too.
             if (status.isDelivering() && (delete || status.note().isPresent())) {
                 throw new UserError(
@@ -206,6 +211,32 @@ public final class JobCommands {
                                 .orElse("") + (delete ? " are deleted at the venue" : ""));
     }
 
+    /** A newer checkpoint replaces the one that is being fetched. */
+    private JobStatus downloadLatest(JobStatus first, Path folder) {
+        JobStatus status = first;
+        for (int tries = 1; ; tries++) {
+            try {
+                download(status, folder);
+                return status;
+            } catch (RpcException e) {
+                String archive = status.outputs().orElseThrow().archive();
+                status = client.status(first.job().jobId());
+                if (tries == MAX_DOWNLOAD_TRIES
+                        || status.outputs()
+                                .map(Outputs::archive)
+                                .orElse(archive)
+                                .equals(archive)) {
+                    throw e;
+                }
+                partial(folder, archive).toFile().delete();
+            }
+        }
+    }
+
+    private static Path partial(Path folder, String archive) {
+        return folder.resolve(".calx-" + archive + ".tar");
+    }
+
     private void download(JobStatus status, Path folder) {
         long jobId = status.job().jobId();
         String missing = status.isDelivering()
@@ -214,17 +245,16 @@ public final class JobCommands {
                         .orElse(
                                 status.job().state().isFinal()
                                         ? "its file names none, or it never ran"
-                                        : "they are collected when it ends");
+                                        : "no checkpoint is saved yet");
         Outputs outputs = status.outputs()
                 .orElseThrow(() -> new UserError(ExitCode.NOT_FOUND, "job " + jobId + " has no outputs: " + missing));
-        if (status.isDelivering() || !status.job().state().isFinal()) {
-            terminal.err()
-                    .println("these " + (status.isDelivering() && status.note().isPresent() ? "may be" : "are")
-                            + " the outputs of an earlier attempt");
+        if (status.isDelivering()
+                || !status.job().state().isFinal() && status.note().isEmpty()) {
+            terminal.err().println("these may be a checkpoint, or the outputs of an earlier attempt");
         }
-        status.note().ifPresent(terminal.err()::println);
+        status.note().map(Terminal::text).ifPresent(terminal.err()::println);
         try {
-            Path archive = Files.createDirectories(folder).resolve(".calx-" + outputs.archive() + ".tar");
+            Path archive = partial(Files.createDirectories(folder), outputs.archive());
             archives(() -> client.status(jobId).outputs().orElse(outputs).ticket(), "downloaded")
                     .download(outputs.archive(), archive);
             FolderTar.unpack(archive, folder);

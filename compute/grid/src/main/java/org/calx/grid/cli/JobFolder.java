@@ -1,13 +1,13 @@
 package org.calx.grid.cli;
 
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.calx.app.ExitCode;
@@ -23,24 +23,32 @@ final class JobFolder {
 
     private JobFolder() {}
 
-    /** The regular files as a zip archive. Links stay behind, as does what {@link FolderTar} leaves out. */
+    /** The regular files as a zip archive. Links stay behind, as does what {@link FolderFiles} leaves out. */
     static byte[] zip(Path folder) {
         if (!Files.isDirectory(folder)) {
             throw new UserError(ExitCode.NOT_FOUND, "folder: there is no folder " + folder);
         }
+        return zip(new FolderFiles(false).add(folder, ""));
+    }
+
+    static byte[] zip(FolderFiles chosen) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            List<Path> files = FolderTar.names(folder).stream()
-                    .map(folder::resolve)
-                    .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                    .toList();
+            Map<String, Path> files = new TreeMap<>();
+            chosen.entries().forEach((name, entry) -> files.put(name, entry.file()));
+            files.values().removeIf(file -> !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS));
             require(files.size() <= MAX_FILES, MAX_FILES + " files");
-            require(files.stream().mapToLong(file -> file.toFile().length()).sum() <= MAX_UNPACKED_BYTES, "128 MiB");
-            for (Path file : files) {
-                ZipEntry entry = new ZipEntry(folder.relativize(file).toString().replace(File.separatorChar, '/'));
+            require(
+                    files.values().stream()
+                                    .mapToLong(file -> file.toFile().length())
+                                    .sum()
+                            <= MAX_UNPACKED_BYTES,
+                    "128 MiB");
+            for (Map.Entry<String, Path> file : files.entrySet()) {
+                ZipEntry entry = new ZipEntry(file.getKey());
                 entry.setTimeLocal(LocalDate.of(2000, 1, 1).atStartOfDay());
                 zip.putNextEntry(entry);
-                Files.copy(file, zip);
+                Files.copy(file.getValue(), zip);
                 require(bytes.size() <= Running.MAX_FOLDER_BYTES, "32 MiB zipped");
             }
         } catch (IOException e) {

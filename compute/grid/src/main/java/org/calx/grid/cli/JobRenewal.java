@@ -37,7 +37,7 @@ record JobRenewal(BuyerClient client, Optional<RenewalTerms> terms) {
     /** Lets a job's lease renew, unless it is over already. */
     JobView apply(JobView job) {
         try {
-            terms.ifPresent(found -> {
+            terms.filter(_ -> job.leaseId() != 0).ifPresent(found -> {
                 client.call("set_renewal", new SetRenewal(job.leaseId(), found.budget()), LeaseCost.class);
                 client.allow(BigDecimal.ZERO);
             });

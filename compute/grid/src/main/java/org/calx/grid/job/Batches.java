@@ -17,7 +17,9 @@ import org.calx.grid.api.internal.Batching.RunBatch;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.job.TaskFile.Member;
 import org.calx.grid.market.JobRentals;
+import org.calx.grid.market.Renewals;
 import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Digests;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
@@ -53,6 +55,7 @@ public record Batches(TaskRunner runner) {
                     first.mounts().uploads(),
                     request.members().size(),
                     Optional.empty(),
+                    Optional.empty(),
                     isQueued,
                     notes);
         }
@@ -83,8 +86,24 @@ public record Batches(TaskRunner runner) {
                 first.mounts().uploads(),
                 request.members().size(),
                 Optional.of(maxTotal),
+                budget(batch, maxTotal).filter(_ -> isQueued),
                 isQueued,
                 notes);
+    }
+
+    private static Optional<BigDecimal> budget(Batch batch, BigDecimal firstTotal) {
+        requireBudget(batch, firstTotal);
+        // A file without hours rents one at first.
+        return batch.budget().or(() -> Optional.of(
+                        firstTotal.multiply(BigDecimal.valueOf(Renewals.DEFAULT_BUDGET_S / Amounts.HOUR_S)))
+                .filter(_ -> batch.task().hours().isEmpty()
+                        && !JobSpec.statesHours(batch.task().file())));
+    }
+
+    private static void requireBudget(Batch batch, BigDecimal firstTotal) {
+        if (batch.budget().filter(budget -> budget.compareTo(firstTotal) < 0).isPresent()) {
+            throw ApiException.invalid("budget", "must cover the " + firstTotal + " that is held at the start");
+        }
     }
 
     private BigDecimal waitingTotal(int accountId, JobRequest request) {
@@ -146,12 +165,12 @@ public record Batches(TaskRunner runner) {
         boolean isQueued = busyVolume(accountId, request).isPresent()
                 || run.batch().mayWait()
                 || request.members().size() > 1;
-        Wish wish = run.maxTotal()
-                .or(() -> isQueued && task.leaseId().isEmpty()
+        Optional<BigDecimal> maxTotal = run.maxTotal()
+                .or(() -> isQueued || run.batch().budget().isPresent()
                         ? plan(accountId, run.batch()).maxTotal()
-                        : Optional.empty())
-                .map(request.wish()::within)
-                .orElse(request.wish());
+                        : Optional.empty());
+        maxTotal.ifPresent(total -> requireBudget(run.batch(), total));
+        Wish wish = maxTotal.map(request.wish()::within).orElse(request.wish());
         List<Job> jobs = new ArrayList<>();
         for (Member member : request.members()) {
             // Longer than any id of a caller's.
@@ -191,6 +210,10 @@ public record Batches(TaskRunner runner) {
         job.volumes = spec.data().volumes();
         job.readOnlyVolumes = member.mounts().readOnly();
         job.variables = member.variables();
+        job.budgetMicros = run.batch()
+                .budget()
+                .map(budget -> Amounts.micros("budget", budget))
+                .orElse(0L);
         return job;
     }
 

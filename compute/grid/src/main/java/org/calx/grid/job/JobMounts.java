@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.grid.api.internal.Batching.LocalMount;
+import org.calx.grid.state.Digests;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -25,6 +26,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  */
 final class JobMounts {
     private static final int MAX_PATHS = 16;
+    private static final int PLACE_DIGITS = 12;
     private static final int MAX_SOURCE_CHARS = 500;
     private static final String ADDRESS = "s3://[a-z0-9][a-z0-9.-]{1,62}(/[^\\p{Cc}*]{0,500})?";
     private static final String PART = "(?!\\.\\.?(?:/|$))\\w?[\\w.-]{1,60}";
@@ -37,10 +39,11 @@ final class JobMounts {
     /** Each takes a path in the working folder and its place, and may need the image's {@code sudo}. */
     private static final String FUNCTIONS = """
             calx_do() { "$@" 2>/dev/null || sudo -n "$@"; }; \
+            calx_dir() { [ -d "$1" ] || { calx_dir "$(dirname "$1")" && calx_do install -d -o "$(id -u)" -g "$(id -g)" "$1"; }; }; \
             calx_fail() { echo "cannot mount $1: it is not empty, or the image's user may not write there" >&2; exit 1; }; \
-            calx_link() { [ "$1" -ef "$2" ] || { calx_do mkdir -p "${2%/*}/" && { [ -L "$2" ] || [ ! -e "$2" ] || calx_do rmdir "$2"; } \
+            calx_link() { [ "$1" -ef "$2" ] || { calx_dir "$(dirname "$2")" && { [ -L "$2" ] || [ ! -e "$2" ] || calx_do rmdir "$2"; } \
             && calx_do ln -sfn "$PWD/$1" "$2"; } || calx_fail "$2"; }; \
-            calx_copy() { [ "$1" -ef "$2" ] || { calx_do mkdir -p "${2%/*}/" && if [ -d "$1" ] && [ -d "$2" ]; then \
+            calx_copy() { [ "$1" -ef "$2" ] || { calx_dir "$(dirname "$2")" && if [ -d "$1" ] && [ -d "$2" ]; then \
             calx_do cp -Rp "$1/." "$2"; else calx_do cp -Rp "$1" "$2"; fi; } || calx_fail "$2"; };\s""";
 
     private final Map<String, String> env;
@@ -139,7 +142,7 @@ final class JobMounts {
             throw at(node, what + " has at most " + MAX_PATHS + " paths, each once");
         }
         return inner.startsWith("/")
-                ? new Place(".calx-mounts/" + written.size(), inner)
+                ? new Place(".calx-mounts/" + Digests.hex(inner).substring(0, PLACE_DIGITS), inner)
                 : new Place(path, inner.startsWith("~") ? "\"$HOME\"/" + path : null);
     }
 

@@ -15,6 +15,8 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.market.JobRentals;
+import org.calx.grid.market.Pricing;
+import org.calx.grid.market.Renewals;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
@@ -46,8 +48,8 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
     /** The allowance that an account's waiting jobs will need. */
     public static BigDecimal maxTotal(Grid grid, int accountId) {
         return waiting(grid, accountId).stream()
-                .flatMap(job -> job.wish.choices().stream().limit(1))
-                .map(Wish.Choice::maxTotal)
+                .flatMap(job -> job.wish.choices().stream().limit(1).map(choice -> choice.maxTotal()
+                        .max(Amounts.decimal(job.budgetMicros))))
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
@@ -164,6 +166,9 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
         }
         Lease lease = rentals.rent(job, wish, requestId);
         job.isRequeued = lease.tier == Tier.SPOT;
+        if (job.budgetMicros > 0) {
+            new Renewals(grid, rentals.leases(), new Pricing(grid)).enable(lease, Optional.of(job.budgetMicros));
+        }
         return lease;
     }
 

@@ -51,6 +51,10 @@ record JobRequest(
                     task.hours().isPresent() ? "hours" : "max_price",
                     "is for a job that rents its machines, not for one on a lease");
         }
+        if (task.leaseId().isPresent() && batch.budget().isPresent()) {
+            throw ApiException.invalid(
+                    "budget", "is for a job that rents its machines; for a lease, use calx compute renew");
+        }
         try {
             TaskFile file = new TaskFile(task.file(), task.hours());
             List<String> array = batch.array().orElse(List.of());

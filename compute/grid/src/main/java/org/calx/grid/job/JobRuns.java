@@ -8,6 +8,7 @@ import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.internal.Batching.GetJobRuns;
 import org.calx.grid.api.internal.Batching.JobRun;
 import org.calx.grid.api.internal.Batching.JobRunPage;
+import org.calx.grid.money.Accruals;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -50,7 +51,7 @@ public record JobRuns(Grid grid) {
         Lease lease = grid.leases.find(job.leaseId).orElse(null);
         if (lease != null && lease.origin == Lease.Origin.JOB) {
             runS = lease.usedUnitS(lease.startS, lease.endS) / Math.max(1, lease.units);
-            micros = lease.billedMicros;
+            micros = lease.billedMicros + Accruals.micros(lease);
         } else if (lease != null && runS > 0) {
             micros = lease.valueMicros(job.startedS, job.startedS + runS);
             micros = job.units == 0 ? micros : Math.ceilDiv(micros * job.units, lease.units);

@@ -22,7 +22,7 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
     /** Checks a task, and says what to upload and what it costs. */
     public TaskPlan plan(int accountId, Task task) {
         return new Batches(this)
-                .plan(accountId, new Batch(task, Optional.empty(), false, Optional.empty()))
+                .plan(accountId, new Batch(task, Optional.empty(), false, Optional.empty(), Optional.empty()))
                 .plan();
     }
 
@@ -30,7 +30,7 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
     public Job run(int accountId, RunTask run) {
         return grid.jobs.ofRequest(accountId, run.requestId()).orElseGet(() -> {
             Batches batches = new Batches(this);
-            Batch batch = new Batch(run.task(), Optional.empty(), false, run.maxPrice());
+            Batch batch = new Batch(run.task(), Optional.empty(), false, run.maxPrice(), Optional.empty());
             JobRequest request = JobRequest.read(grid, accountId, batch);
             // This method's callers upload only the folder, and expect one job that has a lease.
             if (request.isArray()

@@ -93,7 +93,7 @@ class JobFileTest {
     }
 
     @Test
-    void aFolderLeavesDotFilesAndLinksBehind() throws IOException {
+    void aZippedFolderLeavesSecretsAndLinksBehind() throws IOException {
         Files.writeString(Files.createDirectories(folder.resolve("src")).resolve("a.py"), "print(1)");
         Files.createSymbolicLink(folder.resolve("link"), Files.writeString(folder.resolve(".env"), "TOKEN=1"));
 

@@ -137,7 +137,7 @@ final class Agent implements AutoCloseable {
     }
 
     private void fetchPlan() {
-        features = features == null ? List.copyOf(engine.features()) : features;
+        features = features == null ? Outputs.features(engine.features()) : features;
         Instant before = clock.instant();
         Syncing.Synced synced =
                 link.api().sync(new Syncing.Sync(link.secret(), revision, deliveries.faults(), features));
@@ -191,6 +191,7 @@ final class Agent implements AutoCloseable {
             }
         }
         relay(runs);
+        steps.attempt("save checkpoints", () -> outputs.checkpoint(running(runs), details));
         busy.addAll(collect(runs, wanted));
         sessions.follow(connections.stream()
                 .filter(session -> wanted.containsKey(session.leaseId()) && confirmed.containsKey(session.leaseId()))
@@ -215,6 +216,18 @@ final class Agent implements AutoCloseable {
                         () -> deliveries.conclude(lease.leaseId(), serve(lease, own, gpuFaults.get(lease.leaseId()))));
             }
         }
+    }
+
+    private List<Work.JobOrder> running(List<Run> runs) {
+        Set<JobKey> keys = runs.stream()
+                .filter(run -> run.state() == Run.State.RUNNING)
+                .map(Run::job)
+                .collect(Collectors.toSet());
+        return plan == null
+                ? List.of()
+                : plan.jobs().stream()
+                        .filter(order -> keys.contains(JobKey.of(order)))
+                        .toList();
     }
 
     private void meter(List<Run> runs) {

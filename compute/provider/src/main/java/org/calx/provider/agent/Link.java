@@ -10,10 +10,12 @@ import java.util.stream.Gatherers;
 import org.calx.api.client.SigningKey;
 import org.calx.grid.api.Running;
 import org.calx.grid.api.Tasks;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.AgentApi;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
@@ -86,6 +88,30 @@ record Link(Rpc rpc, DataLink data, String secret, long clusterId, SigningKey ke
                 "public/grid.agent_defer_outputs",
                 new Syncing.ReportOutputs(secret, job.jobId(), job.attempt(), archive, Optional.of(Jobs.brief(reason))),
                 Syncing.Deferral.class);
+    }
+
+    /** Names a running job's uploaded outputs, or says why there are none. */
+    Syncing.Deferral saveCheckpoint(JobKey job, Optional<String> archive, Optional<String> note) {
+        return rpc.call(
+                "public/grid.agent_save_checkpoint",
+                new Syncing.ReportOutputs(secret, job.jobId(), job.attempt(), archive, note.map(Jobs::brief)),
+                Syncing.Deferral.class);
+    }
+
+    /** A venue of an earlier release has no such method, and sells the nodes without it. */
+    void reportShares(List<Sizing.NodeShare> shares) {
+        try {
+            inBatches(
+                    shares,
+                    Sizing.MAX_NODES_PER_CALL,
+                    batch -> rpc.call(
+                            "public/grid.agent_report_shares", new Sizing.ReportShares(secret, batch), Outcome.class));
+        } catch (RpcException e) {
+            if (e.isTransient()) {
+                throw e;
+            }
+            LOG.log(Level.WARNING, "offers show no memory, cores or disk: " + e.getMessage());
+        }
     }
 
     List<Rejection> register(List<NodeSpec> nodes) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.grid.protocol.Health.NodeHealth;
@@ -99,7 +100,18 @@ final class Nodes implements Meter.Power {
                             spec.name(),
                             new Journal.Units(spec.units(), !spec.model().equals(Enrolment.CPU)));
         });
+        link.reportShares(engine.nodes().stream()
+                .filter(node -> registered.containsKey(node.name()))
+                .map(this::share)
+                .toList());
         inventoryS = nowS;
+    }
+
+    /** Every engine gives a lease the same share of its node's cores and memory as of its GPUs. */
+    private Sizing.NodeShare share(Engine.Node node) {
+        int units = registered.get(node.name()).units();
+        return new Sizing.NodeShare(
+                node.name(), node.cores() / units, node.memoryMib() / units, engine.diskMib(node.name()) / units);
     }
 
     /** Asks the engine in every cycle while it holds leases, and the tools once in each heartbeat. */

@@ -3,6 +3,7 @@ package org.calx.provider.agent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.calx.grid.api.internal.Batching;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.provider.Disk;
@@ -29,6 +32,9 @@ final class Outputs implements AutoCloseable {
     private final StorageRules rules;
     private final InstantSource clock;
     private final Background background = new Background();
+    private final Background saving = new Background();
+    private final Path checkpointFolder;
+    private final Map<JobKey, Checkpoints> checkpoints = new HashMap<>();
     private final Map<JobKey, OutputTransfer> transfers = new HashMap<>();
 
     /** @param agentFolder the agent's own */
@@ -37,6 +43,7 @@ final class Outputs implements AutoCloseable {
         this.engine = engine;
         this.link = link;
         rules = StorageRules.load(agentFolder);
+        checkpointFolder = Checkpoints.emptyFolder(agentFolder);
         folder = Disk.folder(agentFolder.resolve(KeptOutputs.FOLDER), "rwx------");
     }
 
@@ -45,14 +52,27 @@ final class Outputs implements AutoCloseable {
     record Targets(
             List<Syncing.Mount> volumes, String outputsTo, S3Login login, boolean isAtVenue, String addressing) {}
 
+    /** An engine's features, and what the agent makes of them. */
+    static List<String> features(Set<String> ofEngine) {
+        List<String> features = new ArrayList<>(ofEngine);
+        if (ofEngine.contains(Syncing.VOLUMES)) {
+            features.add(Batching.SHARED_VOLUMES);
+        }
+        return features;
+    }
+
     /** Notes where a job's results will go. */
     void expect(JobOrder order, Syncing.Details details) {
         Path file = file(JobKey.of(order), "targets");
+        List<String> readOnly = List.of(
+                order.env().getOrDefault(Batching.READ_ONLY_VARIABLE, "").split(" "));
         if ((details.outputsTo().isPresent() || !details.volumes().isEmpty()) && !Files.exists(file)) {
             Disk.save(
                     file,
                     new Targets(
-                            details.volumes(),
+                            details.volumes().stream()
+                                    .filter(mount -> !readOnly.contains(mount.volume()))
+                                    .toList(),
                             details.outputsTo().orElse(null),
                             details.outputsTo()
                                     .map(_ -> S3Login.of(order.env()))
@@ -61,6 +81,35 @@ final class Outputs implements AutoCloseable {
                                     || details.checkpoint().isPresent(),
                             order.env().get(S3Addressing.VARIABLE)));
         }
+    }
+
+    /** Saves the checkpoints that are due, and ends those of all other jobs, before their final outputs are packed. */
+    void checkpoint(List<JobOrder> running, Map<Long, Syncing.Details> details) {
+        Set<JobKey> keys = running.stream().map(JobKey::of).collect(Collectors.toSet());
+        saving.retain(keys);
+        checkpoints.keySet().retainAll(keys);
+        for (JobOrder order : running) {
+            JobKey job = JobKey.of(order);
+            Syncing.Details own = details.get(order.jobId());
+            if (own != null && own.hasResults()) {
+                Checkpoints saver = checkpoints.computeIfAbsent(
+                        job,
+                        _ -> new Checkpoints(
+                                order, !own.outputs().isEmpty(), targets(job), link, rules, checkpointFolder, clock));
+                if (saver.isDue() && saving.advance(job, () -> step(job, saver))) {
+                    saving.forget(job);
+                }
+            }
+        }
+    }
+
+    private Background.Step step(JobKey job, Checkpoints saver) {
+        Map<String, ProcessBuilder> packers = new TreeMap<>();
+        saver.arguments().forEach((name, arguments) -> {
+            packers.put(name, engine.packer(job));
+            packers.get(name).command().addAll(arguments);
+        });
+        return () -> saver.save(packers);
     }
 
     private Targets targets(JobKey job) {
@@ -145,6 +194,7 @@ final class Outputs implements AutoCloseable {
 
     @Override
     public void close() {
+        saving.close();
         background.close();
     }
 }

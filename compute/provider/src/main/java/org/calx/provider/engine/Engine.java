@@ -66,6 +66,11 @@ public interface Engine {
 
     List<Node> nodes();
 
+    /** The disk that a node's leases share by their units; 0 if they are promised none. */
+    default long diskMib(String node) {
+        return 0;
+    }
+
     /** Keeps new jobs off a node. */
     void drain(String node, String reason);
 

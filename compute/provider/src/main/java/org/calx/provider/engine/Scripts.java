@@ -6,7 +6,7 @@ final class Scripts {
      * Further arguments are the parts to run in the working folder: {@code folder}, {@code setup} and {@code command}. Nodes that share the
      * folder {@code await} the one that says {@code ready}.
      */
-    static final String RUN = """
+    static final String RUN = FolderScripts.RESTORE + FolderScripts.FINISH + """
             job=$1; shift; parts=$*
             export HOME="${CALX_HOME:-$PWD}" CALX_NODE_RANK="${SLURM_NODEID:-${CALX_NODE_RANK:-0}}"
             [ -n "$CALX_HOME" ] || PATH=$HOME/.local/bin:$PATH
@@ -24,6 +24,8 @@ final class Scripts {
             # It is the same in every attempt, so it can name a checkpoint.
             IFS=- read -r _ _ CALX_JOB_ID _ <"$job/attempt"
             export CALX_JOB_ID SKYPILOT_TASK_ID="calx-$CALX_JOB_ID" SKYPILOT_MANAGED_JOB_ID="$CALX_JOB_ID"
+            export SKYPILOT_JOB_RANK=0 SKYPILOT_NUM_JOBS=1 SKYPILOT_USER="$USER" SKYPILOT_CLUSTER_NAME="calx-$CALX_JOB_ID"
+            export SKYPILOT_CLUSTER_INFO='{"cluster_name": "'"$SKYPILOT_CLUSTER_NAME"'", "cloud": "Calx", "region": null, "zone": null}'
             # torchrun takes its options' defaults from these.
             export PET_MASTER_PORT="$MASTER_PORT"
             [ $# = 1 ] || export PET_NNODES=$# PET_NODE_RANK="$NODE_RANK" PET_MASTER_ADDR="$1"
@@ -38,16 +40,7 @@ final class Scripts {
             done
             unpack() {
               [ ! -d "$job/folder" ] || cp -RL "$job/folder/." . || return
-              if [ -f "$job/folder.tar" ]; then
-                # Files that an earlier job's folder brought may have been deleted at home since.
-                [ ! -f .calx-folder ] || grep -v '/$' .calx-folder | tr '\\n' '\\0' | xargs -0 rm -f --
-                tar -xof "$job/folder.tar" && tar -tf "$job/folder.tar" >.calx-folder || return
-              fi
-              [ ! -f "$job/volumes" ] || while read -r name path; do
-                [ ! -f "$job/volume-$name.tar" ] || rm -rf "./$path" || return
-                mkdir -p "./$path" || return
-                [ ! -f "$job/volume-$name.tar" ] || tar -xof "$job/volume-$name.tar" -C "./$path" || return
-              done <"$job/volumes" || return
+              restore_volumes && unpack_folder || return
               [ ! -f "$job/inputs" ] || while read -r name path; do
                 [ -L "./$path" ] || [ ! -e "./$path" ] || { echo "the input $path is in the working folder already" >&2; return 1; }
                 mkdir -p "$(dirname "./$path")" && ln -sfn "$job/s3/$name" "./$path" || return
@@ -56,6 +49,7 @@ final class Scripts {
               [ ! -d "$job/s3/checkpoint" ] || cp -R "$job/s3/checkpoint/." . || return
               [ ! -f "$job/outputs" ] || cat "$job/attempt" >.calx-restored
             }
+            case "$NODE_RANK $parts" in 0*command) trap finish EXIT ;; esac
             for part in $parts; do
               if [ "$part" = folder ]; then
                 unpack || exit
@@ -74,7 +68,7 @@ final class Scripts {
      * The first process of a container, whose end kills the rest. After SIGTERM it waits for them, since a script ends at once and the
      * program that it started may be saving a checkpoint.
      */
-    static final String INIT = """
+    static final String INIT = FolderScripts.MARK + """
             trap 'stopped=1' TERM
             job=$1; shift
             sh "$job/run.sh" "$job" ${*:-folder setup command}
@@ -84,11 +78,18 @@ final class Scripts {
               sleep 0.1
             done
             [ ! -f /.calx/gather.sh ] || sh /.calx/gather.sh
+            mark_volumes
             exit $status
             """;
 
-    /** Writes the outputs, or the volume at the path that follows, as a tar archive, and what is missing to standard error. Half a checkpoint must not replace a whole one. */
-    static final String PACK = """
+    /** Writes the outputs, or the volume at the path that follows, as a tar archive, and what is missing to standard error. Half a checkpoint must not replace a whole one. While the job runs, {@code --running=FINGERPRINT} comes before that path. */
+    static final String PACK = FolderScripts.CHECKPOINT + """
+            case $2 in --running=*)
+              [ "$(cat .calx-restored 2>/dev/null)" = "$(cat "$1/attempt")" ] || exit 0
+              running=yes known=${2#*=}
+              [ -z "$3" ] || { cd "./$3" && checkpoint .; exit 75; }
+              set -- "$1" ;;
+            esac
             if [ -n "$2" ]; then
               [ "$(cat .calx-restored 2>/dev/null)" != "$(cat "$1/attempt")" ] || exec tar -cf - -C "./$2" .
               exit
@@ -100,26 +101,43 @@ final class Scripts {
             fi
             job=$1; set --
             while IFS= read -r path; do
-              if [ -e "$path" ] || [ -L "$path" ]; then set -- "$@" "./$path"; else echo "the job left no $path." >&2; fi
+              if [ -e "$path" ] || [ -L "$path" ]; then set -- "$@" "./$path"; elif [ -z "$running" ]; then echo "the job left no $path." >&2; fi
             done <"$job/outputs"
             # A link is worthless without its target, so targets in the working folder travel too.
             work=$(pwd -P)
-            links=$([ $# = 0 ] || { find "$@" -prune -type l; find "$@" -mindepth 1 -type l -xtype f; } 2>/dev/null)
+            unresolved=0
+            links=$([ $# = 0 ] || find "$@" -type l 2>/dev/null)
             while IFS= read -r link; do
               [ -n "$link" ] || continue
               target=$(readlink -e "$link")
-              case $target in
-                "$work"/*) target=.${target#"$work"} ;;
-                *) ! grep -qxF -- "${link#./}" "$job/outputs" || echo "$link links to nothing in the working folder." >&2; continue ;;
-              esac
               for path; do
                 path=${path%/}; path=${path%/.}
-                case $target/ in "$path"/*) continue 2 ;; esac
+                case .${target#"$work"}/ in "$path"/*) case $target in "$work" | "$work"/*) continue 2 ;; esac ;; esac
               done
-              set -- "$@" "$target"
+              case $target in
+                "$work"/*) [ -f "$target" ] || grep -qxF -e "${link#./}" -e "${link#./}/" "$job/outputs" || target= ;;
+                *) target= ;;
+              esac
+              if [ -z "$target" ]; then
+                [ $((unresolved += 1)) -gt 3 ] || if [ -d "$link" ]; then
+                  echo "$link links to a folder that outputs does not name." >&2
+                else
+                  echo "$link links to nothing in the working folder." >&2
+                fi
+                continue
+              fi
+              # The links on the way to the target are needed too.
+              while [ -L "$link" ] && hop=$(readlink "$link") && [ "${hop#/}" = "$hop" ]; do
+                link=$(realpath -s --relative-base=. "${link%/*}/$hop") && [ "${link#/}" = "$link" ] || break
+                link=./$link
+                [ ! -L "$link" ] || set -- "$@" "$link"
+              done
+              set -- "$@" ".${target#"$work"}"
             done <<EOF
             $links
             EOF
+            [ $unresolved -le 3 ] || echo "So do $((unresolved - 3)) more links." >&2
+            [ $# = 0 ] || [ -z "$running" ] || checkpoint "$@"
             [ $# = 0 ] || exec tar -cf - --hard-dereference "$@"
             """;
 

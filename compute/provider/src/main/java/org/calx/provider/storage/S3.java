@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.support.internal.s3.Pipeline;
@@ -152,8 +153,18 @@ public final class S3 implements AutoCloseable {
      * @return the names of its links and special files, which S3 cannot hold
      */
     public List<String> uploadArchive(String address, InputStream tar) throws IOException, InterruptedException {
+        return uploadArchive(address, tar, _ -> true);
+    }
+
+    /** The same for the files with some names. */
+    public List<String> uploadArchive(String address, InputStream tar, Predicate<String> isWanted)
+            throws IOException, InterruptedException {
         try (Pipeline pipeline = new Pipeline()) {
             List<String> skipped = TarFiles.read(tar, (name, content, bytes) -> {
+                if (!isWanted.test(name)) {
+                    content.skipNBytes(bytes);
+                    return;
+                }
                 Address target = Address.of(below(address, name));
                 if (bytes > S3Client.PART_BYTES) {
                     pipeline.finish();

@@ -2,11 +2,22 @@ package org.calx.provider.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import org.calx.grid.state.Digests;
+import org.calx.support.internal.http.BulkRequest;
 
 /** Reads the regular files of an archive of GNU tar or BusyBox, without unpacking it: its paths and links are the tenant's. */
 public final class TarFiles {
@@ -49,6 +60,19 @@ public final class TarFiles {
             tar.skipNBytes(Math.floorMod(-bytes, BLOCK));
         }
         return skipped;
+    }
+
+    /** The SHA-256 of each file of an archive, by its name. */
+    public static Map<String, String> digests(Path archive) throws IOException, InterruptedException {
+        Map<String, String> digests = new HashMap<>();
+        try (InputStream tar = new BufferedInputStream(Files.newInputStream(archive))) {
+            read(tar, (name, content, bytes) -> {
+                MessageDigest digest = Digests.sha256();
+                BulkRequest.copy(content, new DigestOutputStream(OutputStream.nullOutputStream(), digest), bytes);
+                digests.put(name, HexFormat.of().formatHex(digest.digest()));
+            });
+        }
+        return digests;
     }
 
     /** Octal, or from 8 GiB on binary after a first byte with its high bit set. */

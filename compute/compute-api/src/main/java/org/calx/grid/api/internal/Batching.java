@@ -46,7 +46,10 @@ public final class Batching {
                     value = "The highest price of a GPU-hour or core-hour, if that is below the file's.",
                     min = 0,
                     max = 100_000)
-            Optional<BigDecimal> maxPrice) {}
+            Optional<BigDecimal> maxPrice,
+
+            @Field(value = "Lets each job's own lease renew up to this cost.", min = 0, max = 1_000_000_000)
+            Optional<BigDecimal> budget) {}
 
     /** A file or folder of the buyer's that goes into the job's archive. */
     public record LocalMount(
@@ -62,8 +65,11 @@ public final class Batching {
             @Field("What to upload beside the folder.") List<LocalMount> uploads,
             @Field("How many jobs.") int jobs,
 
-            @Field("The most that each can cost; absent on a lease.")
+            @Field("The most that each can cost without a renewal; absent on a lease.")
             Optional<BigDecimal> maxTotal,
+
+            @Field("For jobs that are queued: the given `budget`, or for a file without hours a week's rent.")
+            Optional<BigDecimal> budget,
 
             @Field("Whether they go into the account's queue, and get their leases later.")
             boolean isQueued,

@@ -120,6 +120,11 @@ public final class LocalEngine implements Engine {
     }
 
     @Override
+    public long diskMib(String node) {
+        return diskBytes > 0 ? diskBytes >> 20 : machine.memoryMib() / 2;
+    }
+
+    @Override
     public void drain(String node, String reason) {
         Disk.write(Disk.folder(folder, "rwx------").resolve("drained"), reason);
     }

@@ -13,5 +13,6 @@ public record BatchPlan(
         List<LocalMount> uploads,
         long jobs,
         BigDecimal maxTotal,
+        BigDecimal budget,
         boolean isQueued,
         List<String> notes) {}

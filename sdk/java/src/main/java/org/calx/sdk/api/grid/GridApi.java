@@ -231,12 +231,12 @@ public final class GridApi {
                 .with("attempt", attempt);
     }
 
-    /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. Optional: lease_id, hours, env, secrets, array, may_wait, max_price. */
+    /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget. */
     public static Request<BatchPlan> planBatch(String file) {
         return Request.of("private/grid.plan_batch", BatchPlan.class).with("file", file);
     }
 
-    /** Runs such a file, and returns its first job. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, max_total, archive, folder_sha256. */
+    /** Runs such a file, and returns its first job. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget, max_total, archive, folder_sha256. */
     public static Request<JobView> runBatch(String requestId, String file) {
         return Request.of("private/grid.run_batch", JobView.class)
                 .with("request_id", requestId)
@@ -339,7 +339,7 @@ public final class GridApi {
                 .with("budget", budget);
     }
 
-    /** Returns the allowance that the account's renewals need. */
+    /** Returns the allowance that the account's renewals and waiting jobs need. */
     public static Request<RenewalAllowance> getRenewalAllowance() {
         return Request.of("private/grid.get_renewal_allowance", RenewalAllowance.class);
     }

@@ -1,0 +1,69 @@
+"""The commands of `calx-compute` for many jobs at once."""
+
+import time
+from collections.abc import Callable
+from decimal import Decimal
+
+from calx.api import grid
+from calx.jobs import FINAL_STATES, Jobs
+
+_POLL_S = 1
+
+
+def describe(job: grid.JobView | grid.JobRun) -> str:
+    """A job's state in one line."""
+    code = f", exit code {job['exit_code']}" if "exit_code" in job else ""
+    return f"job {job['job_id']} {job['state']}{code}" + (f": {job['message']}" if "message" in job else "")
+
+
+def terms(plan: grid.BatchPlan, currency: str) -> str:
+    """What the buyer of jobs that wait agrees to."""
+    demand, count, each = plan["demand"], plan["jobs"], plan.get("budget", plan["max_total"])
+    limit = "renewed by the hour" if "budget" in plan else f"for at most {demand['hours']} hours"
+    return (
+        f"{count} {'job' if count == 1 else 'jobs'} of {demand['gpus']} x {demand['model']}, {limit}; "
+        f"billed while they run, at most {each} each and {each * count} {currency} in all"
+    )
+
+
+def table(runs: list[grid.JobRun]) -> list[str]:
+    """Jobs with their times and costs, in aligned columns."""
+    if not runs:
+        return ["No jobs."]
+    rows = [["JOB", "NAME", "STATE", "EXIT", "TIME", "COST", "VARIABLES"], *map(_row, runs)]
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    lines = ["  ".join(map(str.ljust, row, widths)).rstrip() for row in rows]
+    return [*lines, f"Cost so far: {sum((run['cost'] for run in runs), Decimal(0))}"]
+
+
+def _row(run: grid.JobRun) -> list[str]:
+    minutes, seconds = divmod(run["run_s"], 60)
+    variables = " ".join(f"{name}={value}" for name, value in sorted(run["variables"].items()))
+    duration = f"{minutes // 60}:{minutes % 60:02}:{seconds:02}"
+    exit_code = str(run.get("exit_code", "-"))
+    return [str(run["job_id"]), run["name"], run["state"], exit_code, duration, str(run["cost"]), variables]
+
+
+def follow(jobs: Jobs, array_id: int, say: Callable[[str], None]) -> int:
+    """Reports each change until all of an array's jobs are over. Returns 0 if all succeeded with their outputs."""
+    shown: dict[int, str] = {}
+    while True:
+        runs = jobs.runs(array_id, persist=True)
+        # All that wait usually do so for one reason.
+        first_queued = next((run for run in runs if run["state"] == "queued"), None)
+        for run in runs:
+            is_news = run["state"] != "queued" or (run is first_queued and "message" in run)
+            if is_news and shown.get(run["job_id"]) != describe(run):
+                shown[run["job_id"]] = describe(run)
+                say(describe(run))
+        if all(run["state"] in FINAL_STATES for run in runs):
+            break
+        time.sleep(_POLL_S)
+    code = 0
+    for run in runs:
+        status = jobs.delivered(run["job_id"])
+        if "note" in status:
+            say(f"outputs of job {run['job_id']}: {status['note']}")
+        if status["job"]["state"] != "succeeded" or status["is_delivering"] or "message" in status["job"]:
+            code = 1
+    return code
