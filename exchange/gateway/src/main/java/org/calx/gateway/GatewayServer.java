@@ -85,6 +85,7 @@ public final class GatewayServer implements AutoCloseable {
     private final Optional<TlsFiles> tls;
     private final Watch watch = new Watch(this::check);
     private final BooleanSupplier isReplaced;
+    private final BooleanSupplier hasReadHistory;
     private final GatewayExtension extension;
     private long knockedNs = System.nanoTime();
 
@@ -98,6 +99,7 @@ public final class GatewayServer implements AutoCloseable {
         count = new ConnectionCount(limits.maxConnections());
         loop = new ExchangeLoop(client);
         isReplaced = client::isReplaced;
+        hasReadHistory = () -> client.lastEventSequence() >= recordedSequence;
         OperatorNotes notes = new OperatorNotes(config.notes());
         hub = new ChannelHub(mirror, notes, System::nanoTime, limits.maxSubscriptions());
         mirror.setListener(this::onChanges);
@@ -119,7 +121,7 @@ public final class GatewayServer implements AutoCloseable {
         methods = Dispatcher.methods(context, config.notes().get()).withServices(services);
         new HistoryMethods(context, services).wrap(methods);
         dispatcher = new Dispatcher(methods, context, rates, limits);
-        dispatcher.signInWhen(() -> mirror.isReady() && client.lastEventSequence() >= recordedSequence);
+        dispatcher.signInWhen(() -> mirror.isReady() && hasReadHistory.getAsBoolean());
         if (!config.acceptsCredentials()) {
             dispatcher.refuseCredentials();
         }
@@ -129,7 +131,7 @@ public final class GatewayServer implements AutoCloseable {
                         authenticator,
                         loop,
                         mirror,
-                        () -> client.lastEventSequence() >= recordedSequence,
+                        hasReadHistory,
                         () -> connect(dispatcher, limits),
                         waiting),
                 config.exposure());
@@ -139,11 +141,14 @@ public final class GatewayServer implements AutoCloseable {
         server = webServer(config, entrance, new ApiRoutes(methods.names(), services::declarations));
     }
 
-    /** An image advances only with commands, so the request is repeated until the view is complete. */
+    /**
+     * Every reader must take a new image, so the gateway asks for one only if the history has none. An image advances only with commands,
+     * so the request is repeated until the view is complete.
+     */
     private void requestImage() {
         if (mirror.isReady() || imageRequests.rejection() != RejectReason.NONE) {
             imageRequests = null;
-        } else {
+        } else if (hasReadHistory.getAsBoolean()) {
             imageRequests.doWork(System.nanoTime());
         }
     }

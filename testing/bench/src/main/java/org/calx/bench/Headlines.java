@@ -76,10 +76,10 @@ final class Headlines {
                             "peerValue.worst")),
             new Run("snapshot --rounds 4", Figure.of("pause with a million orders", "{ours.median} ms")),
             new Run(
-                    "load --warmup 30 --seconds 5 --phases STEADY,JOIN",
+                    "load --warmup 30 --seconds 5 --phases STEADY,JOIN --joiners GATEWAY",
                     Figure.of("a million accounts, 2,000 orders a second, p99", "{p99} ms")
                             .in("\"case\":\"STEADY\""),
-                    Figure.of("a gateway and a service join it", "{seconds} s; others' p99 {p99} ms, {errors} rejected")
+                    Figure.of("a gateway joins it", "{seconds} s; others' p99 {p99} ms, {errors} rejected")
                             .in("\"case\":\"JOIN\"")));
 
     private static final List<Run> SERVICES = List.of(

@@ -12,10 +12,11 @@ import org.calx.service.ServiceProcess;
 import org.calx.service.ServiceRuntime;
 import org.calx.view.Detail;
 
-/** A process that joins a running {@link LargeVenue} at a new state image, and prints a line when it is ready. */
+/** A process that joins a running {@link LargeVenue}, and prints a line when it is ready. */
 public enum Joiner {
+    /** Begins at a recorded state image. */
     GATEWAY,
-    /** Follows all accounts and signs its commands, as the treasury does, but has no store. */
+    /** Follows all accounts and signs its commands, as the treasury does, but has no store. It asks for a new state image. */
     SERVICE;
 
     static final int GATEWAY_SENDER = 3;

@@ -107,8 +107,10 @@ public final class Servers {
             keys.put(LargeVenue.key(trader), LargeVenue.key(trader));
         }
         long last = AeronExchangeClient.lastRecordedEvent(endpoint, Duration.ofMinutes(1));
-        try (ExchangeClient client = AeronExchangeClient.connect(endpoint, senderId, 1, last);
-                GatewayServer gateway = GatewayServer.start(GatewayConfig.local(0, keys), client)) {
+        // As under calx up, a gateway without a checkpoint reads all that is recorded.
+        long first = AeronExchangeClient.firstRecordedEvent(endpoint, Duration.ofMinutes(1));
+        try (ExchangeClient client = AeronExchangeClient.connect(endpoint, senderId, 1, first - 1);
+                GatewayServer gateway = GatewayServer.start(GatewayConfig.local(0, keys), client, last)) {
             while (!gateway.isReady()) {
                 Thread.sleep(10);
             }
