@@ -29,17 +29,16 @@ final class FolderScripts {
                 [ ! -f "$job/volume-$name.tar" ] || tar -xof "$job/volume-$name.tar" -C "./$path" || return
               done <"$job/volumes"
             }
-            describe() { tr '\\n' '\\0' | xargs -0 -r stat -c '%s %Y %n' 2>/dev/null | LC_ALL=C sort; }
+            describe() { tr '\\n' '\\0' | xargs -0 -r stat -c '%s %Y %n' 2>/dev/null | LC_ALL=C sort -u; }
             unpack_folder() {
               [ -f "$job/folder.tar" ] || return 0
               project=$(tar -xOf "$job/folder.tar" ./.calx-project 2>/dev/null | tr -cd 0-9a-f)
               mkdir -p .calx-folders && list=.calx-folders/folder$project && : >>"$list" || return
               { tar -tf "$job/folder.tar" --quoting-style=literal 2>/dev/null || tar -tf "$job/folder.tar"; } |
                 grep -v -e '/$' -e '^\\./\\.calx-project$' >.calx-folders/.new
-              LC_ALL=C sort -u .calx-folders/folder* >.calx-folders/.known || return
-              describe <.calx-folders/.new | LC_ALL=C comm -23 - .calx-folders/.known | cut -d' ' -f3- | keep || return
+              describe <.calx-folders/.new | LC_ALL=C sort - .calx-folders/folder* .calx-folders/folder* | LC_ALL=C uniq -u | cut -d' ' -f3- | keep || return
               # The project's unchanged files go, since they may have been deleted at home.
-              cut -d' ' -f3- "$list" | describe | LC_ALL=C comm -12 - "$list" | cut -d' ' -f3- | tr '\\n' '\\0' | xargs -0 -r rm -f --
+              cut -d' ' -f3- "$list" | describe | LC_ALL=C sort - "$list" | LC_ALL=C uniq -d | cut -d' ' -f3- | tr '\\n' '\\0' | xargs -0 -r rm -f --
               tar -xof "$job/folder.tar" && rm -f .calx-project && describe <.calx-folders/.new >"$list"
             }
             """;

@@ -3,26 +3,33 @@ package org.calx.provider.agent;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobPage;
 import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.Tasks.VolumeView;
 import org.calx.grid.cli.JobCommands;
 import org.calx.grid.cli.Terminal;
 import org.calx.model.ApiKey;
 import org.calx.provider.engine.Run;
+import org.calx.provider.storage.StorageRules;
 import org.calx.service.method.Caller;
+import org.calx.service.method.NoParams;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,6 +188,52 @@ class WorkingFolderTest extends AgentTestBase {
 
         assertThat(fetch(job).resolve("out/model")).hasContent("whole");
         assertThat(engine.runs()).extracting(Run::state).contains(Run.State.RUNNING);
+        cancel(job);
+    }
+
+    @Test
+    void checkpointsReachAVolumeAndSendOnlyChangedFilesToS3() throws IOException {
+        List<String> puts = new CopyOnWriteArrayList<>();
+        HttpServer s3 = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        s3.createContext("/", exchange -> {
+            try (exchange) {
+                String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8).strip();
+                if ("PUT".equals(exchange.getRequestMethod())) {
+                    puts.add(exchange.getRequestURI() + " " + body);
+                }
+                exchange.sendResponseHeaders("HEAD".equals(exchange.getRequestMethod()) ? 404 : 200, -1);
+            }
+        });
+        s3.start();
+        try {
+            String url = "http://127.0.0.1:" + s3.getAddress().getPort();
+            new StorageRules(List.of(url), List.of()).save(folder);
+            agent.close();
+            restartAgent();
+            JobView job = start("""
+                    env: {AWS_ENDPOINT_URL: '%s'}
+                    volumes: {v: notes}
+                    command: |
+                      mkdir out; echo 1 | tee out/step out/config v/note; touch -d '1 hour ago' out/* v/*; echo ready
+                      until [ -e go ]; do sleep 0.05; done
+                      echo 2 > out/step; touch -d '1 minute ago' out/step; echo again; sleep 600
+                    outputs: [out]
+                    outputs_to: s3://runs
+                    """.formatted(url), true);
+            awaitLine(job, "ready");
+            passUntil(() -> buyer.call("get_volumes", new NoParams(), VolumeView[].class)[0].bytes() > 0);
+            Files.createFile(onLease().resolve("go"));
+            awaitLine(job, "again");
+            passUntil(() -> puts.contains("/runs/out/step 2"));
+
+            assertThat(puts).containsExactlyInAnyOrder("/runs/out/config 1", "/runs/out/step 1", "/runs/out/step 2");
+            cancel(job);
+        } finally {
+            s3.stop(0);
+        }
+    }
+
+    private void cancel(JobView job) {
         buyer.call("cancel_job", new JobId(job.jobId()), JobView.class);
         await(() -> !buyer.status(job.jobId()).isDelivering());
     }
