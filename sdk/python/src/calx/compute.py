@@ -74,6 +74,7 @@ def _parser() -> argparse.ArgumentParser:
             command.add_argument("--yes", "-y", action="store_true", help="do not ask")
         if name in ("ssh", "ssh-config", "forward", "cp", "tunnel"):
             command.add_argument("--identity", "-i", help="your private SSH key")
+            command.add_argument("--job", type=int, help="one of the lease's jobs")
         return command.add_argument
 
     commands.add_parser("login", help="store an API key for a venue").add_argument("url")
@@ -115,7 +116,6 @@ def _parser() -> argparse.ArgumentParser:
     add("ssh", "log in to a lease; options of ssh and a command follow --", "lease")("arguments", nargs="*")
     add("ssh-config", "print a section for ~/.ssh/config", "lease")
     forward = add("forward", "make a port of a lease's job a port of this machine", "lease", "port")
-    forward("--job", type=int, help="one of the lease's jobs")
     forward("--local-port", type=int, help="the port on this machine")
     serving.add_commands(add)
     add("cp", "copy to or from LEASE:PATH with scp")("paths", nargs="+")
@@ -157,7 +157,7 @@ def _call(client: Client, options: argparse.Namespace) -> int:
         case "outputs":
             _outputs(jobs, options)
         case "tunnel":
-            Ssh(options.url, options.lease, options.identity).connect(client)
+            Ssh(options.url, options.lease, options.identity, options.job).connect(client)
         case "forward" | "urls":
             return serving.call(client, options, _say)
         case "bill":
@@ -234,7 +234,8 @@ def _bill(client: Client, query: dict[str, Any]) -> None:
 
 
 def _openssh(options: argparse.Namespace, rest: list[str]) -> int:
-    ssh = Ssh(options.url, target_of(options.paths) if options.command == "cp" else options.lease, options.identity)
+    target = target_of(options.paths) if options.command == "cp" else options.lease
+    ssh = Ssh(options.url, target, options.identity, options.job)
     match options.command:
         case "ssh-config":
             print(ssh.config())

@@ -20,15 +20,16 @@ from calx.tunnel import TunnelLink, read_ahead
 class Ssh:
     """The command lines that reach a lease, or an instance by its name. They need a stored login or an exported key."""
 
-    def __init__(self, url: str, lease_id: int | str, identity: str | None = None) -> None:
+    def __init__(self, url: str, lease_id: int | str, identity: str | None = None, job_id: int | None = None) -> None:
         usual = [Path.home() / ".ssh" / name for name in ("id_ed25519", "id_ecdsa", "id_rsa")]
         keys = [key for key in ([Path(identity)] if identity else usual) if Path(f"{key}.pub").is_file()]
         if not keys:
             raise CalxError(f"there is no file {identity or usual[0]}.pub; run ssh-keygen, or pass --identity")
         self._url = url.rstrip("/")
         self._lease_id = lease_id
+        self._job_id = job_id
         self._key = keys[0].absolute()
-        self.host = f"calx-{lease_id}"
+        self.host = f"calx-{lease_id}" if job_id is None else f"calx-{lease_id}-{job_id}"
 
     def config(self) -> str:
         """A section for `~/.ssh/config`."""
@@ -40,12 +41,14 @@ class Ssh:
 
     def copy(self, paths: Sequence[str]) -> list[str]:
         """That of `scp`. A path in the lease is `LEASE:PATH`."""
-        named = ["calx-" + path if path.startswith(f"{self._lease_id}:") else path for path in paths]
+        prefix = f"{self._lease_id}:"
+        named = [f"{self.host}:{path.removeprefix(prefix)}" if path.startswith(prefix) else path for path in paths]
         return ["scp", "-rp", *(f"-o{option}" for option in self._options()), "--", *named]
 
     def _options(self) -> list[str]:
         words = [sys.executable, "-m", "calx.compute", "tunnel", str(self._lease_id)]
         words += ["--url", self._url, "--identity", str(self._key)]
+        words += [] if self._job_id is None else ["--job", str(self._job_id)]
         proxy = " ".join('"' + re.sub(r'["$`]', r"\\\g<0>", word).replace("%", "%%") + '"' for word in words)
         return [
             "User calx",
@@ -62,7 +65,11 @@ class Ssh:
         public_key = Path(f"{self._key}.pub").read_text(encoding="utf-8")
         target = self._lease_id
         lease_id = target if isinstance(target, int) else Instances(client).running_lease(target)
-        ticket = client.send(grid.open_ssh(lease_id=lease_id, public_key=public_key))["ticket"]
+        if self._job_id is None:
+            request = grid.open_ssh(lease_id=lease_id, public_key=public_key)
+        else:
+            request = grid.open_job_ssh(lease_id=lease_id, job_id=self._job_id, public_key=public_key)
+        ticket = client.send(request)["ticket"]
         try:
             stream = open_stream(self._url, ticket, client.send(grid.get_relay())["port"], ssl)
         except (CalxError, OSError):

@@ -107,8 +107,8 @@ abstract class GridCall implements Callable<Integer> {
     }
 
     /** Joins standard input and output to a lease's SSH server. */
-    void connect(SshCommands ssh) {
-        ssh.connect(rpc, data, venue(), System.in, System.out);
+    void connect(SshCommands ssh, Optional<Long> jobId) {
+        ssh.connect(rpc, data, venue(), jobId, System.in, System.out);
     }
 
     Rpc rpc() {

@@ -131,6 +131,16 @@ final class RunningCommands {
                 description = "Your private SSH key (default: the first of the usual ones in ~/.ssh).")
         private Path identity;
 
+        @Option(
+                names = "--job",
+                paramLabel = "JOB",
+                description = "One of the lease's jobs (default: the oldest; for a port, the one that declares it).")
+        private Long job;
+
+        Optional<Long> job() {
+            return Optional.ofNullable(job);
+        }
+
         /** A lease's number, or an instance's name. */
         abstract String target();
 
@@ -145,10 +155,10 @@ final class RunningCommands {
             String calx = System.getProperty("calx.root") != null && Files.isRegularFile(launcher)
                     ? launcher.toString()
                     : "calx";
-            return new SshCommands(
-                    leaseId,
-                    key,
+            List<String> proxy = new ArrayList<>(
                     List.of(calx, "compute", "tunnel", target(), "--url", venue(), "--identity", key.toString()));
+            job().ifPresent(id -> proxy.addAll(List.of("--job", id.toString())));
+            return new SshCommands(leaseId, key, proxy);
         }
 
         void exec(List<String> command) {
@@ -189,12 +199,6 @@ final class RunningCommands {
         private int port;
 
         @Option(
-                names = "--job",
-                paramLabel = "JOB",
-                description = "One of the lease's jobs (default: the one that declares the port, or the oldest).")
-        private Long job;
-
-        @Option(
                 names = "--local-port",
                 paramLabel = "PORT",
                 description = "The port on this machine (default: the same).")
@@ -206,7 +210,7 @@ final class RunningCommands {
             if (Math.min(port, local) < 1 || Math.max(port, local) > MAX_PORT) {
                 throw new UserError(ExitCode.USAGE, "a port is from 1 to " + MAX_PORT);
             }
-            OpenPort wanted = new OpenPort(leaseOf(target()), Optional.ofNullable(job), port);
+            OpenPort wanted = new OpenPort(leaseOf(target()), job(), port);
             exitCode = new PortForward(rpc(), venue(), wanted, PAUSE, terminal()).run(local, () -> {
                 exec(ssh().command(
                                 List.of("-N", "-o", "ExitOnForwardFailure yes", "-L", local + ":localhost:" + port)));
@@ -223,7 +227,7 @@ final class RunningCommands {
         void run() {
             SshCommands ssh = ssh(
                     StartCommands.isName(target()) ? instances().get(target()).diskLeaseId() : leaseOf(target()));
-            String host = "calx-" + target();
+            String host = "calx-" + target() + job().map(id -> "-" + id).orElse("");
             String config = ssh.config().replaceFirst(ssh.host(), host);
             terminal().result(Map.of("host", host, "config", config), () -> config);
         }
@@ -235,7 +239,7 @@ final class RunningCommands {
     static final class TunnelCommand extends LeaseSshCall {
         @Override
         void run() {
-            connect(ssh());
+            connect(ssh(), job());
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.Optional;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Tasks.Features;
 import org.calx.grid.api.Tasks.JobStatus;
+import org.calx.grid.api.Tasks.OpenJobSsh;
 import org.calx.grid.api.Tasks.OpenSsh;
 import org.calx.grid.api.Tasks.RunTask;
 import org.calx.grid.api.Tasks.Task;
@@ -126,6 +127,19 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                         .errors(NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
                 (caller, request) -> new Ticket(service.tunnels.open(
                         service.leases.held(caller.accountId(), request.leaseId()),
+                        request.publicKey(),
+                        caller.keyId())));
+        methods.stored(
+                command(
+                                "open_job_ssh",
+                                TRADE,
+                                "Opens a tunnel to an SSH server in a given running job.",
+                                new OpenJobSsh(17, 5, "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5"),
+                                new Ticket(HEX))
+                        .errors(NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
+                (caller, request) -> new Ticket(service.tunnels.open(
+                        service.leases.held(caller.accountId(), request.leaseId()),
+                        service.grid.jobs.owned(caller.accountId(), request.jobId()),
                         request.publicKey(),
                         caller.keyId())));
     }

@@ -150,6 +150,27 @@ class TasksTest extends MarketTestBase {
     }
 
     @Test
+    void aLoginNamesItsJobToTheAgentAndAKeysOwnCommentCannot() {
+        market.cluster(SELLER, 1, "2.00", 0);
+        sync("cluster-1", Syncing.SSH);
+        JobView job = run("resources: {model: H100, gpus: 8}\ncommand: train\n");
+        market.pass(1);
+        Tasks.OpenJobSsh login = new Tasks.OpenJobSsh(job.leaseId(), job.jobId(), "ssh-ed25519 AAAA calx-1-99-1");
+        assertThatThrownBy(() -> market.call(ALICE, "open_job_ssh", login, Tasks.Ticket.class))
+                .hasMessageContaining("job " + job.jobId() + " is not running");
+
+        market.agents.reportJob(new Work.ReportJob(
+                Digests.hex("cluster-1"), job.jobId(), 1, JobState.RUNNING, Optional.empty(), Optional.empty(), 0, ""));
+        market.call(ALICE, "open_job_ssh", login, Tasks.Ticket.class);
+
+        assertThatThrownBy(() -> market.call(BOB, "open_job_ssh", login, Tasks.Ticket.class))
+                .hasMessageContaining("lease");
+        assertThat(sync("cluster-1", Syncing.SSH).sessions())
+                .extracting(Syncing.Session::publicKey)
+                .containsExactly("ssh-ed25519 AAAA calx-" + job.leaseId() + "-" + job.jobId() + "-1");
+    }
+
+    @Test
     void anEarlierAttemptsOutputsAreTakenIfTheLastReturnsNone() {
         market.cluster(SELLER, 1, "3.60", 0);
         sync("cluster-1", Syncing.FILES);

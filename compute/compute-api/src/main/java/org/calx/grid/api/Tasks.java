@@ -99,6 +99,14 @@ public final class Tasks {
             @Field(value = "The OpenSSH public key that may log in, as in a `.pub` file.", max = 4_000)
             String publicKey) {}
 
+    /** Asks for an SSH connection to one of a lease's jobs. */
+    public record OpenJobSsh(
+            @Field("The lease's number.") long leaseId,
+            @Field("The number of a job that runs on it.") long jobId,
+
+            @Field(value = "The OpenSSH public key that may log in, as in a `.pub` file.", max = 4_000)
+            String publicKey) {}
+
     /** What a cluster's jobs may use. */
     public record Features(
             @Field("The cluster's name.") String provider,

@@ -83,7 +83,8 @@ public final class Syncing {
     public record Session(
             @Field("Its lease.") long leaseId,
 
-            @Field("The OpenSSH public key that may log in.")
+            @Field(
+                    "The OpenSSH public key that may log in. A comment `calx-LEASE-JOB-ATTEMPT` names the job to log in to.")
             String publicKey,
 
             @Field("The ticket of the agent's end of the tunnel.")

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.api.Publishing.RelayInfo;
+import org.calx.grid.api.Tasks.OpenJobSsh;
 import org.calx.grid.api.Tasks.OpenSsh;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.client.DataLink;
@@ -108,12 +109,18 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
 
     /** Joins two streams to the lease's SSH server until that ends. @throws UserError if it does not end as usual */
     public void connect(Rpc rpc, DataLink data, InputStream in, OutputStream out) {
-        join(new Tunnel(data, ticket(rpc)), in, out);
+        join(new Tunnel(data, ticket(rpc, Optional.empty())), in, out);
     }
 
     /** The same through the relay of the venue at this URL. If the venue or the provider has none, it goes through the gateway. */
     public void connect(Rpc rpc, DataLink data, String venueUrl, InputStream in, OutputStream out) {
-        String ticket = ticket(rpc);
+        connect(rpc, data, venueUrl, Optional.empty(), in, out);
+    }
+
+    /** The same to a given job of the lease; if that is empty, to its oldest. */
+    public void connect(
+            Rpc rpc, DataLink data, String venueUrl, Optional<Long> jobId, InputStream in, OutputStream out) {
+        String ticket = ticket(rpc, jobId);
         try (RelayStream stream = new RelayDialer(venueUrl)
                 .open(
                         RelayProtocol.STREAM_PATH,
@@ -133,14 +140,16 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
         }
     }
 
-    private String ticket(Rpc rpc) {
+    private String ticket(Rpc rpc, Optional<Long> jobId) {
         String publicKey;
         try {
             publicKey = Files.readString(Path.of(identity + ".pub"));
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, "cannot read " + identity + ".pub", e);
         }
-        return rpc.call("private/grid.open_ssh", new OpenSsh(leaseId, publicKey), Ticket.class)
+        return jobId.map(id ->
+                        rpc.call("private/grid.open_job_ssh", new OpenJobSsh(leaseId, id, publicKey), Ticket.class))
+                .orElseGet(() -> rpc.call("private/grid.open_ssh", new OpenSsh(leaseId, publicKey), Ticket.class))
                 .ticket();
     }
 

@@ -28,6 +28,7 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Texts;
 import org.calx.model.ApiKey;
@@ -85,6 +86,28 @@ public final class Tunnels implements DataHandler {
      * @return the ticket of the buyer's end
      */
     public String open(Lease lease, String publicKey, String keyId) {
+        return open(lease, publicKey, "", keyId);
+    }
+
+    /**
+     * Opens a connection to a given job of the lease.
+     *
+     * @return the ticket of the buyer's end
+     */
+    public String open(Lease lease, Job job, String publicKey, String keyId) {
+        if (job.leaseId != lease.id || job.state != Work.JobState.RUNNING) {
+            throw GridErrors.WRONG_STATE.because("job " + job.id + " is not running on lease " + lease.id);
+        }
+        // Only an engine that reaches a given job's ports can choose the job of a login.
+        if (!grid.cluster(lease.clusterId).features.contains(Syncing.PORTS)
+                && lease.jobs.stream().anyMatch(other -> other.id != job.id && other.state == Work.JobState.RUNNING)) {
+            throw GridErrors.WRONG_STATE.because(
+                    "the provider of lease " + lease.id + " cannot choose among several running jobs");
+        }
+        return open(lease, publicKey, " calx-" + lease.id + "-" + job.id + "-" + job.attempt, keyId);
+    }
+
+    private String open(Lease lease, String publicKey, String comment, String keyId) {
         Matcher key = KEY.matcher(publicKey.strip());
         if (!key.matches()) {
             throw ApiException.invalid("public_key", "must be the line of an OpenSSH .pub file");
@@ -114,7 +137,7 @@ public final class Tunnels implements DataHandler {
         End agent = new End(buyer.out, buyer.in);
         ends.put(buyer.ticket, buyer);
         ends.put(agent.ticket, agent);
-        open.add(new Open(lease.id, lease.holder(), keyId, cluster.id, key.group(1), buyer, agent));
+        open.add(new Open(lease.id, lease.holder(), keyId, cluster.id, key.group(1) + comment, buyer, agent));
         return buyer.ticket;
     }
 

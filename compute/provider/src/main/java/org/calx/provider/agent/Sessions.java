@@ -14,6 +14,7 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.internal.Duplex;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.JobKey;
 
 /** Serves buyers' SSH connections: each is a server in the lease, joined to a tunnel through the venue. One thread uses an instance. */
 final class Sessions implements AutoCloseable {
@@ -49,7 +50,11 @@ final class Sessions implements AutoCloseable {
     }
 
     static ProcessBuilder server(Engine engine, Syncing.Session session) {
-        return engine.sshd(session.leaseId(), session.publicKey());
+        String key = session.publicKey();
+        return JobKey.parse(key.substring(key.lastIndexOf(' ') + 1))
+                .filter(job -> job.leaseId() == session.leaseId())
+                .map(job -> engine.sshd(job, key))
+                .orElseGet(() -> engine.sshd(session.leaseId(), key));
     }
 
     /** The sandbox dies with the thread that starts it, so this one stays to the end. */
@@ -90,6 +95,8 @@ final class Sessions implements AutoCloseable {
     }
 
     private static String complaint(Process process) {
+        // Its output may end before its reason has passed through Podman or srun.
+        process.onExit().completeOnTimeout(process, GRACE_S, TimeUnit.SECONDS).join();
         try {
             InputStream errors = process.getErrorStream();
             return new String(errors.readNBytes(Math.min(errors.available(), MAX_REASON_BYTES)), UTF_8);
