@@ -48,6 +48,6 @@ def _forward(client: Client, options: argparse.Namespace, say: Callable[[str], N
 
     def ssh() -> int:
         arguments = ["-N", "-oExitOnForwardFailure yes", f"-L{local}:localhost:{options.port}"]
-        return subprocess.call(Ssh(options.url, options.lease, options.identity).command(arguments))
+        return subprocess.call(Ssh(options.url, options.lease, options.identity, options.job).command(arguments))
 
     return Forward(client, options.url, lease_of(client, options.lease), options.port, options.job, say).run(local, ssh)

@@ -38,8 +38,8 @@ public final class Benchmark {
 
     private Benchmark() {}
 
-    /** A shell command that runs such a program, unaffected by files and packages in the working folder. */
+    /** A shell command that runs such a program, unaffected by files, packages and programs in the working folder. */
     public static String command(String python) {
-        return "python3 -I - <<'END'\n" + python + "END\n";
+        return "PATH=${PATH#\"$HOME\"/.local/bin:} python3 -I - <<'END'\n" + python + "END\n";
     }
 }

@@ -29,6 +29,8 @@ public final class Trial {
         """;
 
     private static final String SCRIPT = """
+            # A tenant's own programs must not decide whether the node works.
+            PATH=${PATH#"$HOME"/.local/bin:}
             echo > .calx-trial-$CALX_NODE_RANK
             rm .calx-trial-$CALX_NODE_RANK
             if [ "$GPUS" -gt 0 ] && command -v nvidia-smi >/dev/null; then

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.grid.protocol.Benchmark;
 import org.calx.grid.protocol.Work.Assignment;
+import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine.DiskOrder;
 import org.calx.provider.engine.Engine.StoredDisk;
@@ -116,7 +118,10 @@ class ContainerTest extends ContainerTestBase {
                         "mine; busybox wget -qO- 127.0.0.1:8000; echo x >/dev/stderr"))
                 .isEqualTo("installed\nup\n");
         assertThat(engine().runs()).isEmpty();
-        assertThat(output(lease, job(lease, "mine", Map.of()), null)).isEqualTo("installed\n");
+        String planted = "cp ~/.local/bin/mine ~/.local/bin/python3; python3; ";
+        assertThat(output(lease, job(lease, planted + Benchmark.command("print('measured')\n"), Map.of()), null))
+                .as("a tenant's program does not stand in for the benchmark")
+                .containsOnlyOnce("installed");
     }
 
     @Test
@@ -153,6 +158,19 @@ class ContainerTest extends ContainerTestBase {
         assertThat(folder.resolve("agent/disks")).isEmptyDirectory();
         assertThatThrownBy(() -> engine().submit(second, job(second, "true", Map.of()), image, again))
                 .hasMessage("disk 7 is no longer on its node");
+    }
+
+    @Test
+    void aNewDiskCannotTakeWhatAnotherLeaseMayWrite() {
+        Assignment lease = hold("ada");
+        long freeBytes = Disk.freeBytes(folder);
+        diskBytes = freeBytes;
+        DiskOrder most = new DiskOrder(1, freeBytes / 4 * 3, false);
+
+        assertThatThrownBy(() -> engine().submit(lease, job(lease, "true", Map.of()), null, most))
+                .isInstanceOf(InvalidJobException.class)
+                .hasMessageContaining("does not fit");
+        assertThat(engine().disks()).isEmpty();
     }
 
     private String fetch(Job job, int port) throws IOException {

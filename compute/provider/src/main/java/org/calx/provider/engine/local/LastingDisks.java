@@ -58,13 +58,22 @@ record LastingDisks(Tools tools, Podman podman, Path leases) {
      * Gives a free disk to a job, and creates it if need be.
      *
      * @param wanted of an existing disk, only the job counts
+     * @param promisedBytes what other leases may write to their own disks
+     * @throws InvalidJobException if a new disk could take the space of running ones
      */
-    void attach(long diskId, Label wanted) {
+    void attach(long diskId, Label wanted, long promisedBytes) {
         Optional<Label> before = label(diskId);
-        long freeBytes = Disk.freeBytes(folder());
-        if (before.isEmpty() && (wanted.sizeBytes() < MIN_SIZE_BYTES || wanted.sizeBytes() > freeBytes)) {
-            throw new InvalidJobException("a disk of " + wanted.sizeBytes() / MIB + " MiB does not fit: the node takes "
-                    + MIN_SIZE_BYTES / MIB + " to " + freeBytes / MIB + " MiB");
+        if (before.isEmpty()) {
+            long growthBytes = list().stream()
+                    .filter(StoredDisk::isAttached)
+                    .mapToLong(disk -> Math.max(0, disk.sizeBytes() - disk.usedBytes()))
+                    .sum();
+            long roomBytes = Math.max(0, Disk.freeBytes(folder()) - promisedBytes - growthBytes);
+            if (wanted.sizeBytes() < MIN_SIZE_BYTES || wanted.sizeBytes() > roomBytes) {
+                throw new InvalidJobException(
+                        "a disk of " + wanted.sizeBytes() / MIB + " MiB does not fit: the node takes "
+                                + MIN_SIZE_BYTES / MIB + " to " + roomBytes / MIB + " MiB");
+            }
         }
         before.ifPresent(label -> podman.stop(label.job()));
         Label label = before.orElse(wanted);

@@ -245,7 +245,10 @@ public final class LocalEngine implements Engine {
         }
         if (disk != null) {
             long sizeBytes = disk.sizeBytes() > 0 ? disk.sizeBytes() : diskBytes / machine.units() * wanted;
-            disks.attach(disk.diskId(), new Label(lease.tenant(), sizeBytes, imageId, job.key()));
+            disks.attach(
+                    disk.diskId(),
+                    new Label(lease.tenant(), sizeBytes, imageId, job.key()),
+                    diskBytes / machine.units() * (machine.units() - all.size()));
             run.assignDisk(disk.diskId());
         }
         tenancy.start(job, run, free.subList(0, wanted), imageId);
