@@ -159,6 +159,7 @@ export type Methods = {
   /** Says why an attempt's outputs or volumes wait at the provider, and asks whether to keep them. */ 'public/grid.agent_defer_outputs': { params: { secret: string; job_id: number; attempt: number; archive?: string; note?: string }; result: Deferral };
   /** Lists what each cluster's jobs may use. */ 'public/grid.get_features': { params: Record<string, never>; result: Array<Features> };
   /** Opens a tunnel to an SSH server in a running lease. */ 'private/grid.open_ssh': { params: { lease_id: number; public_key: string }; result: Ticket };
+  /** Opens a tunnel to an SSH server in a given running job. */ 'private/grid.open_job_ssh': { params: { lease_id: number; job_id: number; public_key: string }; result: Ticket };
   /** Lists the URLs of your jobs' ports, with their tokens. */ 'private/grid.get_endpoints': { params: { job_id?: number; name?: string }; result: Array<EndpointView> };
   /** Replaces an endpoint's token, and ends its links, cookies and connections. */ 'private/grid.rotate_endpoint_token': { params: { job_id?: number; name?: string }; result: Array<EndpointView> };
   /** Returns a ticket for connections through the relay to a port of a running job. */ 'private/grid.open_port': { params: { lease_id: number; job_id?: number; port: number }; result: RelayAccess };

@@ -151,20 +151,18 @@ class TasksTest extends MarketTestBase {
 
     @Test
     void aLoginNamesItsJobToTheAgentAndAKeysOwnCommentCannot() {
-        market.cluster(SELLER, 1, "2.00", 0);
-        sync("cluster-1", Syncing.SSH);
+        market.cluster(SELLER, 2, "2.00", 0);
         JobView job = run("resources: {model: H100, gpus: 8}\ncommand: train\n");
+        long idle = market.rent(ALICE, h100(8, 1, Tier.STANDARD)).leaseId();
         market.pass(1);
-        Tasks.OpenJobSsh login = new Tasks.OpenJobSsh(job.leaseId(), job.jobId(), "ssh-ed25519 AAAA calx-1-99-1");
-        assertThatThrownBy(() -> market.call(ALICE, "open_job_ssh", login, Tasks.Ticket.class))
-                .hasMessageContaining("job " + job.jobId() + " is not running");
+        sync("cluster-1", Syncing.SSH);
+        String key = "ssh-ed25519 AAAA calx-1-99-1";
 
-        market.agents.reportJob(new Work.ReportJob(
-                Digests.hex("cluster-1"), job.jobId(), 1, JobState.RUNNING, Optional.empty(), Optional.empty(), 0, ""));
-        market.call(ALICE, "open_job_ssh", login, Tasks.Ticket.class);
+        market.call(ALICE, "open_job_ssh", new Tasks.OpenJobSsh(job.leaseId(), job.jobId(), key), Tasks.Ticket.class);
 
-        assertThatThrownBy(() -> market.call(BOB, "open_job_ssh", login, Tasks.Ticket.class))
-                .hasMessageContaining("lease");
+        Tasks.OpenJobSsh elsewhere = new Tasks.OpenJobSsh(idle, job.jobId(), key);
+        assertThatThrownBy(() -> market.call(ALICE, "open_job_ssh", elsewhere, Tasks.Ticket.class))
+                .hasMessageContaining("job " + job.jobId() + " is not running on lease " + idle);
         assertThat(sync("cluster-1", Syncing.SSH).sessions())
                 .extracting(Syncing.Session::publicKey)
                 .containsExactly("ssh-ed25519 AAAA calx-" + job.leaseId() + "-" + job.jobId() + "-1");

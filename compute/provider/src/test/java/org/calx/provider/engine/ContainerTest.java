@@ -18,6 +18,7 @@ import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine.DiskOrder;
 import org.calx.provider.engine.Engine.StoredDisk;
 import org.calx.testkit.process.Poll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +73,7 @@ class ContainerTest extends ContainerTestBase {
                 .hasMessageContaining("is not running");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anImageOfAnotherUserHasItsOwnersAndSharesTheWorkingFolder(boolean isOldKernel) throws IOException {

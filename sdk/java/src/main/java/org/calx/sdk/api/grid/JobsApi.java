@@ -72,4 +72,12 @@ public final class JobsApi {
                 .with("lease_id", leaseId)
                 .with("public_key", publicKey);
     }
+
+    /** Opens a tunnel to an SSH server in a given running job. */
+    public static Request<Ticket> openJobSsh(long leaseId, long jobId, String publicKey) {
+        return Request.of("private/grid.open_job_ssh", Ticket.class)
+                .with("lease_id", leaseId)
+                .with("job_id", jobId)
+                .with("public_key", publicKey);
+    }
 }
