@@ -40,7 +40,8 @@ interface Listing {
 const NODES_SHOWN = 200;
 
 const seconds = (typed: string) => Date.parse(`${typed}Z`) / 1000;
-const dated = (timeS: number) => new Date(timeS * 1000).toISOString().slice(0, 'yyyy-mm-dd hh:mm'.length).replace('T', ' ');
+const dated = (timeS: number) =>
+  new Date(timeS * 1000).toISOString().slice(0, 'yyyy-mm-dd hh:mm'.length).replace('T', ' ');
 
 /** Whether a provider's cluster is for rent, with its end date and maintenance. */
 export function ClusterTerms({ cluster, currency }: { cluster: Cluster; currency: string }) {
@@ -63,7 +64,12 @@ export function ClusterTerms({ cluster, currency }: { cluster: Cluster; currency
         empty={t.noNodes}
         columns={[
           { key: 'name', head: t.node, start: true, cell: ({ name }) => name },
-          { key: 'offer', head: o.offer, start: true, cell: (node) => (node.withdrawn ? `${o.withdrawn}: ${node.withdrawn}` : state(node)) },
+          {
+            key: 'offer',
+            head: o.offer,
+            start: true,
+            cell: (node) => (node.withdrawn ? `${o.withdrawn}: ${node.withdrawn}` : state(node)),
+          },
           { key: 'attested', head: o.attested, cell: (node) => `${node.attested_gpus} / ${node.units}` },
         ]}
       />
@@ -75,7 +81,12 @@ export function ClusterTerms({ cluster, currency }: { cluster: Cluster; currency
         empty={o.noMaintenance}
         rowActions={(window) =>
           mayProvide && (
-            <Ask small label={o.callOff} description={span(window)} onSubmit={() => call('cancel_maintenance', { cluster_id, maintenance_id: window.maintenance_id })} />
+            <Ask
+              small
+              label={o.callOff}
+              description={span(window)}
+              onSubmit={() => call('cancel_maintenance', { cluster_id, maintenance_id: window.maintenance_id })}
+            />
           )
         }
         columns={[
@@ -90,7 +101,8 @@ export function ClusterTerms({ cluster, currency }: { cluster: Cluster; currency
 function ListingDialogs({ clusterId }: { clusterId: number }) {
   const { call } = useGrid();
   const o = useTranslated(OFFER_TEXTS);
-  const set = (node: string, terms: object) => call('set_cluster_offer', { cluster_id: clusterId, terms: { node: node || undefined, ...terms } });
+  const set = (node: string, terms: object) =>
+    call('set_cluster_offer', { cluster_id: clusterId, terms: { node: node || undefined, ...terms } });
   return (
     <>
       <Ask
@@ -103,7 +115,13 @@ function ListingDialogs({ clusterId }: { clusterId: number }) {
         ]}
         onSubmit={({ node, end }) => set(node, { listed: true, end_s: end ? seconds(end) : undefined })}
       />
-      <Ask small label={o.unlist} description={o.unlistNote} fields={[{ name: 'node', label: o.node, required: false }]} onSubmit={({ node }) => set(node, { listed: false })} />
+      <Ask
+        small
+        label={o.unlist}
+        description={o.unlistNote}
+        fields={[{ name: 'node', label: o.node, required: false }]}
+        onSubmit={({ node }) => set(node, { listed: false })}
+      />
     </>
   );
 }

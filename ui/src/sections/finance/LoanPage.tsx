@@ -32,17 +32,43 @@ export function LoanPage({ id }: { id: number }) {
   const amount = (value?: number) => <Money value={value} currency={currency} />;
   return (
     <Page
-      title={<>{t.loan} {id} <State of={state} /></>}
+      title={
+        <>
+          {t.loan} {id} <State of={state} />
+        </>
+      }
       lead={`${found.gpus} × ${terms.model}${found.simulated ? ` (${t.simulated})` : ''}`}
       back={back}
-      actions={found.borrower === me ? <BorrowerActions loan={found} payoff={payoff?.payoff} /> : <LenderActions loan={found} me={me} />}
+      actions={
+        found.borrower === me ? (
+          <BorrowerActions loan={found} payoff={payoff?.payoff} />
+        ) : (
+          <LenderActions loan={found} me={me} />
+        )
+      }
     >
       <Stats
         items={[
-          { label: t.outstanding, value: amount(loan.outstanding + line.outstanding), note: `${t.undrawn} ${money(found.undrawn)}` },
-          { label: t.instalment, value: amount(found.instalment), note: found.next_due_s && <>{t.due} <Time s={found.next_due_s} dateOnly /></> },
+          {
+            label: t.outstanding,
+            value: amount(loan.outstanding + line.outstanding),
+            note: `${t.undrawn} ${money(found.undrawn)}`,
+          },
+          {
+            label: t.instalment,
+            value: amount(found.instalment),
+            note: found.next_due_s && (
+              <>
+                {t.due} <Time s={found.next_due_s} dateOnly />
+              </>
+            ),
+          },
           { label: t.value, value: amount(found.collateral_value) },
-          { label: t.arrears, value: amount(loan.arrears + line.arrears), note: `${t.reserve} ${money(found.reserve)}` },
+          {
+            label: t.arrears,
+            value: amount(loan.arrears + line.arrears),
+            note: `${t.reserve} ${money(found.reserve)}`,
+          },
         ]}
       />
       <Columns aside="end">
@@ -69,18 +95,30 @@ function BorrowerActions({ loan: found, payoff }: { loan: Loan; payoff?: number 
   const { t, money, ask, send } = useFinance();
   const { id, state, terms, undrawn, instalment, loan, auction } = found;
   const pay = (word: 'cure' | 'repay') =>
-    ask(word, { amount: field.amount(instalment) }, ({ amount }) => send(word, { id, amount: Number(amount) }, Number(amount)), LARGE);
+    ask(
+      word,
+      { amount: field.amount(instalment) },
+      ({ amount }) => send(word, { id, amount: Number(amount) }, Number(amount)),
+      LARGE,
+    );
   // A draw allows its principal and an upper bound of its interest.
   const draw = ({ amount }: { amount: string }) =>
-    send('draw', { id, amount: Number(amount) }, Number(amount) * (1 + (terms.rate * (terms.months + 1)) / 12) + terms.hedge_line);
+    send(
+      'draw',
+      { id, amount: Number(amount) },
+      Number(amount) * (1 + (terms.rate * (terms.months + 1)) / 12) + terms.hedge_line,
+    );
   const prepay = () => send('prepay', { id }, loan.outstanding + loan.arrears + instalment + terms.hedge_line);
   return (
     <>
       {state === 'requested' && ask('cancel', {}, () => send('cancel_loan', { id }), LARGE)}
       {isBreached(found) && pay('cure')}
       {loan.outstanding > 0 && pay('repay')}
-      {(state === 'active' || auction) && ask('prepay', {}, prepay, { ...LARGE, description: `${t.payoffIs} ${money(payoff)}` })}
-      {state === 'active' && undrawn > 0 && ask('draw', { amount: field.amount(undrawn) }, draw, { ...LARGE, primary: true })}
+      {(state === 'active' || auction) &&
+        ask('prepay', {}, prepay, { ...LARGE, description: `${t.payoffIs} ${money(payoff)}` })}
+      {state === 'active' &&
+        undrawn > 0 &&
+        ask('draw', { amount: field.amount(undrawn) }, draw, { ...LARGE, primary: true })}
     </>
   );
 }
@@ -93,17 +131,31 @@ function LenderActions({ loan, me }: { loan: Loan; me?: number }) {
   return (
     <>
       {state === 'requested' &&
-        ask('lend', {}, () => send('fund_loan', { id }, held), { ...LARGE, primary: true, description: `${t.willHold} ${money(held)}` })}
+        ask('lend', {}, () => send('fund_loan', { id }, held), {
+          ...LARGE,
+          primary: true,
+          description: `${t.willHold} ${money(held)}`,
+        })}
       {isBreached(loan) && lender === me && ask('waive', {}, () => send('waive', { id }), LARGE)}
-      {auction && ask('bid', { amount: field.amount(auction.min_bid) }, bid, { ...LARGE, description: `${t.auction}: ${money(auction.min_bid)}` })}
+      {auction &&
+        ask('bid', { amount: field.amount(auction.min_bid) }, bid, {
+          ...LARGE,
+          description: `${t.auction}: ${money(auction.min_bid)}`,
+        })}
     </>
   );
 }
 
 function LoanToValue({ loan }: { loan: Loan }) {
   const { t } = useFinance();
-  const history = usePolled<{ time_s: number; ltv?: number }[]>('private/finance.get_loan_history', { id: loan.id }, HISTORY_PAUSE_MS);
-  const points = (history.value ?? []).flatMap(({ time_s, ltv }) => (ltv === undefined ? [] : { x: time_s * 1000, y: 100 * ltv }));
+  const history = usePolled<{ time_s: number; ltv?: number }[]>(
+    'private/finance.get_loan_history',
+    { id: loan.id },
+    HISTORY_PAUSE_MS,
+  );
+  const points = (history.value ?? []).flatMap(({ time_s, ltv }) =>
+    ltv === undefined ? [] : { x: time_s * 1000, y: 100 * ltv },
+  );
   const guides = loan.covenants
     .filter(({ covenant }) => covenant.ratio === 'ltv')
     .map(({ covenant }) => ({ name: t.limit, y: 100 * covenant.limit }));
@@ -112,7 +164,16 @@ function LoanToValue({ loan }: { loan: Loan }) {
       <Loaded answer={history}>
         {() =>
           points.length > 0 ? (
-            <Chart label={t.ltv} x="time" suffix="%" decimals={1} include={[0]} height={200} guides={guides} series={[{ name: t.ltv, kind: 'area', points }]} />
+            <Chart
+              label={t.ltv}
+              x="time"
+              suffix="%"
+              decimals={1}
+              include={[0]}
+              height={200}
+              guides={guides}
+              series={[{ name: t.ltv, kind: 'area', points }]}
+            />
           ) : (
             <Empty>{t.noLtv}</Empty>
           )
@@ -179,7 +240,9 @@ function Schedule({ schedule }: Pick<Payoff, 'schedule'>) {
 function Terms({ loan }: { loan: Loan }) {
   const { t, money, percent } = useFinance();
   const { terms, pool_id } = loan;
-  const titles = usePolled<{ gpus: number; attested_gpus: number }[]>('private/finance.get_attested_titles', { loan_id: loan.id }).value ?? [];
+  const titles =
+    usePolled<{ gpus: number; attested_gpus: number }[]>('private/finance.get_attested_titles', { loan_id: loan.id })
+      .value ?? [];
   const count = (key: 'gpus' | 'attested_gpus') => titles.reduce((sum, title) => sum + title[key], 0);
   return (
     <Panel title={t.terms}>

@@ -17,6 +17,9 @@ public final class GradeCommand implements Callable<Integer> {
     @Mixin
     private ProviderOptions options;
 
+    @Mixin
+    private GradeImageOption gradeImage;
+
     @Option(
             names = "--cores",
             paramLabel = "N",
@@ -28,7 +31,8 @@ public final class GradeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Provider.Graded graded = options.with(provider -> provider.grade(Math.max(0, cores)));
+        Provider.Graded graded =
+                options.with(provider -> gradeImage.applyTo(provider).grade(Math.max(0, cores)));
         Grade grade = graded.grade();
         if (json) {
             System.out.println(ApiJson.MAPPER.writeValueAsString(graded.measurement()));

@@ -21,6 +21,9 @@ public final class JoinCommand implements Callable<Integer> {
     @Mixin
     private PriceOptions price;
 
+    @Mixin
+    private GradeImageOption gradeImage;
+
     @Option(
             names = "--url",
             required = true,
@@ -57,14 +60,17 @@ public final class JoinCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean priced = price.isGiven();
-        Provider.Registration done = options.with(provider ->
-                provider.join(url, token, site.site(), new Provider.Listing(name, region, interconnect, simulated)));
+        Provider.Registration done = options.with(provider -> gradeImage
+                .applyTo(provider)
+                .join(url, token, site.site(), new Provider.Listing(name, region, interconnect, simulated)));
         System.out.println("joined as cluster " + done.joined().clusterId() + " of account "
                 + done.joined().accountId());
         done.nodes()
                 .forEach(node -> System.out.println(node.name() + ": " + node.units() + " x " + node.model()
                         + ", class " + node.grade().gradeClass()));
         done.rejected().forEach(node -> System.err.println("not offered: " + node.name() + ": " + node.reason()));
+        options.with(Provider::unprovenFeatures)
+                .forEach((feature, reason) -> System.err.println("not offered: " + feature + ": " + reason));
         if (priced) {
             done.nodes().stream()
                     .map(NodeSpec::model)

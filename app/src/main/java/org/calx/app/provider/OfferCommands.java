@@ -40,6 +40,8 @@ final class OfferCommands {
         public Integer call() {
             ClusterOffer offer = options.with(this::run);
             System.out.println(json ? ApiJson.MAPPER.writeValueAsString(offer) : describe(offer));
+            options.with(Provider::unprovenFeatures)
+                    .forEach((feature, reason) -> System.err.println("not offered: " + feature + ": " + reason));
             return ExitCode.OK;
         }
     }

@@ -3,6 +3,7 @@ package org.calx.grid;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.calx.grid.protocol.internal.Availability.Downtime;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
@@ -32,6 +34,7 @@ record Downtimes(Grid grid, Settlement settlement) {
     private static final long MAX_LENGTH_S = Duration.ofDays(14).toSeconds();
     private static final long MAX_AHEAD_S = Duration.ofDays(366).toSeconds();
     private static final long GRACE_S = 300;
+    private static final long DISK_NOTICE_S = Duration.ofDays(1).toSeconds();
     private static final int MAX_WINDOWS = 100;
 
     /** Closes a time for new leases, and credits and notifies the buyers who have it. A repeat changes nothing. */
@@ -70,7 +73,9 @@ record Downtimes(Grid grid, Settlement settlement) {
             grid.note(
                     lease,
                     "maintenance " + describe(window)
-                            + "; time without its nodes is not billed, and releasing it has no fee");
+                            + (lease.origin == Lease.Origin.DISK
+                                    ? "; its instance cannot run then"
+                                    : "; time without its nodes is not billed, and releasing it has no fee"));
             notify(cluster, window, lease, "announced");
         });
     }
@@ -97,7 +102,7 @@ record Downtimes(Grid grid, Settlement settlement) {
         for (Node node : request.node()
                 .map(name -> List.of(cluster.nodes.get(name)))
                 .orElse(List.copyOf(cluster.nodes.values()))) {
-            for (Placement booking : node.bookings) {
+            for (Placement booking : sold(node, request)) {
                 long fromS = Math.max(grid.nowS(), Math.max(request.startS(), booking.fromS));
                 long toS = Math.min(request.endS(), booking.toS);
                 if (fromS < toS) {
@@ -111,6 +116,25 @@ record Downtimes(Grid grid, Settlement settlement) {
             }
         }
         return credits;
+    }
+
+    /** A node's bookings, and the disks that it keeps for instances, running or stopped. */
+    private List<Placement> sold(Node node, Downtime request) {
+        List<Placement> sold = new ArrayList<>(node.bookings);
+        for (Instance instance : grid.instances.open()) {
+            Lease disk = grid.leases.get(instance.diskLeaseId);
+            if (instance.nodeId != node.id || disk == null || disk.isOver()) {
+                continue;
+            }
+            if (request.startS() < grid.nowS() + DISK_NOTICE_S
+                    && request.startS() < disk.endS
+                    && disk.endS <= request.endS()) {
+                throw GridErrors.WRONG_STATE.because(
+                        "a buyer's disk expires in that time; give a day's notice, so that its files can be fetched");
+            }
+            sold.addAll(disk.placements);
+        }
+        return sold;
     }
 
     /** Hours that the clearing house or a coming buyer relies on cannot be taken back, and an unpaid lease must not earn a credit. */
@@ -136,7 +160,7 @@ record Downtimes(Grid grid, Settlement settlement) {
                 .toList();
         // Otherwise a provider could scare a buyer off, and sell the same hours again.
         leases.stream()
-                .filter(lease -> lease.tier != Tier.SPOT && !lease.isLive())
+                .filter(lease -> lease.tier != Tier.SPOT && lease.origin != Lease.Origin.DISK && !lease.isLive())
                 .findFirst()
                 .ifPresent(lease -> {
                     throw GridErrors.WRONG_STATE.because(

@@ -72,6 +72,36 @@ class InstancesTest extends MarketTestBase {
         return box();
     }
 
+    @Test
+    void aStoppedInstancesDiskCountsInMaintenanceAndOutlastsUnlisting() {
+        create("keep_days", 2);
+        market.call(ALICE, "stop_instance", BOX, InstanceView.class);
+        host.tick();
+        assertThatThrownBy(() -> announce(1, 49)).hasMessageContaining("a day's notice");
+
+        announce(10, 20);
+        // A fifth of ten hours of 10 GB.
+        assertThat(market.gain(Market.SELLER)).isEqualByComparingTo("-0.02");
+        market.call(
+                Market.SELLER,
+                "set_cluster_offer",
+                Map.of("cluster_id", 1, "terms", Map.of("listed", false)),
+                JsonNode.class);
+        market.skip(60);
+        host.tick();
+        assertThat(box().state()).isEqualTo(InstanceState.STOPPED);
+    }
+
+    private void announce(int fromHour, int toHour) {
+        Map<String, Long> downtime =
+                Map.of("start_s", market.nowS + fromHour * HOUR, "end_s", market.nowS + toHour * HOUR);
+        market.call(
+                Market.SELLER,
+                "announce_maintenance",
+                Map.of("cluster_id", 1, "downtime", downtime, "max_credit", 1),
+                JsonNode.class);
+    }
+
     private InstanceView box() {
         return market.call(ALICE, "get_instance", BOX, InstanceView.class);
     }

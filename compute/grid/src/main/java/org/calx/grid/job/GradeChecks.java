@@ -19,6 +19,7 @@ import org.calx.grid.api.Tasks.CheckLease;
 import org.calx.grid.protocol.Benchmark;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.Grade;
+import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.grid.state.Grid;
@@ -55,7 +56,16 @@ public record GradeChecks(Grid grid, Jobs jobs) {
                         Optional.of(Map.of("NODES", nodes)),
                         Optional.empty(),
                         Optional.of(TIME_LIMIT_S)),
-                job -> job.isCheck = true);
+                job -> {
+                    job.isCheck = true;
+                    if (!Enrolment.CPU.equalsIgnoreCase(lease.model)
+                            && grid.cluster(lease.clusterId)
+                                    .features
+                                    .containsAll(List.of(Syncing.IMAGE, Benchmark.IMAGE_FEATURE))) {
+                        job.image = Benchmark.IMAGE;
+                        job.needs.add(Syncing.IMAGE);
+                    }
+                });
     }
 
     /** Compares the output of a check that has ended with its nodes' grades, and puts the verdict into its message. */

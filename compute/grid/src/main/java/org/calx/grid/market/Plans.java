@@ -102,7 +102,8 @@ public final class Plans {
                 leases.stream()
                         .filter(lease -> lease.state == LeaseState.RUNNING)
                         .flatMap(lease -> lease.jobs.stream())
-                        .filter(job -> cluster.features.containsAll(job.needs))
+                        // A feature that fails its proof must not end the jobs that are using it.
+                        .filter(job -> job.state == Work.JobState.RUNNING || cluster.features.containsAll(job.needs))
                         .filter(job -> job.state == Work.JobState.RUNNING || grid.isActive(job.accountId))
                         .flatMap(job -> secrets.apply(job).map(open -> order(job, open)).stream())
                         .toList());

@@ -46,6 +46,7 @@ final class Agent implements AutoCloseable {
     private final Outputs outputs;
     private final Sessions sessions;
     private List<String> features;
+    private Set<String> unproven = Set.of();
     private final int heartbeatS;
     private final Steps steps = new Steps();
     /** Since this process started; a restart of the machine may have undone the others. */
@@ -102,6 +103,16 @@ final class Agent implements AutoCloseable {
         return nodes;
     }
 
+    /** Keeps features of the engine from being offered. */
+    void setUnproven(Set<String> failed) {
+        features = failed.equals(unproven) ? features : null;
+        unproven = failed;
+    }
+
+    void forgetFeatures() {
+        features = null;
+    }
+
     /** Whether a job is new, so that the next cycle should come soon. */
     boolean isHurried() {
         return hurriedCycles > 0;
@@ -137,7 +148,11 @@ final class Agent implements AutoCloseable {
     }
 
     private void fetchPlan() {
-        features = features == null ? Outputs.features(engine.features()) : features;
+        features = features == null
+                ? Outputs.features(engine.features()).stream()
+                        .filter(feature -> !unproven.contains(feature))
+                        .toList()
+                : features;
         Instant before = clock.instant();
         Syncing.Synced synced =
                 link.api().sync(new Syncing.Sync(link.secret(), revision, deliveries.faults(), features));

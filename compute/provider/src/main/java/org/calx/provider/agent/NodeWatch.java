@@ -101,6 +101,13 @@ record NodeWatch(
                     tenantFault = finding.found();
                 }
             }
+            report.gpus().stream()
+                    .filter(gpu -> gpu.is(Metric.MIG_ENABLED))
+                    .forEach(gpu -> note(
+                            node,
+                            gpu.text(Metric.PCI_BUS_ID),
+                            "MIG is enabled; run nvidia-smi -mig 0, then calx provider resume " + node,
+                            isTied));
             for (Finding finding : report.findings()) {
                 if (finding.severity() == Finding.Severity.DRAIN
                         && !finding.code().startsWith("xid_")) {

@@ -32,6 +32,8 @@ final class Nodes implements Meter.Power {
     private Map<String, NodeHealth> health = Map.of();
     private List<String> voided = List.of();
     private Set<String> occupied = Set.of();
+    private final GradedGpus graded;
+    private Map<String, String> changedGpus = Map.of();
     private String trialFailure;
     private long readS;
     private long reportedS;
@@ -43,6 +45,9 @@ final class Nodes implements Meter.Power {
         this.journal = journal;
         this.resumeRequests = resumeRequests(folder);
         this.heartbeatS = heartbeatS;
+        graded = new GradedGpus(folder);
+        // A node that fails its scan before the first cycle must still be reported, with the reason.
+        graded.counts().forEach((node, count) -> journal.units().putIfAbsent(node, new Journal.Units(count, true)));
     }
 
     /** A file in this folder asks the agent to resume the node of its name. */
@@ -60,8 +65,9 @@ final class Nodes implements Meter.Power {
         voided = names;
     }
 
+    /** Whether a node must be measured again. */
     boolean hasVoided() {
-        return !voided.isEmpty();
+        return !voided.isEmpty() || !changedGpus.isEmpty();
     }
 
     /** Makes the next cycle register new grades. */
@@ -86,9 +92,14 @@ final class Nodes implements Meter.Power {
         if (nowS - inventoryS < INVENTORY_S) {
             return;
         }
-        List<NodeSpec> changed = engine.nodes().stream()
+        List<NodeSpec> specs = engine.nodes().stream()
                 .flatMap(node -> Inventory.of(node, probe, journal.clock().localS(nowS)).spec().stream())
-                .filter(spec -> !spec.equals(registered.get(spec.name())))
+                .toList();
+        Map<String, String> changes = graded.changes(specs);
+        readS = changes.equals(changedGpus) ? readS : 0;
+        changedGpus = changes;
+        List<NodeSpec> changed = specs.stream()
+                .filter(spec -> !spec.equals(registered.get(spec.name())) && !changes.containsKey(spec.name()))
                 .toList();
         Map<String, String> rejected = new HashMap<>();
         link.register(changed).forEach(rejection -> rejected.put(rejection.name(), rejection.reason()));
@@ -104,6 +115,7 @@ final class Nodes implements Meter.Power {
                 .filter(node -> registered.containsKey(node.name()))
                 .map(this::share)
                 .toList());
+        graded.remember(List.copyOf(registered.values()));
         inventoryS = nowS;
     }
 
@@ -161,6 +173,9 @@ final class Nodes implements Meter.Power {
                     node.name(),
                     NodeState.DRAINING,
                     trialFailure.substring(0, Math.min(trialFailure.length(), NodeWatch.MAX_REASON)));
+        }
+        if (changedGpus.containsKey(node.name()) && judged.state() == NodeState.HEALTHY) {
+            judged = NodeHealth.of(node.name(), NodeState.DRAINING, changedGpus.get(node.name()));
         }
         if (occupied.contains(node.name()) && judged.state() == NodeState.HEALTHY) {
             judged = NodeHealth.of(

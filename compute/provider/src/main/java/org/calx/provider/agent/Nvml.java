@@ -6,19 +6,12 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.SymbolLookup;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandleProxies;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.calx.provider.ToolException;
+import org.calx.provider.internal.NativeLibrary;
 
 /**
  * Asks NVIDIA's management library, which comes with the driver, for attestation reports. No command-line tool of the driver prints them.
@@ -49,44 +42,37 @@ record Nvml(String library) {
      *
      * @throws ToolException if the driver fails
      */
-    @SuppressWarnings("restricted")
     List<Evidence> evidence(byte[] nonce) {
-        SymbolLookup symbols;
-        try {
-            // The library starts threads, so it is never unloaded.
-            symbols = SymbolLookup.libraryLookup(library, Arena.global());
-        } catch (IllegalArgumentException notInstalled) {
+        NativeLibrary nvml = NativeLibrary.open(library).orElse(null);
+        if (nvml == null || !nvml.has("nvmlDeviceGetConfComputeGpuAttestationReport")) {
             return List.of();
         }
-        if (symbols.find("nvmlDeviceGetConfComputeGpuAttestationReport").isEmpty()) {
-            return List.of();
-        }
-        require(symbols, "nvmlInit_v2");
+        nvml.require("nvmlInit_v2");
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment result = arena.allocate(ADDRESS);
-            require(symbols, "nvmlDeviceGetCount_v2", result);
+            nvml.require("nvmlDeviceGetCount_v2", result);
             int count = result.get(JAVA_INT, 0);
             List<Evidence> all = new ArrayList<>();
             for (int index = 0; index < count; index++) {
-                if (call(symbols, "nvmlDeviceGetHandleByIndex_v2", index, result) == 0) {
-                    read(symbols, arena, result.get(ADDRESS, 0), nonce).ifPresent(all::add);
+                if (nvml.call("nvmlDeviceGetHandleByIndex_v2", index, result) == 0) {
+                    read(nvml, arena, result.get(ADDRESS, 0), nonce).ifPresent(all::add);
                 }
             }
             return all;
         } finally {
             // Open device files would keep the GPUs from being reset.
-            call(symbols, "nvmlShutdown");
+            nvml.call("nvmlShutdown");
         }
     }
 
-    private static Optional<Evidence> read(SymbolLookup symbols, Arena arena, MemorySegment gpu, byte[] nonce) {
+    private static Optional<Evidence> read(NativeLibrary nvml, Arena arena, MemorySegment gpu, byte[] nonce) {
         MemorySegment uuid = arena.allocate(UUID_BYTES);
         MemorySegment chain = arena.allocate(CHAIN_OFFSET + CHAIN_BYTES, Integer.BYTES);
         MemorySegment report = arena.allocate(REPORT_OFFSET + REPORT_BYTES + CONTROLLER_REPORT_BYTES, Integer.BYTES);
         MemorySegment.copy(nonce, 0, report, JAVA_BYTE, NONCE_OFFSET, nonce.length);
-        if (call(symbols, "nvmlDeviceGetUUID", gpu, uuid, UUID_BYTES) != 0
-                || call(symbols, "nvmlDeviceGetConfComputeGpuCertificate", gpu, chain) != 0
-                || call(symbols, "nvmlDeviceGetConfComputeGpuAttestationReport", gpu, report) != 0) {
+        if (nvml.call("nvmlDeviceGetUUID", gpu, uuid, UUID_BYTES) != 0
+                || nvml.call("nvmlDeviceGetConfComputeGpuCertificate", gpu, chain) != 0
+                || nvml.call("nvmlDeviceGetConfComputeGpuAttestationReport", gpu, report) != 0) {
             return Optional.empty();
         }
         String pem = new String(field(chain, CHAIN_OFFSET, CHAIN_BYTES), US_ASCII).replace("\0", "");
@@ -97,25 +83,5 @@ record Nvml(String library) {
         return structure
                 .asSlice(offset, Math.clamp(structure.get(JAVA_INT, SIZE_OFFSET), 0, maxBytes))
                 .toArray(JAVA_BYTE);
-    }
-
-    private static void require(SymbolLookup symbols, String function, Object... arguments) {
-        int status = call(symbols, function, arguments);
-        if (status != 0) {
-            throw new ToolException(function + " failed with status " + status);
-        }
-    }
-
-    /** Calls a function whose arguments are integers and pointers, and returns its status. */
-    @SuppressWarnings({"restricted", "unchecked"})
-    private static int call(SymbolLookup symbols, String function, Object... arguments) {
-        MemoryLayout[] layouts = Arrays.stream(arguments)
-                .map(argument -> argument instanceof Integer ? JAVA_INT : ADDRESS)
-                .toArray(MemoryLayout[]::new);
-        MethodHandle handle = Linker.nativeLinker()
-                .downcallHandle(symbols.findOrThrow(function), FunctionDescriptor.of(JAVA_INT, layouts))
-                .asSpreader(Object[].class, arguments.length);
-        return (Integer)
-                MethodHandleProxies.asInterfaceInstance(Function.class, handle).apply(arguments);
     }
 }

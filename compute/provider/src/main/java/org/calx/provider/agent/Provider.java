@@ -1,6 +1,5 @@
 package org.calx.provider.agent;
 
-import java.lang.System.Logger.Level;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -9,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.calx.app.ExitCode;
@@ -25,7 +25,6 @@ import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
-import org.calx.provider.grade.GpuBenchmark;
 import org.calx.provider.grade.Grading;
 import org.calx.provider.grade.Measurement;
 import org.calx.provider.storage.StorageRules;
@@ -36,7 +35,7 @@ import org.calx.provider.storage.StorageRules;
  * @param folder holds the cluster's secret, its signing key and the agent's state
  */
 public record Provider(Tools tools, Path folder) {
-    private static final Duration CPU_MEASUREMENT = Duration.ofSeconds(1);
+
     private static final int SECRET_BYTES = 32;
 
     /** How a cluster appears to buyers. */
@@ -67,7 +66,7 @@ public record Provider(Tools tools, Path folder) {
         List<Check> checks = new ArrayList<>(engine.checks());
         if (site.probe(tools, folder) instanceof LocalProbe
                 && engine.nodes().getFirst().gpus() > 0) {
-            checks.addAll(GpuBenchmark.checks(tools, engine.nodes().getFirst().gpus()));
+            checks.addAll(new Grader(tools, folder, site).checks(engine));
         }
         try {
             inventory(site).forEach(node -> checks.addAll(node.checks()));
@@ -86,7 +85,7 @@ public record Provider(Tools tools, Path folder) {
         var gpus = probe.read(LocalEngine.NODE, Instant.now().getEpochSecond()).gpus();
         String model =
                 gpus.isEmpty() ? Enrolment.CPU : String.valueOf(gpus.getFirst().product());
-        Measurement measured = probe.measure(allCores, CPU_MEASUREMENT);
+        Measurement measured = new Grader(tools, folder, Site.local(cores)).measure();
         return new Graded(
                 model, measured, Grading.grade(model, gpus.isEmpty() ? allCores : gpus.size(), null, measured));
     }
@@ -96,9 +95,10 @@ public record Provider(Tools tools, Path folder) {
         Engine engine = site.engine(tools, folder);
         require(engine.checks());
         if (engine.held().isEmpty()) {
-            SelfTest.trial(trialEngine(site)).ifPresent(reason -> {
+            SelfTest.trial(site.trialEngine(tools, folder)).ifPresent(reason -> {
                 throw new UserError(ExitCode.UNAVAILABLE, reason + "; buyers' jobs would fail in the same way");
             });
+            new Proofs(tools, site.trialEngine(tools, folder), folder).run();
         }
         return enrol(url, token, site, listing);
     }
@@ -113,10 +113,19 @@ public record Provider(Tools tools, Path folder) {
                         ExitCode.CONFLICT,
                         folder + " belongs to a cluster at " + before.get().url() + "; give another --dir");
             }
+            if (before.isEmpty() || site.engine(tools, folder).held().isEmpty()) {
+                Disk.write(Site.wholeCores(folder), "");
+            }
             renewGrade(site);
+            GradedGpus graded = new GradedGpus(folder);
+            if (!graded.changes(specs(inventory(site))).isEmpty()) {
+                regrade(site);
+            }
             List<Inventory> inventory = inventory(site);
-            List<NodeSpec> nodes =
-                    inventory.stream().flatMap(node -> node.spec().stream()).toList();
+            Map<String, String> changed = graded.changes(specs(inventory));
+            List<NodeSpec> nodes = specs(inventory).stream()
+                    .filter(spec -> !changed.containsKey(spec.name()))
+                    .toList();
             if (nodes.isEmpty()) {
                 throw new UserError(
                         ExitCode.UNAVAILABLE,
@@ -148,6 +157,8 @@ public record Provider(Tools tools, Path folder) {
                     .filter(node -> node.spec().isEmpty())
                     .flatMap(node -> node.checks().stream().filter(check -> check.status() != Check.Status.PASS))
                     .forEach(check -> rejected.add(new Rejection(check.name(), check.found() + "; " + check.remedy())));
+            changed.forEach((node, reason) -> rejected.add(new Rejection(node, reason)));
+            graded.remember(accepted);
             return new Registration(joined, accepted, rejected);
         }
     }
@@ -163,34 +174,27 @@ public record Provider(Tools tools, Path folder) {
         }
     }
 
-    /** Measures a single machine now: its GPUs from inside a job, unless a job lacks the programs for that. */
+    /** Measures a single machine now. */
     void regrade(Site site) {
-        if (!(site.probe(tools, folder) instanceof LocalProbe)) {
-            return;
+        if (site.probe(tools, folder) instanceof LocalProbe) {
+            Disk.save(
+                    Disk.folder(folder, "rwx------").resolve(FolderProbe.GRADE),
+                    new Grader(tools, folder, site).measure());
         }
-        Engine engine = trialEngine(site);
-        Engine.Node node = engine.nodes().getFirst();
-        SelfTest job = new SelfTest(engine, node, null);
-        boolean hasNccl = node.gpus() > 1 && tools.find("npu-smi").isEmpty();
-        boolean isInside = node.gpus() > 0
-                && job.output("! { python3 -I -c 'import torch' " + (hasNccl ? "&& command -v all_reduce_perf" : "")
-                                + "; } >/dev/null 2>&1 || echo able\n")
-                        .endsWith("able");
-        if (node.gpus() > 0 && !isInside) {
-            System.getLogger(Provider.class.getName())
-                    .log(
-                            Level.WARNING,
-                            "jobs lack PyTorch or all_reduce_perf, so the grade is measured outside the sandbox and cannot be checked; install them below /usr or /opt");
-        }
-        Disk.save(
-                folder.resolve(FolderProbe.GRADE),
-                isInside
-                        ? GpuBenchmark.measure(job::output, node.gpus(), hasNccl)
-                        : grade(site.cores()).measurement());
     }
 
-    private Engine trialEngine(Site site) {
-        return site.engine(tools, Disk.folder(Disk.folder(folder, "rwx------").resolve("selftest"), "rwx------"));
+    /**
+     * Names the image in which GPUs are measured from now on, such as a mirror of the usual one.
+     *
+     * @throws UserError if that is no image's name
+     */
+    public void setGradeImage(String image) {
+        new Grader(tools, folder, Site.local(0)).setImage(image);
+    }
+
+    /** Why each feature that the engine has is not offered. */
+    public Map<String, String> unprovenFeatures() {
+        return Proofs.failures(folder);
     }
 
     /** Sets the S3 servers that the next agent may call beside public ones. @param blocked the provider's public networks, as CIDR */
@@ -263,7 +267,12 @@ public record Provider(Tools tools, Path folder) {
     /** Starts the agent on a thread. @param vacate whether closing it ends its leases; otherwise they wait for the next agent */
     public RunningAgent start(boolean vacate) {
         Membership membership = Membership.load(folder);
-        return new RunningAgent(this, membership, membership.site().engine(tools, folder), vacate);
+        return new RunningAgent(
+                this,
+                membership,
+                membership.site().engine(tools, folder),
+                membership.site().trialEngine(tools, folder),
+                vacate);
     }
 
     /** The same with jobs that may connect to the internet. @param blocked the provider's public networks, as CIDR */
@@ -283,19 +292,26 @@ public record Provider(Tools tools, Path folder) {
         }
         engine.allowOutbound(blocked);
         require(engine.checks());
-        return new RunningAgent(this, membership, engine, vacate);
+        Engine trials = membership.site().trialEngine(tools, folder);
+        trials.allowOutbound(blocked);
+        return new RunningAgent(this, membership, engine, trials, vacate);
     }
 
     /** Scans, and then runs a trial job on each node through the real engine. It needs no account, and idle machines. @param image null for none */
     public List<Check> selfTest(Site site, String image) {
         List<Check> checks = new ArrayList<>(scan(site));
-        Engine engine = trialEngine(site);
+        Engine engine = site.trialEngine(tools, folder);
         if (engine.checks().stream().noneMatch(check -> check.status() == Check.Status.FAIL)) {
             engine.nodes().stream()
                     .filter(node -> node.availability() == Engine.Availability.UP)
                     .forEach(node -> checks.addAll(new SelfTest(engine, node, image).run()));
+            checks.addAll(new Proofs(tools, engine, folder).run());
         }
         return checks;
+    }
+
+    private static List<NodeSpec> specs(List<Inventory> inventory) {
+        return inventory.stream().flatMap(node -> node.spec().stream()).toList();
     }
 
     private List<Inventory> inventory(Site site) {

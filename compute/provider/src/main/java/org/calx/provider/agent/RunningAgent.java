@@ -29,10 +29,12 @@ public final class RunningAgent implements AutoCloseable {
     private static final int MAX_VACATE_CYCLES = 100;
 
     private final Object engineLock = new Object();
+    private final ProofSchedule proofs;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    RunningAgent(Provider provider, Membership membership, Engine engine, boolean vacate) {
+    RunningAgent(Provider provider, Membership membership, Engine engine, Engine trials, boolean vacate) {
+        proofs = new ProofSchedule(new Proofs(provider.tools(), trials, provider.folder()));
         FileChannel lock = lock(provider.folder());
         Thread.ofPlatform().name("calx-agent").start(() -> {
             try (lock;
@@ -64,6 +66,7 @@ public final class RunningAgent implements AutoCloseable {
                         && engine.nodes().getFirst().gpus() > 0)
                 .map(Attester::start);
         try (agent;
+                proofs;
                 RelayLink relay = new RelayLink(membership.url(), link, engine, session -> sshd(engine, session))) {
             serve(agent, relay, engine, provider, site, vacate);
         } finally {
@@ -85,6 +88,7 @@ public final class RunningAgent implements AutoCloseable {
         // Each lease that is held has a trial of its own.
         boolean isProven = !agent.isIdle();
         do {
+            agent.setUnproven(proofs.unproven(agent.isIdle()));
             if (agent.isIdle() && (!isProven || agent.nodes().hasVoided()) && System.nanoTime() - retryNs >= 0) {
                 Optional<String> failure = isProven ? Optional.empty() : SelfTest.trial(engine);
                 isProven = failure.isEmpty();
@@ -110,9 +114,11 @@ public final class RunningAgent implements AutoCloseable {
         }
     }
 
-    private static void measure(Agent agent, Runnable measurement) {
+    private void measure(Agent agent, Runnable measurement) {
         try {
+            agent.setUnproven(proofs.unproven(true));
             measurement.run();
+            agent.forgetFeatures();
             agent.nodes().forgetInventory();
         } catch (ToolException e) {
             LOG.log(Level.WARNING, "cannot renew the grade: " + e.getMessage());

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.calx.grid.protocol.Benchmark;
@@ -19,6 +21,7 @@ import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
+import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
 
@@ -27,10 +30,13 @@ record SelfTest(Engine engine, Engine.Node node, String image) {
     /** Above every lease of a venue. */
     private static final long LEASE_ID = 999_999_999_999L;
 
-    private static final long MAX_S = 900;
+    /** Enough to pull an image of several gigabytes. */
+    private static final long MAX_S = 3_600;
+
     private static final long MAX_TRIAL_S = 120;
     private static final int MAX_OUTPUT_BYTES = 1 << 16;
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final String STARTED = "started";
     private static final String COMPUTED = "computed:";
 
     /** A product of matrices of ones has a known value. */
@@ -73,7 +79,52 @@ record SelfTest(Engine engine, Engine.Node node, String image) {
         return output(script, MAX_S);
     }
 
+    /** The same for a script that takes no time. */
+    String briefOutput(String script) {
+        return output(script, MAX_TRIAL_S);
+    }
+
+    /**
+     * Does something while a job runs.
+     *
+     * @throws ToolException unless the job starts
+     */
+    void during(Consumer<JobKey> work) {
+        withJob("echo " + STARTED + "; exec sleep " + MAX_TRIAL_S + "\n", MAX_TRIAL_S, job -> {
+            await(
+                    () -> Optional.of(job)
+                            .filter(_ ->
+                                    log(job).contains(STARTED) || ended(job).isPresent()),
+                    job,
+                    MAX_TRIAL_S);
+            ended(job).ifPresent(run -> {
+                throw new ToolException(Trial.failure(engine, run).orElse("a trial job ended early"));
+            });
+            work.accept(job.key());
+            return null;
+        });
+    }
+
     private String output(String script, long maxS) {
+        return withJob(script, maxS, job -> {
+            Trial.failure(engine, await(() -> ended(job), job, maxS)).ifPresent(reason -> {
+                throw new ToolException(reason);
+            });
+            return log(job);
+        });
+    }
+
+    private Optional<Run> ended(Job job) {
+        return engine.runs().stream()
+                .filter(each -> each.job().equals(job.key()) && each.hasEnded())
+                .findFirst();
+    }
+
+    private String log(Job job) {
+        return new String(engine.log(job.key(), 0, MAX_OUTPUT_BYTES), UTF_8).strip();
+    }
+
+    private <T> T withJob(String script, long maxS, Function<Job, T> work) {
         long nowS = Instant.now().getEpochSecond();
         Assignment lease = new Assignment(
                 LEASE_ID,
@@ -93,16 +144,7 @@ record SelfTest(Engine engine, Engine.Node node, String image) {
                             .filter(_ -> image == null ? engine.submit(lease, job) : engine.submit(lease, job, image)),
                     job,
                     maxS);
-            Run run = await(
-                    () -> engine.runs().stream()
-                            .filter(each -> each.job().equals(job.key()) && each.hasEnded())
-                            .findFirst(),
-                    job,
-                    maxS);
-            Trial.failure(engine, run).ifPresent(reason -> {
-                throw new ToolException(reason);
-            });
-            return new String(engine.log(job.key(), 0, MAX_OUTPUT_BYTES), UTF_8).strip();
+            return work.apply(job);
         } finally {
             release();
         }

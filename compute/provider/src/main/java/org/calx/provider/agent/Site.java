@@ -1,5 +1,6 @@
 package org.calx.provider.agent;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
@@ -29,13 +30,34 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
 
     /** @param folder the agent's */
     Engine engine(Tools tools, Path folder) {
-        Path leases = folder.resolve("leases");
+        return engine(tools, folder, folder.resolve("leases"));
+    }
+
+    /** One for the agent's own jobs. On one machine it shares the images of {@link #engine(Tools, Path)}. */
+    Engine trialEngine(Tools tools, Path folder) {
+        Path own = Disk.folder(Disk.folder(folder, "rwx------").resolve("selftest"), "rwx------");
+        return engine(tools, folder, "local".equals(engineName()) ? folder.resolve("trials") : own.resolve("leases"));
+    }
+
+    /** The file that marks a cluster as selling physical cores. One that joined without it goes on selling each thread. */
+    static Path wholeCores(Path folder) {
+        return folder.resolve("whole-cores");
+    }
+
+    private Machine machine(Tools tools, Path folder) {
+        Machine machine = Machine.detect(tools, cores);
+        return Files.exists(Membership.file(folder)) && !Files.exists(wholeCores(folder))
+                ? machine
+                : machine.withWholeCores(cores);
+    }
+
+    private Engine engine(Tools tools, Path folder, Path leases) {
         if (slurm != null) {
             return new SlurmEngine(tools, leases, slurm);
         }
         return kubernetes != null
                 ? new KubernetesEngine(tools, leases, kubernetes)
-                : new LocalEngine(tools, leases, Machine.detect(tools, cores), Disk.freeBytes(folder) / 2);
+                : new LocalEngine(tools, leases, machine(tools, folder), Disk.freeBytes(folder) / 2);
     }
 
     Probe probe(Tools tools, Path folder) {

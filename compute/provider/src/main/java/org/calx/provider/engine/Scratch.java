@@ -65,7 +65,7 @@ public record Scratch(Tools tools, Path folder, String owner) {
         Disk.list(files(job)).stream()
                 .filter(file -> file.getFileName()
                         .toString()
-                        .matches("s3|env\\..*|(folder|checkpoint|volume-.*)\\.tar|image\\.sif"))
+                        .matches("s3|enroot|env\\..*|(folder|checkpoint|volume-.*)\\.tar|image\\.sif"))
                 .forEach(file -> remove.add(file.toString()));
         // What a tenant has made undeletable goes with its lease.
         tools.attempt(remove, "");

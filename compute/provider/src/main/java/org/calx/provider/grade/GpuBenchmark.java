@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.calx.grid.protocol.Benchmark;
 import org.calx.provider.Check;
 import org.calx.provider.ToolException;
@@ -12,7 +14,7 @@ import org.calx.provider.telemetry.Report;
 import org.calx.provider.telemetry.ToolOutput;
 import org.calx.provider.telemetry.UnreadableOutput;
 
-/** Measures idle GPUs with PyTorch, which calls the vendor's BLAS on CUDA and ROCm, and with nccl-tests. Never yet run on a GPU. */
+/** Measures idle GPUs with PyTorch, which calls the vendor's BLAS on CUDA and ROCm, and links with nccl-tests where that is installed. Never yet run on a GPU. */
 public final class GpuBenchmark {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(15);
@@ -30,22 +32,13 @@ public final class GpuBenchmark {
                                         "")
                                 .status()
                         == 0;
-        boolean nccl = tools.find("all_reduce_perf").isPresent();
-        List<Check> checks = List.of(
+        return List.of(
                 Check.require(
                         "PyTorch",
                         torch,
                         torch ? "installed" : "python3 cannot import torch",
-                        "it measures the GPUs",
-                        "python3 -m pip install torch"),
-                Check.require(
-                        "all_reduce_perf",
-                        nccl,
-                        nccl ? "installed" : "not on the PATH",
-                        "it measures the links between GPUs",
-                        "build NVIDIA's nccl-tests, and put its programs on the PATH"));
-        // nccl-tests has no build for Ascend.
-        return checks.subList(0, gpus < 2 || tools.find("npu-smi").isPresent() ? 1 : 2);
+                        "it measures the GPUs, unless an image does",
+                        "run this as root with Docker or Podman; or make a venv with a PyTorch for this driver, and put its bin on the PATH"));
     }
 
     /** @throws ToolException if a tool is missing, sees other GPUs than the driver, or gets wrong results */
@@ -89,7 +82,13 @@ public final class GpuBenchmark {
     }
 
     private static double allReduceGbps(UnaryOperator<String> shell, int gpus) {
-        String output = shell.apply("all_reduce_perf -b 1G -e 4G -f 2 -g " + gpus + "\n");
+        String output =
+                shell.apply("if command -v all_reduce_perf >/dev/null; then exec all_reduce_perf -b 1G -e 4G -f 2 -g "
+                        + gpus + "; fi\n" + Benchmark.command(Benchmark.ALL_REDUCE));
+        Matcher byTorch = Pattern.compile("(?m)^all-reduce (\\d+\\.\\d+)$").matcher(output);
+        if (byTorch.find()) {
+            return Double.parseDouble(byTorch.group(1));
+        }
         try {
             Report report = ToolOutput.parse(output);
             if (report.collective() == null || !report.findings().isEmpty()) {

@@ -95,6 +95,35 @@ class NodeHealthTest {
         assertThat(judge(nowS).reason()).contains("1 of 2 GPUs answer");
     }
 
+    @Test
+    void aNodeThatHasTurnedMigOnFailsWithTheRemedy() throws IOException {
+        save(
+                "gpus.csv",
+                HEADER.replace("\n", ", mig.mode.current\n")
+                        + FIRST.replace("\n", ", Disabled\n")
+                        + SECOND.replace("\n", ", Enabled\n"));
+
+        assertThat(judge(nowS).state()).isEqualTo(NodeState.FAILED);
+        assertThat(judge(nowS).reason().orElseThrow()).contains("MIG is enabled", "nvidia-smi -mig 0");
+    }
+
+    @Test
+    void aSwappedGpuNeedsANewGrade() throws IOException {
+        new GradedGpus(folder).remember(inventory(NODE, nowS).spec().stream().toList());
+        save("gpus.csv", HEADER + SECOND + FIRST);
+        assertThat(changes()).isEmpty();
+
+        save("gpus.csv", HEADER + FIRST + SECOND.replace("GPU-b", "GPU-c"));
+        assertThat(changes().get("n1")).startsWith("GPU-b has gone");
+        save("grade.json", "{\"tflops\": 750, \"memory_gbps\": 3000, \"measured_s\": " + (nowS + 1) + "}");
+        assertThat(changes()).isEmpty();
+    }
+
+    private Map<String, String> changes() {
+        return new GradedGpus(folder)
+                .changes(inventory(NODE, nowS).spec().stream().toList());
+    }
+
     private Inventory inventory(Engine.Node node, long atS) {
         return Inventory.of(node, new FolderProbe(folder), atS);
     }

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Check;
 import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +40,33 @@ class SelfTestTest {
                                 Site.local(1),
                                 new Provider.Listing("a", "DE", "none", false)))
                 .hasMessageContaining("cannot record the start");
-        assertThat(folder.resolve("selftest/leases")).isEmptyDirectory();
+        assertThat(folder.resolve("trials")).isEmptyDirectory();
+    }
+
+    @Test
+    void imagesAreOfferedOnlyWhileAContainerRuns() throws IOException {
+        Engine engine = Site.local(1).trialEngine(Tools.system(), folder);
+        assumeTrue(
+                engine.features().containsAll(Set.of(Syncing.IMAGE, Syncing.SSH))
+                        && engine.checks().stream().noneMatch(check -> check.status() == Check.Status.FAIL),
+                "needs root, Podman and OpenSSH");
+        Path podman = Files.writeString(folder.resolve("podman"), """
+    #!/bin/sh
+    case " $* " in *" run "*) echo 'Error: unknown flag' >&2; exit 125 ;; esac
+    exec %s "$@"
+    """.formatted(
+                        Tools.system().find("podman").orElseThrow()));
+        assertThat(podman.toFile().setExecutable(true)).isTrue();
+
+        assertThat(unproven(Tools.system().with("PATH", folder + ":" + System.getenv("PATH"))))
+                .containsExactly(Syncing.IMAGE);
+        assertThat(Proofs.failures(folder).get(Syncing.IMAGE)).contains("unknown flag");
+        assertThat(unproven(Tools.system())).isEmpty();
+    }
+
+    /** As a new agent finds. */
+    private Set<String> unproven(Tools tools) {
+        return new ProofSchedule(new Proofs(tools, Site.local(1).trialEngine(tools, folder), folder)).unproven(true);
     }
 
     private Check trial(Tools tools) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.provider.engine.Engine.DiskOrder;
@@ -146,6 +147,13 @@ class ContainerIsolationTest extends ContainerTestBase {
                 """.formatted(other.leaseId()), Map.of()), image);
 
         assertThat(seen).isEqualTo("low-port\ninterface\n");
+
+        Job running = job(lease, "echo ready; sleep 600", Map.of());
+        Poll.until("the engine takes the job", () -> engine().submit(lease, running, image));
+        awaitReady(running);
+        assertThat(ssh(sshConfig(lease, Optional.of(running)), "", "grep -o '[a-z0-9]*:' /proc/net/dev | sort"))
+                .as("a login's network")
+                .isEqualTo("lo:\ntap0:\n");
     }
 
     /** From the lines of a {@code uid_map}: the first of the host's ids, and the one after the last. */

@@ -1,18 +1,22 @@
 package org.calx.provider.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.slurm.SlurmEngine;
 import org.calx.provider.engine.slurm.SlurmSettings;
+import org.calx.provider.internal.TrialImage;
+import org.calx.testkit.process.LocalRegistry;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.ScriptedCluster;
 import org.junit.jupiter.api.AfterAll;
@@ -59,6 +63,35 @@ class SlurmEngineTest extends EngineConformance {
 
     private static Path scratch() {
         return cluster.folder().resolve("scratch");
+    }
+
+    @Test
+    void enrootRunsAPrivateImageAsItsRootAndLeavesNoLogin() throws IOException {
+        assumeTrue(
+                tools.find("enroot").isPresent() && tools.find("apptainer").isEmpty(),
+                "needs Enroot with ENROOT_ALLOW_HTTP, and no Apptainer");
+        Assignment lease = hold(slot());
+        try (LocalRegistry registry = new LocalRegistry()) {
+            Map<String, String> login = Map.of(
+                    "CALX_REGISTRY_USERNAME", LocalRegistry.USER, "CALX_REGISTRY_PASSWORD", LocalRegistry.PASSWORD);
+            for (String image : List.of(registry.publish(folder), TrialImage.NAME)) {
+                Job job = job(
+                        lease,
+                        "job",
+                        "echo kept >/etc/setup",
+                        "cat /marker /etc/setup; echo $(id -u) $PWD $CALX_GPUS_PER_NODE",
+                        login,
+                        null);
+                Poll.until("the engine takes the job", () -> engine().submit(lease, job, image));
+                Poll.until("the job has ended", () -> engine().runs().stream()
+                        .anyMatch(run -> run.job().equals(job.key()) && run.hasEnded()));
+
+                assertThat(log(job))
+                        .isEqualTo(
+                                (TrialImage.NAME.equals(image) ? image : "the buyer's image") + "\nkept\n0 /work 2\n");
+                assertThat(engine().inbox(job.key()).resolve("enroot/config")).isEmptyDirectory();
+            }
+        }
     }
 
     @Test

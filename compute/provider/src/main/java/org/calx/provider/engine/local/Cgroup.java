@@ -38,6 +38,12 @@ record Cgroup(List<String> folders) {
                 .toList());
     }
 
+    /** Whether the kernel accounts for swap. In v1 it may not, and then rejects a limit. */
+    static boolean limitsSwap() {
+        return Files.exists(ROOT.resolve("cgroup.controllers"))
+                || Files.exists(ROOT.resolve("memory/memory.memsw.limit_in_bytes"));
+    }
+
     /** Whether this process can create the group with all its limits. */
     boolean isAvailable() {
         return folders.stream()

@@ -26,16 +26,19 @@ record Holding(List<Integer> units, Integer uid, Cgroup cgroup) {
      * @param folder that of all leases
      * @throws ToolException if the other leases leave too few units
      */
-    static Holding allocate(Assignment lease, Machine machine, List<Holding> others, Path folder) {
+    static Holding allocate(
+            Assignment lease, Machine machine, List<Holding> others, Set<Integer> withheld, Path folder) {
         int wanted = lease.slots().stream().mapToInt(Slot::units).sum();
         List<Integer> units = IntStream.range(0, machine.units())
                 .filter(unit -> others.stream().noneMatch(other -> other.units().contains(unit)))
+                .filter(unit -> !withheld.contains(unit))
                 .limit(wanted)
                 .boxed()
                 .toList();
         if (units.size() < wanted) {
             throw new ToolException(
-                    "lease " + lease.leaseId() + " needs " + wanted + " units; " + units.size() + " are free");
+                    "lease " + lease.leaseId() + " needs " + wanted + " units; " + units.size() + " are free"
+                            + (withheld.isEmpty() ? "" : ", and others cannot be cleared of an earlier tenant's data"));
         }
         // The folder keeps apart the users and cgroups of several agents on one machine.
         int agent = Math.floorMod(folder.hashCode(), 10_000);

@@ -86,6 +86,8 @@ record ImageAdditions(Path root, Image image, IdRange ids) {
         Disk.writePublic(
                 folder.resolve("enter.sh"),
                 variables
+                        + "[ ! -d %1$s ] || export LD_LIBRARY_PATH=\"${LD_LIBRARY_PATH:+$LD_LIBRARY_PATH:}%1$s\"\n"
+                                .formatted(GpuAccess.LIBRARIES)
                         + """
                 export CALX_HOME=%s
                 [ -d "$CALX_HOME" ] && [ -w "$CALX_HOME" ] || CALX_HOME=/work

@@ -55,6 +55,8 @@ public record ImagePull(JobKey job, Path folder) {
 
     public void kill() {
         run().kill();
+        // Docker and Enroot pull in scripts, which tidy up.
+        run().terminate();
     }
 
     private String lastLine() {

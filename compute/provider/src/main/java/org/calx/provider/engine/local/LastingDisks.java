@@ -17,7 +17,7 @@ import org.calx.provider.engine.Scratch;
  *
  * @param leases the folder of the leases, beside which the disks are kept
  */
-record LastingDisks(Tools tools, Podman podman, Path leases) {
+record LastingDisks(Tools tools, Containers containers, Path leases) {
     private static final long MIN_SIZE_BYTES = 16 << 20;
     private static final long MIB = 1 << 20;
 
@@ -75,14 +75,14 @@ record LastingDisks(Tools tools, Podman podman, Path leases) {
                                 + MIN_SIZE_BYTES / MIB + " to " + roomBytes / MIB + " MiB");
             }
         }
-        before.ifPresent(label -> podman.stop(label.job()));
+        before.ifPresent(label -> containers.stop(label.job()));
         Label label = before.orElse(wanted);
         Disk.folder(folder(), "rwx------");
         Disk.save(
                 Disk.folder(home(diskId), "rwx------").resolve("label.json"),
                 new Label(label.tenant(), label.sizeBytes(), label.imageId(), wanted.job()));
         if (label.imageId() != null && !Files.exists(volume(diskId).image())) {
-            podman.pin(pinName(diskId), label.imageId());
+            containers.pin(pinName(diskId), label.imageId());
         }
     }
 
@@ -129,9 +129,9 @@ record LastingDisks(Tools tools, Podman podman, Path leases) {
         if (label.filter(this::isAttached).isPresent()) {
             return false;
         }
-        label.ifPresent(found -> podman.stop(found.job()));
+        label.ifPresent(found -> containers.stop(found.job()));
         volume(diskId).unmount();
-        label.map(Label::imageId).ifPresent(_ -> podman.unpin(pinName(diskId)));
+        label.map(Label::imageId).ifPresent(_ -> containers.unpin(pinName(diskId)));
         Disk.delete(volume(diskId).image());
         new Scratch(tools, home(diskId), null).wipe();
         return true;

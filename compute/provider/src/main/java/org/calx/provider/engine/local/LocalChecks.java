@@ -3,8 +3,10 @@ package org.calx.provider.engine.local;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Check;
+import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 
 /** Whether this machine can isolate tenants, and what else it can offer them. */
@@ -31,11 +33,41 @@ final class LocalChecks {
                 "run the agent as root on the host, not in a container");
     }
 
-    static List<Check> all(Tools tools, Machine machine, long diskBytes, Set<String> features) {
+    /** Whether all that images need is installed. No remedy names runc beside Docker, since apt would remove Docker for it. */
+    static Check images(Tools tools, Containers containers, Machine machine) {
+        String required = "root, and Docker or Podman";
+        if (!Machine.isRoot() || !containers.isInstalled()) {
+            return Check.advise(
+                    "images",
+                    false,
+                    "jobs with an image go to other providers",
+                    required,
+                    Machine.isRoot() ? "apt-get install podman; that leaves Docker as it is" : "run the agent as root");
+        }
+        try {
+            machine.access(
+                    tools, IntStream.range(0, machine.gpus().size()).boxed().toList());
+        } catch (ToolException e) {
+            return Check.advise(
+                    "images",
+                    false,
+                    e.getMessage(),
+                    "the driver's libraries",
+                    "install them, or write a CDI file with your GPU maker's toolkit");
+        }
+        return Check.advise(
+                "images",
+                true,
+                (containers instanceof Docker ? "Docker" : "Podman") + " is installed; selftest and join try it",
+                required,
+                null);
+    }
+
+    static List<Check> all(Tools tools, Containers containers, Machine machine, long diskBytes, Set<String> features) {
         boolean root = Machine.isRoot();
         boolean limits = root && Cgroup.named("calx").isAvailable();
         long unitMib = machine.memoryMib() / machine.units();
-        boolean images = features.contains(Syncing.IMAGE);
+
         boolean ssh = features.contains(Syncing.SSH);
         List<Check> checks = new ArrayList<>(List.of(
                 sandbox(tools),
@@ -65,18 +97,22 @@ final class LocalChecks {
                                 : "leases' files are in memory",
                         "loop devices and mkfs.ext4",
                         "apt-get install e2fsprogs, and modprobe loop"),
-                Check.advise(
-                        "images",
-                        images,
-                        images ? "Podman" : "jobs with an image go to other providers",
-                        "Podman 4.1 or later, and a CDI file for GPUs",
-                        "apt-get install podman runc; nvidia-ctk cdi generate --output=/etc/cdi/nvidia.yaml, or your GPU maker's equivalent"),
+                images(tools, containers, machine),
                 Check.advise(
                         "ssh",
                         ssh,
                         ssh ? "through the agent's own connection" : "buyers cannot log in",
                         "the program sshd; it need not run",
                         "apt-get install openssh-server")));
+        if (!machine.gpus().isEmpty()) {
+            boolean resets = features.contains(GpuReset.FEATURE);
+            checks.add(Check.advise(
+                    "GPU reset",
+                    resets,
+                    resets ? "after each lease" : "the next tenant gets a GPU as the last one left it",
+                    "NVIDIA GPUs",
+                    "none for other makers; buyers see that the feature " + GpuReset.FEATURE + " is missing"));
+        }
         if (features.contains(Syncing.NETWORK)) {
             checks.add(Outbound.check(tools));
         }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.grid.protocol.Benchmark;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.Assignment;
@@ -24,11 +25,6 @@ import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
-import org.calx.provider.engine.Engine.Availability;
-import org.calx.provider.engine.Engine.DiskOrder;
-import org.calx.provider.engine.Engine.Node;
-import org.calx.provider.engine.Engine.StoredDisk;
-import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.LogFile;
@@ -49,7 +45,9 @@ public final class LocalEngine implements Engine {
     private final Path folder;
     private final Machine machine;
     private final long diskBytes;
-    private final Podman podman;
+    private final Containers containers;
+    private final ImageCache images;
+    private final GpuReset reset;
     private final LastingDisks disks;
     private final Ports ports = new Ports();
     private final boolean root = Machine.isRoot();
@@ -65,11 +63,13 @@ public final class LocalEngine implements Engine {
     /** @param diskBytes shared among leases by their units; 0 to keep their files in memory */
     public LocalEngine(Tools tools, Path folder, Machine machine, long diskBytes) {
         this.diskBytes = LeaseDisk.canUseDisk(tools) ? diskBytes : 0;
-        podman = new Podman(tools, folder.toAbsolutePath().normalize().resolveSibling("images"));
+        containers = Containers.of(tools, folder.toAbsolutePath().normalize().resolveSibling("images"));
         this.tools = tools;
         this.folder = folder.toAbsolutePath().normalize();
         this.machine = machine;
-        disks = new LastingDisks(tools, podman, this.folder);
+        disks = new LastingDisks(tools, containers, this.folder);
+        images = new ImageCache(tools, containers, diskBytes);
+        reset = new GpuReset(tools, machine, this.folder);
     }
 
     /** Whether jobs can run at all. */
@@ -84,7 +84,7 @@ public final class LocalEngine implements Engine {
 
     @Override
     public List<Check> checks() {
-        return LocalChecks.all(tools, machine, diskBytes, features());
+        return LocalChecks.all(tools, containers, machine, diskBytes, features());
     }
 
     @Override
@@ -93,7 +93,11 @@ public final class LocalEngine implements Engine {
                 new HashSet<>(Set.of(Syncing.FILES, Syncing.RANKS, Syncing.S3, Syncing.VOLUMES, Syncing.PARTS));
         Map.of(
                         Syncing.IMAGE,
-                        podman.isUsable(machine),
+                        LocalChecks.images(tools, containers, machine).status() == Check.Status.PASS,
+                        Benchmark.IMAGE_FEATURE,
+                        images.hasGradeImage(),
+                        GpuReset.FEATURE,
+                        reset.isAvailable(),
                         Syncing.SSH,
                         Sshd.isUsable(tools),
                         Syncing.NETWORK,
@@ -108,7 +112,8 @@ public final class LocalEngine implements Engine {
 
     @Override
     public List<Node> nodes() {
-        Optional<String> drained = Disk.text(folder.resolve("drained"));
+        Optional<String> drained = Disk.text(folder.resolve("drained"))
+                .or(() -> reset.withheld().values().stream().findFirst());
         Availability availability = drained.isPresent() ? Availability.DRAINED : Availability.UP;
         return List.of(new Node(
                 NODE,
@@ -132,6 +137,7 @@ public final class LocalEngine implements Engine {
     @Override
     public void resume(String node) {
         Disk.delete(folder.resolve("drained"));
+        reset.clean(List.copyOf(reset.withheld().keySet()));
     }
 
     @Override
@@ -169,7 +175,8 @@ public final class LocalEngine implements Engine {
     private Holding allocate(Assignment lease) {
         List<Holding> others =
                 held().stream().flatMap(id -> holding(id).stream()).toList();
-        Holding holding = Holding.allocate(lease, machine, others, folder);
+        Holding holding =
+                Holding.allocate(lease, machine, others, reset.withheld().keySet(), folder);
         Disk.folder(folder, "rwx------");
         Disk.save(Disk.folder(home(lease.leaseId()), "rwx------").resolve("holding.json"), holding);
         return holding;
@@ -190,6 +197,10 @@ public final class LocalEngine implements Engine {
         holding(leaseId).ifPresent(_ -> attempts(leaseId).forEach(tenancy(leaseId)::clear));
         disks.release(leaseId);
         holding(leaseId).map(Holding::cgroup).ifPresent(Cgroup::remove);
+        if (attempts(leaseId).anyMatch(job -> !Trial.isTrial(job))
+                || Tenancy.idleRun(home(leaseId)).hasStarted()) {
+            holding(leaseId).map(Holding::units).ifPresent(reset::clean);
+        }
         outbound(leaseId).close();
         Disk.list(home(leaseId).resolve("pulls")).forEach(pull -> new ImagePull(null, pull).kill());
         if (root) {
@@ -233,14 +244,9 @@ public final class LocalEngine implements Engine {
         Optional<Label> label = disk == null ? Optional.empty() : disks.label(disk.diskId());
         String imageId = label.map(Label::imageId).orElse(null);
         if (label.isEmpty() && image != null) {
-            imageId = pull(job.key())
-                    .advance(tools, login -> podman.pull(image, login), job, image)
-                    .orElse(null);
+            imageId = images.fetch(pull(job.key()), job, image).orElse(null);
             if (imageId == null) {
                 return false;
-            }
-            if (!imageId.matches("[0-9a-f]{64}")) {
-                throw new InvalidJobException("cannot pull the image " + image + ": " + imageId);
             }
         }
         if (disk != null) {
@@ -278,7 +284,7 @@ public final class LocalEngine implements Engine {
         return new Tenancy(
                 tools,
                 machine,
-                podman,
+                containers,
                 home(leaseId),
                 holding(leaseId).orElseThrow(() -> new ToolException("the lease is not set up")));
     }

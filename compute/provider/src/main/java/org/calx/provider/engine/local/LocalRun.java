@@ -162,11 +162,16 @@ record LocalRun(JobKey job, Path folder) {
         }
     }
 
+    /** Asks every process below the supervisor to end. */
+    void terminate() {
+        supervisor().stream().flatMap(ProcessHandle::descendants).toList().forEach(ProcessHandle::destroy);
+    }
+
     /** Kills the program that the supervisor started. */
     void kill() {
         supervisor().stream()
                 .flatMap(ProcessHandle::descendants)
-                .filter(process -> process.info().command().orElse("").matches(".*/(bwrap|podman|apptainer)"))
+                .filter(process -> process.info().command().orElse("").matches(".*/(bwrap|podman|runc|apptainer)"))
                 .forEach(ProcessHandle::destroyForcibly);
     }
 

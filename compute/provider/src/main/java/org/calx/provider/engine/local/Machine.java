@@ -1,7 +1,6 @@
 package org.calx.provider.engine.local;
 
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -30,17 +29,11 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
      * @param maxCores how many cores to sell in place of GPUs; 0 for all GPUs, or all cores if it has none
      */
     public static Machine detect(int maxCores) {
-        List<Integer> all = Arrays.stream(
-                        field("/proc/self/status", "Cpus_allowed_list:", "0").split(","))
-                .map(range -> range.split("-"))
-                .flatMap(ends -> IntStream.rangeClosed(
-                                Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]))
-                        .boxed())
-                .toList();
+        List<Integer> all = allowedCpus();
         List<Integer> cores = maxCores == 0 ? all : all.stream().limit(maxCores).toList();
         List<Path> gpus = maxCores == 0 ? Vendor.NVIDIA.devices(Path.of("/")) : List.of();
-        long totalMib = Long.parseLong(field("/proc/meminfo", "MemTotal:", "0")) / 1024;
-        return new Machine(cores, gpus, totalMib * 3 / 4 * cores.size() / all.size(), PROCESSES_PER_CORE);
+
+        return new Machine(cores, gpus, rentedMib() * cores.size() / all.size(), PROCESSES_PER_CORE);
     }
 
     /** The same after making the driver create its device files, which many hosts lack until its first use. */
@@ -65,9 +58,13 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
                 : new Machine(machine.cores, other.devices(Path.of("/")), machine.memoryMib, machine.maxProcesses);
     }
 
-    /** The name by which a container runtime passes the GPU at a position; empty if no CDI file has it. */
-    Optional<String> cdiName(int position) {
-        return Cdi.SYSTEM.name(gpus.get(position), gpus);
+    /**
+     * What a container needs for the GPUs of some units.
+     *
+     * @throws ToolException if the driver's files are not known
+     */
+    GpuAccess access(Tools tools, List<Integer> units) {
+        return GpuAccess.of(tools, Cdi.below(gpus.isEmpty() ? Path.of("/") : root()), gpusOf(units), gpus);
     }
 
     /** The position of the GPU at a PCI address, from the driver's files in the {@code proc} beside its {@code dev}. */
@@ -101,18 +98,80 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
         return gpus.isEmpty() ? List.of() : units.stream().map(gpus::get).toList();
     }
 
-    /** The cores that go with some GPUs or cores, which are given by position. */
+    /** The kernel's CPUs that go with some GPUs or cores, which are given by position. They are whole physical cores, near the GPUs. */
     List<Integer> coresOf(List<Integer> units) {
         if (units.isEmpty()) {
             // A lease that only gives access to a disk shares one.
             return List.of(cores.getLast());
         }
-        int each = Math.max(1, cores.size() / units());
+        if (gpus.isEmpty()) {
+            List<Integer> allowed = allowedCpus();
+            // A thread that is sold by itself, as by a cluster of an earlier release, is not its sibling's.
+            return units.stream()
+                    .map(cores::get)
+                    .flatMap(cpu -> Topology.SYSTEM.threads(cpu).stream()
+                            .filter(thread ->
+                                    thread.equals(cpu) || allowed.contains(thread) && !cores.contains(thread)))
+                    .toList();
+        }
+        List<List<Integer>> shares = new Topology(root())
+                .divide(
+                        cores,
+                        IntStream.range(0, gpus.size())
+                                .mapToObj(this::sysFolder)
+                                .toList());
         return units.stream()
-                .flatMap(unit ->
-                        IntStream.range(unit * each, (unit + 1) * each).mapToObj(at -> cores.get(at % cores.size())))
+                .flatMap(unit -> shares.get(unit).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** The PCI address of the NVIDIA GPU at a position, such as {@code 0000:9b:00.0}. */
+    Optional<String> pciAddress(int position) {
+        return Disk.list(root().resolve("proc/driver/nvidia/gpus")).stream()
+                .map(folder -> folder.getFileName().toString())
+                .filter(address -> gpuAt(address.replaceFirst("\\.0$", "")).equals(Optional.of(position)))
+                .findFirst();
+    }
+
+    private Optional<Path> sysFolder(int position) {
+        Path gpu = gpus.get(position);
+        return Vendor.of(gpu) == Vendor.AMD
+                ? Optional.of(root().resolve("sys/class/drm/" + gpu.getFileName() + "/device"))
+                : pciAddress(position).map(address -> root().resolve("sys/bus/pci/devices/" + address));
+    }
+
+    /** The folder that has the GPUs' {@code dev}. */
+    private Path root() {
+        Path dev = Vendor.of(gpus.getFirst()) == Vendor.AMD
+                ? gpus.getFirst().getParent().getParent()
+                : gpus.getFirst().getParent();
+        return dev.getParent();
+    }
+
+    /**
+     * The same machine with one unit for each physical core, if it sells cores.
+     *
+     * @param maxCores how many to sell; 0 for all
+     */
+    public Machine withWholeCores(int maxCores) {
+        if (!gpus.isEmpty()) {
+            return this;
+        }
+        List<List<Integer>> all = Topology.SYSTEM.cores(allowedCpus());
+        List<Integer> sold = all.stream()
+                .map(List::getFirst)
+                .limit(maxCores == 0 ? all.size() : maxCores)
+                .toList();
+        return new Machine(sold, gpus, rentedMib() * sold.size() / all.size(), maxProcesses);
+    }
+
+    private static List<Integer> allowedCpus() {
+        return Topology.cpus(field("/proc/self/status", "Cpus_allowed_list:", "0"));
+    }
+
+    private static long rentedMib() {
+        return Long.parseLong(field("/proc/meminfo", "MemTotal:", "0")) / 1024 * 3 / 4;
     }
 
     private static String field(String file, String name, String otherwise) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.calx.provider.Disk;
@@ -15,59 +16,94 @@ import org.calx.provider.engine.JobKey;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The commands that pull and run buyers' images. Their store is the agent's own, and keeps layers for later jobs. */
-record Podman(Tools tools, Path store) {
+record Podman(Tools tools, Path store) implements Containers {
     private static final Map<String, String> ULIMITS =
             Map.of("nofile", "Max open files", "memlock", "Max locked memory");
     /** Podman lowers its own limit of processes to the kernel's {@code pid_max}. */
     private static final int LOWEST_PID_MAX = 32_768;
 
-    private static final int FIRST_DEVICE_GID = 100_000;
+    static final int FIRST_DEVICE_GID = 100_000;
+
+    /** What package managers, sudo and sshd need. They count only in the container's user namespace. */
+    static final String CAPABILITIES =
+            "CHOWN,DAC_OVERRIDE,FOWNER,FSETID,KILL,NET_BIND_SERVICE,SETFCAP,SETGID,SETPCAP,SETUID,SYS_CHROOT";
 
     /**
-     * In place of the machine's own. The capabilities are what package managers, sudo and sshd need, and count only in the container's user
-     * namespace; {@code --cap-add} would give them to any user. A container may set no sysctl in a lease's outbound network.
+     * In place of the machine's own. {@code --cap-add} would give the capabilities to any user. A container may set no sysctl in a lease's
+     * outbound network.
      */
     private static final String CONFIGURATION = """
             [containers]
-            default_capabilities = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "NET_BIND_SERVICE", "SETFCAP",
-              "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT"]
+            default_capabilities = ["%s"]
             default_sysctls = []
-            """;
+            """.formatted(CAPABILITIES.replace(",", "\", \""));
 
-    /** Whether images can run, and get their GPUs from the Container Device Interface. */
-    boolean isUsable(Machine machine) {
-        return Machine.isRoot()
-                && tools.find("podman").isPresent()
-                && machine.gpus().stream()
-                        .allMatch(gpu -> Cdi.SYSTEM.name(gpu, machine.gpus()).isPresent());
+    @Override
+    public boolean isInstalled() {
+        return tools.find("podman").isPresent();
+    }
+
+    @Override
+    public String add(Path folder) {
+        List<String> command = with(new ArrayList<>(), "sh", "-c", "tar -cf - -C \"$0\" . | \"$@\"", folder.toString());
+        Disk.folder(store, "rwx------");
+        command.addAll(with(podman(), "import", "--quiet", "-"));
+        return tools.run(command, "").strip().replaceFirst("(?s).*sha256:", "");
+    }
+
+    @Override
+    public Map<String, Long> sizesBytes() {
+        Map<String, Long> sizes = new TreeMap<>();
+        JsonMapper.shared()
+                .readTree(tools.run(with(podman(), "images", "--format", "json"), ""))
+                .forEach(image -> sizes.put(
+                        image.path("Id").asString(), image.path("Size").asLong(0)));
+        return sizes;
+    }
+
+    /** An image with several names cannot be removed by its id. Pulls do not need the names. */
+    @Override
+    public boolean evict(String imageId) {
+        tools.attempt(with(podman(), "untag", imageId), "");
+        return tools.attempt(with(podman(), "rmi", imageId), "").status() == 0;
     }
 
     /** It always asks the registry, so that a cached private image needs its login too. The transport is fixed: others read the host's files. */
-    List<String> pull(String image, Path login) {
+    @Override
+    public List<String> pull(String image, Path login) {
         List<String> command = podman();
         command.addAll(List.of("pull", "--authfile", login.toString(), ImagePull.address(image)));
         return command;
     }
 
-    /** What a container may use. @param gpus their names in CDI @param groups those of their device files */
+    /** What a container may use. */
     record Limits(
             IdRange ids,
             List<Integer> cores,
             long memoryBytes,
             int maxProcesses,
-            List<String> gpus,
-            List<String> groups,
+            GpuAccess gpus,
             Optional<Path> network) {
-        /** The ids that those groups have in the container, above the image's own. */
+        /**
+         * Starts a runtime in the lease's outbound network, which the container then shares with it. Given the namespace's file instead, runc
+         * before 1.2 could not enter the container again: it joins the user namespace first, and then has no right to the network's.
+         */
+        List<String> inNetwork(List<String> command) {
+            network.ifPresent(namespace -> command.addAll(0, List.of("nsenter", "--net=" + namespace, "--")));
+            return command;
+        }
+
+        /** The ids that the groups of its devices have in the container, above the image's own. */
         List<Integer> groupsInside() {
-            return groups.stream()
+            return gpus.groups().stream()
                     .map(gid -> FIRST_DEVICE_GID + Integer.parseInt(gid))
                     .toList();
         }
     }
 
     /** @throws InvalidJobException if the image is gone or cannot run */
-    Image inspect(String imageId) {
+    @Override
+    public Image inspect(String imageId) {
         Tools.Result result = tools.attempt(with(podman(), "image", "inspect", imageId), "");
         if (result.status() != 0) {
             throw new InvalidJobException(
@@ -77,31 +113,35 @@ record Podman(Tools tools, Path store) {
     }
 
     /** Keeps an image in the store, by a container that never starts. Only {@code rmi --force} removes such an image. */
-    void pin(String name, String imageId) {
+    @Override
+    public void pin(String name, String imageId) {
         List<String> command = with(podman(), "create", "--replace", "--name", "pin-" + name);
         command.addAll(Sandbox.words("--pull never --network none --image-volume ignore --no-healthcheck --user 0:0"));
         tools.run(with(command, "--entrypoint", "/bin/sh", imageId), "");
     }
 
-    void unpin(String name) {
+    @Override
+    public void unpin(String name) {
         tools.attempt(with(podman(), "rm", "--ignore", "pin-" + name), "");
     }
 
     /** The folder of a job's {@link Layer}. */
-    Path mounts(JobKey job) {
+    @Override
+    public Path mounts(JobKey job) {
         return runtime().resolve(job.name());
     }
 
     /** Removes what is left of a job's container, and unmounts its layer. */
-    void stop(JobKey job) {
+    @Override
+    public void stop(JobKey job) {
         if (Files.exists(mounts(job))) {
             tools.attempt(with(runner(), "rm", "--force", "--ignore", job.name()), "");
             Layer.unmount(tools, mounts(job));
         }
     }
 
-    /** Everything up to the volumes and the root file system. */
-    List<String> run(LocalRun run, Image image, Limits limits) {
+    @Override
+    public List<String> run(LocalRun run, Image image, Limits limits, Start start) {
         List<String> command = passing("3>&1", runner());
         command.addAll(Sandbox.words("run --replace --rm --preserve-fds 1 --hostname calx --add-host calx:127.0.0.1"
                 + " --security-opt label=disable --stop-timeout 0 --log-driver none --http-proxy=false --systemd false"
@@ -120,13 +160,14 @@ record Podman(Tools tools, Path store) {
                 "--pids-limit",
                 Integer.toString(limits.maxProcesses()),
                 "--pidfile",
-                run.pidFile().toString(),
-                "--env",
-                "CALX_GPUS_PER_NODE=" + limits.gpus().size(),
-                // With NVIDIA's older hook installed, an image could name all GPUs itself.
-                "--env",
-                "NVIDIA_VISIBLE_DEVICES=void"));
-        limits.gpus().forEach(name -> command.addAll(List.of("--device", name)));
+                run.pidFile().toString()));
+        limits.gpus().devices().forEach((inside, host) -> {
+            with(command, "--device", host.toString());
+            // In a user namespace, the runtime looks for a device at the container's path on the host too.
+            if (!host.toString().equals(inside)) {
+                with(command, "--volume", host + ":" + inside + ":dev");
+            }
+        });
         limits.ids().extents(image.uid()).forEach(extent -> with(command, "--uidmap", extent.text(":")));
         limits.ids().extents(image.gid()).forEach(extent -> with(command, "--gidmap", extent.text(":")));
         limits.groupsInside()
@@ -142,10 +183,12 @@ record Podman(Tools tools, Path store) {
                         List.of("--ulimit", name + "=" + hard.group(1).replace("unlimited", "-1")))));
         command.addAll(List.of("--ulimit", "nproc=" + Math.min(limits.maxProcesses(), LOWEST_PID_MAX)));
         command.addAll(limits.network()
-                .map(namespace -> List.of("--network", "ns:" + namespace, "--dns", Outbound.DNS))
+                .map(_ -> List.of("--network", "host", "--dns", Outbound.DNS))
                 .orElse(List.of("--network", "none")));
-
-        return command;
+        start.volumes().forEach(volume -> with(command, "--volume", volume));
+        start.env().forEach(variable -> with(command, "--env", variable));
+        with(command, "--rootfs", start.root().toString()).addAll(start.arguments());
+        return limits.inNetwork(command);
     }
 
     /**
@@ -153,7 +196,8 @@ record Podman(Tools tools, Path store) {
      *
      * @param isOlder whether an agent started the job that ran containers from the store
      */
-    List<String> exec(JobKey job, boolean isOlder) {
+    @Override
+    public List<String> exec(JobKey job, boolean isOlder) {
         if (isOlder) {
             return with(podman(), "exec", "--interactive", "--detach-keys=", job.name());
         }
@@ -197,6 +241,8 @@ record Podman(Tools tools, Path store) {
         List<String> command =
                 new ArrayList<>(List.of("podman", "--root", root.toString(), "--runroot", runRoot.toString()));
         with(command, "--storage-driver", driver, "--events-backend", "none", "--cgroup-manager", "cgroupfs");
+        // Its warnings, such as that about cgroup v1, would be in the jobs' logs.
+        with(command, "--log-level", "error");
         // crun rejects hosts that mount both versions of cgroups.
         tools.find("runc").ifPresent(runc -> with(command, "--runtime", runc.toString()));
         return command;

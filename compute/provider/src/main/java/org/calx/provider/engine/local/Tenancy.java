@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.provider.Disk;
-import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Scratch;
 
 /** A held lease on this machine, and the commands that run as its tenant. @param home the lease's folder */
-record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding holding) {
+record Tenancy(Tools tools, Machine machine, Containers containers, Path home, Holding holding) {
     private static final long MIB = 1 << 20;
 
     /** The memory, and the scratch space, of a lease without units. */
@@ -70,12 +70,7 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
 
     private List<String> container(LocalRun run, List<Integer> units, String imageId) {
         List<Integer> cores = machine.coresOf(units);
-        List<String> gpus = units.stream()
-                .filter(_ -> !machine.gpus().isEmpty())
-                .map(unit -> machine.cdiName(unit)
-                        .orElseThrow(() -> new ToolException(
-                                "no CDI file has " + machine.gpus().get(unit))))
-                .toList();
+        GpuAccess gpus = machine.access(tools, units);
         Workspace space = workspace(run);
         Podman.Limits limits = new Podman.Limits(
                 space.ids(),
@@ -83,11 +78,10 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
                 memoryBytes(units),
                 machine.maxProcesses() * cores.size(),
                 gpus,
-                Vendor.groups(machine.gpusOf(units)),
                 new Outbound(tools, home).namespace());
-        Image image = podman.inspect(imageId);
+        Image image = containers.inspect(imageId);
         if (run.diskId().isEmpty()) {
-            podman.pin(run.job().name(), imageId);
+            containers.pin(run.job().name(), imageId);
         }
         Layer layer = layer(run, space);
         layer.mount(image, space.layer(), !tools.environment().containsKey(Layer.NO_ID_MAPPING));
@@ -95,32 +89,34 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
         ImageAdditions additions = new ImageAdditions(layer.root(), image, space.ids());
         additions.writeLayer(limits.groupsInside());
         additions.writeScripts(scripts);
-        List<String> command = podman.run(run, image, limits);
-        Stream.of(
-                        scratch().files(run.job()) + ":/calx:ro",
-                        scripts + ":" + Login.FOLDER + ":ro",
-                        Login.server(tools, podman.store().resolveSibling("ssh")) + ":" + Login.SERVER_FOLDER + ":ro",
-                        space.work() + ":/work",
-                        space.shared() + ":/lease")
-                .forEach(volume -> command.addAll(List.of("--volume", volume)));
-        limits.network()
-                .map(layer::mountSys)
-                .ifPresent(sys -> command.addAll(List.of("--volume", sys + ":/sys:ro,nosuid,nodev,noexec")));
-        command.addAll(List.of(
-                "--env",
-                "CALX_LEASE_FOLDER=/lease",
-                "--env",
-                "CALX_FIRST_UNIT=" + (units.equals(holding.units()) ? 0 : units.getFirst()),
-                "--rootfs",
-                layer.root().toString(),
-                ImageAdditions.ENTER));
-        command.addAll(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "sh"));
-        command.addAll(INIT);
-        return command;
+        if (!gpus.mounts().isEmpty()) {
+            gpus.link(scripts.resolve("gpu"));
+        }
+        List<String> volumes = new ArrayList<>(List.of(
+                scratch().files(run.job()) + ":/calx:ro",
+                scripts + ":" + Login.FOLDER + ":ro",
+                Login.server(tools, containers.store().resolveSibling("ssh")) + ":" + Login.SERVER_FOLDER + ":ro",
+                space.work() + ":/work",
+                space.shared() + ":/lease"));
+        limits.network().map(layer::mountSys).ifPresent(sys -> volumes.add(sys + ":/sys:ro,nosuid,nodev,noexec"));
+        gpus.mounts().forEach((inside, host) -> volumes.add(host + ":" + inside + ":ro"));
+        Map<String, String> env = new TreeMap<>(gpus.env());
+        // With NVIDIA's older hook installed, an image could name all GPUs itself.
+        env.put("NVIDIA_VISIBLE_DEVICES", "void");
+        env.put("CALX_GPUS_PER_NODE", Integer.toString(machine.gpusOf(units).size()));
+        env.put("CALX_LEASE_FOLDER", "/lease");
+        env.put("CALX_FIRST_UNIT", Integer.toString(units.equals(holding.units()) ? 0 : units.getFirst()));
+        List<String> arguments =
+                new ArrayList<>(List.of(ImageAdditions.ENTER, "/bin/sh", "-c", "exec \"$@\" 2>&1", "sh"));
+        arguments.addAll(INIT);
+        List<String> variables = env.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + entry.getValue())
+                .toList();
+        return containers.run(run, image, limits, new Containers.Start(layer.root(), volumes, variables, arguments));
     }
 
     private Workspace workspace(LocalRun run) {
-        LastingDisks disks = new LastingDisks(tools, podman, home.getParent());
+        LastingDisks disks = new LastingDisks(tools, containers, home.getParent());
         return run.diskId().flatMap(disks::open).orElseGet(() -> {
             if (run.diskId().isPresent()) {
                 // Its disk has been deleted, and the lease's files are not its outputs.
@@ -138,7 +134,7 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
     }
 
     private Layer layer(LocalRun run, Workspace space) {
-        return new Layer(tools, podman.mounts(run.job()), space.ids());
+        return new Layer(tools, containers.mounts(run.job()), space.ids());
     }
 
     private Login login(LocalRun run) {
@@ -147,9 +143,9 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
 
     /** Removes an ended job's container, and its writable layer unless that is on a lasting disk. */
     void clear(JobKey job) {
-        podman.stop(job);
+        containers.stop(job);
         if (storage(job).toFile().exists()) {
-            podman.unpin(job.name());
+            containers.unpin(job.name());
             new Scratch(tools, storage(job), holding.uid().toString()).wipe();
         }
     }
@@ -183,7 +179,11 @@ record Tenancy(Tools tools, Machine machine, Podman podman, Path home, Holding h
                 : login(run).command(publicKey);
         if (run.hasImage()) {
             // The image's programs must never run as the host's root, as setpriv does at first.
-            return tools.builder(Stream.concat(podman.exec(run.job(), isOlder).stream(), server.stream())
+            return tools.builder(Stream.of(
+                            Sandbox.words("nsenter --target " + first + " --net --"),
+                            containers.exec(run.job(), isOlder),
+                            server)
+                    .flatMap(List::stream)
                     .toList());
         }
         List<Path> gpus = machine.gpusOf(run.units().orElse(holding.units()));

@@ -3,6 +3,7 @@ package org.calx.provider.engine.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +71,21 @@ enum Vendor {
 
     /** The groups that own those files, such as {@code render}, without which a tenant could not open them. Never root's. */
     static List<String> groups(List<Path> gpus) {
-        return files(gpus).values().stream()
+        return owners(files(gpus).values());
+    }
+
+    /** The number of a device, with its major and minor parts. */
+    static long deviceNumber(Path device) {
+        try {
+            return (Long) Files.getAttribute(device, "unix:rdev");
+        } catch (IOException e) {
+            throw new ToolException("read " + device, e);
+        }
+    }
+
+    /** The groups of any device files, without root's. */
+    static List<String> owners(Collection<Path> devices) {
+        return devices.stream()
                 .map(device -> {
                     try {
                         return Files.getAttribute(device, "unix:gid").toString();

@@ -8,6 +8,7 @@ import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Scratch;
 import org.calx.provider.engine.local.ImagePull;
+import org.calx.provider.internal.TrialImage;
 
 /**
  * Pulls buyers' images as SIF files, which a tenant runs without privileges. The cache is the agent's own, and each pull asks the registry,
@@ -29,14 +30,22 @@ record Apptainer(Tools tools, Path folder) {
                 .with("HOME", pull.folder().toString());
         return pull.advance(
                         puller,
-                        login -> List.of(
-                                "apptainer",
-                                "pull",
-                                "--force",
-                                "--authfile",
-                                login.toString(),
-                                files.resolve("image.sif").toString(),
-                                ImagePull.address(image)),
+                        login -> TrialImage.NAME.equals(image)
+                                ? List.of(
+                                        "apptainer",
+                                        "build",
+                                        "--force",
+                                        files.resolve("image.sif").toString(),
+                                        TrialImage.build(tools, pull.folder().resolve("files"))
+                                                .toString())
+                                : List.of(
+                                        "apptainer",
+                                        "pull",
+                                        "--force",
+                                        "--authfile",
+                                        login.toString(),
+                                        files.resolve("image.sif").toString(),
+                                        ImagePull.address(image)),
                         job,
                         image)
                 .isPresent();

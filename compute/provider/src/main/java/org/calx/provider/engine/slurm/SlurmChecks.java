@@ -80,12 +80,13 @@ final class SlurmChecks {
                 maxTime.isEmpty() ? "there is none named " + settings.partition() : "MaxTime=" + maxTime,
                 "no time limit, as a lease can be extended",
                 "in slurm.conf: PartitionName=" + settings.partition() + " Nodes=... MaxTime=UNLIMITED"));
-        boolean images = tools.find("apptainer").isPresent();
+        boolean apptainer = tools.find("apptainer").isPresent();
+        boolean images = apptainer || Enroot.isInstalled(tools);
         checks.add(Check.advise(
                 "images",
                 images,
-                images ? "Apptainer" : "jobs with an image go to other providers",
-                "Apptainer 1.3 or later",
+                apptainer ? "Apptainer" : images ? "Enroot" : "jobs with an image go to other providers",
+                "Apptainer 1.3 or later, or the Enroot of Pyxis",
                 "install it here and on every node"));
         boolean root = Machine.isRoot();
         checks.add(Check.require(

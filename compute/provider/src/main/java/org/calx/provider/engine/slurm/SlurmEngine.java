@@ -174,7 +174,7 @@ public final class SlurmEngine implements Engine {
         }
         id = id == null ? "" : admin.lostSubmission(job.key());
         if (id.isEmpty()) {
-            if (image != null && !apptainer.advance(job, image, inbox(job.key()))) {
+            if (image != null && !fetch(job, image, holding)) {
                 return false;
             }
             Scratch scratch = scratch(lease.leaseId(), holding);
@@ -193,11 +193,18 @@ public final class SlurmEngine implements Engine {
         return true;
     }
 
+    /** Whether the image is among the job's files by now. */
+    private boolean fetch(Job job, String image, Holding holding) {
+        return apptainer.isInstalled() || !Enroot.isInstalled(tools)
+                ? apptainer.advance(job, image, inbox(job.key()))
+                : new Enroot(tools, holding.user()).advance(apptainer.pull(job.key()), job, image, inbox(job.key()));
+    }
+
     @Override
     public Set<String> features() {
         Set<String> features =
                 new TreeSet<>(Set.of(Syncing.FILES, Syncing.RANKS, Syncing.S3, Syncing.VOLUMES, Syncing.PARTS));
-        if (apptainer.isInstalled()) {
+        if (apptainer.isInstalled() || Enroot.isInstalled(tools)) {
             features.add(Syncing.IMAGE);
         }
         if (hasOutbound) {

@@ -15,7 +15,9 @@ import org.calx.provider.engine.local.Sshd;
 record SlurmTenant(Tools tools, TenantUser user, Scratch scratch) {
     /** Writes the scripts among a job's files. */
     void stage(Path files, Path work) {
-        String home = Files.exists(files.resolve("image.sif")) ? "/work:/bin/sh" : work + ":/bin/bash";
+        String home = Files.exists(files.resolve("image.sif")) || Files.exists(files.resolve("enroot"))
+                ? "/work:/bin/sh"
+                : work + ":/bin/bash";
         Map.of(
                         "batch.sh",
                         SlurmScripts.BATCH,
@@ -23,6 +25,10 @@ record SlurmTenant(Tools tools, TenantUser user, Scratch scratch) {
                         SlurmScripts.TASK,
                         "enter.sh",
                         SlurmScripts.ENTER,
+                        "enroot.sh",
+                        SlurmScripts.ENROOT,
+                        "rc.sh",
+                        SlurmScripts.RC,
                         "login.sh",
                         SlurmScripts.LOGIN,
                         "passwd",

@@ -1,0 +1,134 @@
+package org.calx.provider.agent;
+
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.calx.grid.protocol.Syncing;
+import org.calx.provider.Check;
+import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.InvalidJobException;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.kubernetes.KubernetesEngine;
+import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.internal.TrialImage;
+
+/**
+ * Proves by real jobs that images, SSH and the outbound network work. What fails is not offered.
+ *
+ * @param engine one that holds no buyer's lease
+ * @param folder the agent's
+ */
+record Proofs(Tools tools, Engine engine, Path folder) {
+    private static final System.Logger LOG = System.getLogger(Proofs.class.getName());
+
+    /** It follows the trial, which counts what {@code nvidia-smi} lists. Neither computes, so it can run beside tenants. */
+    private static final String GPUS = """
+        [ "$GPUS" -gt 0 ] || exit 0
+        [ ! -e /dev/nvidiactl ] || nvidia-smi -L >/dev/null
+        open=0
+        for device in /dev/nvidia[0-9]* /dev/dri/renderD* /dev/davinci[0-9]*; do
+          [ ! -c "$device" ] || ! (: <>"$device") 2>/dev/null || open=$((open + 1))
+        done
+        [ "$open" -ge "$GPUS" ] || { echo "a container can open $open of its $GPUS GPUs"; exit 1; }
+        """;
+
+    private static final String ROUTE = """
+        grep -q '^tap0[[:space:]]*00000000' /proc/net/route || { echo "a job has no route to the internet"; exit 1; }
+        """;
+
+    private static final String WORD = "logged-in";
+
+    private record Failures(Map<String, String> byFeature) {}
+
+    /** Why each feature failed its last proof. */
+    static Map<String, String> failures(Path folder) {
+        return Disk.load(folder.resolve("proofs.json"), Failures.class)
+                .map(Failures::byFeature)
+                .orElse(Map.of());
+    }
+
+    /** Runs the proofs on the first node that is up, and saves what failed. On Kubernetes, the plain trial is a container's already. */
+    List<Check> run() {
+        Optional<Engine.Node> node = engine.nodes().stream()
+                .filter(each -> each.availability() == Engine.Availability.UP)
+                .findFirst();
+        if (node.isEmpty() || engine instanceof KubernetesEngine) {
+            return List.of();
+        }
+        Set<String> features = engine.features();
+        Map<String, String> failures = new TreeMap<>();
+        List<Check> checks = new ArrayList<>();
+        if (features.contains(Syncing.IMAGE)) {
+            checks.add(prove(
+                    Syncing.IMAGE,
+                    failures,
+                    "a container ran" + (node.get().gpus() > 0 ? " with every GPU" : ""),
+                    () -> new SelfTest(engine, node.get(), TrialImage.NAME).briefOutput(GPUS)));
+        }
+        SelfTest job =
+                new SelfTest(engine, node.get(), checks.isEmpty() || !failures.isEmpty() ? null : TrialImage.NAME);
+        if (engine instanceof LocalEngine && features.contains(Syncing.SSH)) {
+            checks.add(prove(Syncing.SSH, failures, "a login into a job worked", () -> job.during(this::logIn)));
+        }
+        if (engine instanceof LocalEngine && features.contains(Syncing.NETWORK)) {
+            checks.add(prove(Syncing.NETWORK, failures, "a job has its route", () -> job.briefOutput(ROUTE)));
+        }
+        Disk.save(folder.resolve("proofs.json"), new Failures(failures));
+        return checks;
+    }
+
+    private static Check prove(String feature, Map<String, String> failures, String success, Runnable trial) {
+        try {
+            trial.run();
+        } catch (ToolException | InvalidJobException e) {
+            failures.put(feature, e.getMessage());
+            LOG.log(Level.WARNING, "the feature " + feature + " is not offered: " + e.getMessage());
+        }
+        return Check.advise(
+                feature + " trial",
+                !failures.containsKey(feature),
+                failures.getOrDefault(feature, success),
+                "it works in a real job",
+                "fix what it names; until then, jobs that need it go to other providers");
+    }
+
+    /** With OpenSSH's own client, as a buyer does. */
+    private void logIn(JobKey job) {
+        Path own = Disk.folder(folder.resolve("selftest"), "rwx------");
+        Path key = own.resolve("key");
+        if (!key.toFile().exists()) {
+            tools.run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "", "-f", key.toString());
+        }
+        ProcessBuilder server =
+                engine.sshd(job, Disk.text(own.resolve("key.pub")).orElse(""));
+        Disk.write(
+                own.resolve("proxy"),
+                server.command().stream()
+                        .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                        .collect(Collectors.joining(" ", "exec ", "\n")));
+        List<String> client = new ArrayList<>(
+                List.of("env", "-C", own.toString(), "SHELL=/bin/sh", "ssh", "-F", "/dev/null", "-i", "key"));
+        List.of(
+                        "BatchMode yes",
+                        "IdentitiesOnly yes",
+                        "StrictHostKeyChecking no",
+                        "UserKnownHostsFile /dev/null",
+                        "LogLevel ERROR",
+                        "ProxyCommand sh proxy")
+                .forEach(option -> client.addAll(List.of("-o", option)));
+        client.addAll(List.of("calx@job", "echo", WORD));
+        Tools.Result result = new Tools(server.environment(), tools.timeout()).attempt(client, "");
+        if (!result.text().contains(WORD)) {
+            throw new ToolException("a login fails: " + result.errors().strip());
+        }
+    }
+}
