@@ -48,6 +48,7 @@ final class GatewayCommand implements Callable<Integer> {
     private Optional<TlsFiles> tls;
     private Optional<FixAcceptor> fix;
     private Optional<BinaryServer> binary;
+    private Optional<TradeCounts> tradeCounts = Optional.empty();
     private HistoryStart start;
     private long recordedSequence;
 
@@ -89,7 +90,15 @@ final class GatewayCommand implements Callable<Integer> {
     }
 
     private ExchangeClient connect(AeronEndpoint endpoint, GatewaySettings settings) {
-        start = HistoryStart.of(endpoint, settings.history());
+        if (settings.history() == GatewaySettings.History.RECENT) {
+            long first = AeronExchangeClient.firstRecordedEvent(endpoint, HistoryStart.PATIENCE);
+            long last = AeronExchangeClient.lastRecordedEvent(endpoint, HistoryStart.PATIENCE);
+            String stem = file.getFileName().toString().replaceFirst("\\.conf$", "");
+            tradeCounts = Optional.of(new TradeCounts(file.resolveSibling(stem + ".trades"), first, last));
+            start = HistoryStart.recent(first, last, tradeCounts.get().neededAfter());
+        } else {
+            start = HistoryStart.of(endpoint, settings.history());
+        }
         if (start.isShort(settings.history())) {
             System.getLogger("org.calx.app").log(System.Logger.Level.WARNING, start.history());
         }
@@ -128,12 +137,13 @@ final class GatewayCommand implements Callable<Integer> {
         if (settings.terminal().isPresent()) {
             config = config.withTerminal(settings.terminal().get());
         }
+        tradeCounts.ifPresent(client::addReader);
         try {
             return GatewayServer.start(
                     config,
                     client,
                     recordedSequence,
-                    GatewayExtension.all(Stream.of(fix, binary)
+                    GatewayExtension.all(Stream.of(fix, binary, tradeCounts)
                             .<GatewayExtension>flatMap(Optional::stream)
                             .toList()));
         } catch (RuntimeException e) {

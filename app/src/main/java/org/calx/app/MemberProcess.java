@@ -2,6 +2,7 @@ package org.calx.app;
 
 import io.micrometer.core.instrument.Tags;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ public final class MemberProcess {
      */
     public static int run(Path file, Function<ClusterNodeConfig, ClusterNode> start) {
         NodeSettings settings = NodeSettings.read(file);
+        Duration minAge = NodeSettings.minAge(file);
         Path data = settings.node().directory();
         if (Fence.in(data).isPresent()) {
             throw new UserError(ExitCode.CONFLICT, "the node in " + data + " is fenced: another site has taken over");
@@ -49,6 +51,7 @@ public final class MemberProcess {
                 Metrics metrics = withCapacities(metrics(node), node);
                 OpsServer ops =
                         OpsServer.start(settings.ops(), () -> node.status().ready(), () -> status(node))) {
+            node.keepAtLeast(minAge);
             ops.json("/state", () -> state(node)).page("/metrics", OpsServer.METRICS, metrics::scrape);
             KeepingOrders.add(ops, node);
             ops.order(

@@ -52,7 +52,9 @@ public final class VenueFile {
             "snapshot-interval",
             "keep-snapshots",
             "keep-events",
+            "keep-days",
             "backups",
+            "cold",
             "max-downtime",
             "targets-file",
             "services");

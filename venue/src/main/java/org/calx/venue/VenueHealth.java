@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.service.supervisor.Supervisor;
 import org.calx.venue.internal.BackupSchedule;
+import org.calx.venue.internal.ColdMover;
 import org.calx.venue.internal.Isolation;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.LostStores;
@@ -66,6 +67,7 @@ public record VenueHealth(
         boolean running = processes.stream().anyMatch(process -> !"down".equals(process.state()));
         fullDisk(folder).ifPresent(problems::add);
         Isolation.notice(folder).ifPresent(problems::add);
+        ColdMover.problem(folder).filter(_ -> running).ifPresent(problems::add);
         BackupSchedule.problem(folder, Instant.now()).filter(_ -> running).ifPresent(problems::add);
         boolean healthy = running
                 && processes.stream().allMatch(process -> "ready".equals(process.state()))

@@ -23,16 +23,16 @@ import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 
 /** A venue's folder with the real core in this process, on a virtual clock. */
-final class FolderVenue {
+public final class FolderVenue {
     static final Instant START = Instant.parse("2026-06-28T12:00:00Z");
 
-    final VenueFolder folder;
+    public final VenueFolder folder;
     final List<String> notices = new ArrayList<>();
     long nowNs = VenueTime.epochNs(START);
     private final InProcessExchange exchange = new InProcessExchange(() -> this.nowNs);
     private int epoch;
 
-    FolderVenue(Path path, Path... prices) throws IOException {
+    public FolderVenue(Path path, Path... prices) throws IOException {
         this(path, choices(NewVenue.Hours.always(ZoneOffset.UTC), prices));
     }
 

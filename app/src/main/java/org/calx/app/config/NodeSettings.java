@@ -28,7 +28,9 @@ public record NodeSettings(ClusterNodeConfig node, HostPort ops) {
             "startup-timeout",
             "event-term-length",
             "keep-snapshots",
-            "keep-events");
+            "keep-events",
+            "keep-days");
+    private static final int MAX_DAYS = 36_500;
     private static final Duration LEAST_HEARTBEAT_TIMEOUT = Duration.ofMillis(100);
     private static final Duration MOST_HEARTBEAT_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration MOST_STARTUP_TIMEOUT = Duration.ofHours(1);
@@ -54,7 +56,17 @@ public record NodeSettings(ClusterNodeConfig node, HostPort ops) {
                         "startup-timeout", Duration.ZERO, MOST_STARTUP_TIMEOUT, ClusterNodeConfig.STARTUP_PATIENCE))
                 .withEventTermLength(termLength(config))
                 .withRetention(retention(config));
+        minAge(config);
         return new NodeSettings(node, config.address("ops"));
+    }
+
+    /** For how long a file's node keeps the log and the events at least, when it prunes by itself. */
+    public static Duration minAge(Path file) {
+        return minAge(ConfigFile.read(file, KEYS));
+    }
+
+    private static Duration minAge(ConfigFile config) {
+        return Duration.ofDays(config.whole("keep-days", 0, MAX_DAYS, 0));
     }
 
     private static int termLength(ConfigFile config) {

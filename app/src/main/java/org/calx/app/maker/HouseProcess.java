@@ -28,7 +28,7 @@ final class HouseProcess {
     static void run(ServiceProcess process, MakerFile config, HouseTerms terms) {
         try (ClusterConnection connection =
                         ClusterConnection.open(config.members(), config.host(), config.idle(), process::isStopping);
-                ExchangeClient client = connection.client(config.sender(), null, connection.firstEvent() - 1)) {
+                ExchangeClient client = connection.client(config.sender(), null, RecentImage.after(connection))) {
             VenueMirror venue = new VenueMirror(Detail.ORDERS);
             client.addReader(venue);
             HouseQuoter quoter = new HouseQuoter(client, venue, terms, System.out::println);

@@ -95,9 +95,7 @@ public final class StatementCommand implements Callable<Integer> {
         if (form.json || !account.matches("\\d{1,9}")) {
             throw new UserError(ExitCode.CONFLICT, "while the venue runs, give the account's number and no --json");
         }
-        Path file = venue.statements()
-                .resolve(LocalDate.ofEpochDay(day()).toString())
-                .resolve(account + (form.csv ? ".csv" : form.chinese ? ".zh.txt" : ".txt"));
+        Path file = file(venue);
         try {
             return Files.readString(file);
         } catch (IOException e) {
@@ -108,13 +106,26 @@ public final class StatementCommand implements Callable<Integer> {
         }
     }
 
+    private boolean isWritten(VenueFolder venue) {
+        return !form.json && account.matches("\\d{1,9}") && Files.exists(file(venue));
+    }
+
+    private Path file(VenueFolder venue) {
+        return venue.statements()
+                .resolve(LocalDate.ofEpochDay(day()).toString())
+                .resolve(account + (form.csv ? ".csv" : form.chinese ? ".zh.txt" : ".txt"));
+    }
+
     private String read(CustomerNames names) {
         int day = day();
         try (StoppedNode node = StoppedNodes.open(folder)) {
             StatementReader reader =
                     new StatementReader(account.matches("\\d{1,9}") ? account : names.idOf(account), day);
             node.tellHistory(reader.firstDay(), reader);
-            return text(reader);
+            // A pruned log lacks the date or a part of its month, which the day runner had.
+            return !reader.knowsMonth() && isWritten(new VenueFolder(folder))
+                    ? written(new VenueFolder(folder))
+                    : text(reader);
         } catch (StatementException e) {
             throw new UserError(ExitCode.NOT_FOUND, e.getMessage(), e);
         } catch (DamagedFileException e) {

@@ -39,6 +39,14 @@ public final class BackupCommand implements Callable<Integer> {
             description = "Encrypt it for this public key, from calx backup key. Repeat it for several.")
     private List<String> recipients = List.of();
 
+    /** For the schedule. */
+    @Option(names = "--pieces", hidden = true)
+    private Path pieces;
+
+    /** For {@code calx upgrade}. */
+    @Option(names = "--link-cold", hidden = true)
+    private boolean linksCold;
+
     @Override
     public Integer call() {
         if (path == null || out == null) {
@@ -49,10 +57,20 @@ public final class BackupCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new UserError(ExitCode.USAGE, "--recipient is not a public key: " + e.getMessage(), e);
         }
-        Manifest manifest = Backup.write(VenueFolder.of(path), out, recipients);
+        Manifest manifest = write(VenueFolder.of(path));
         System.out.println("wrote " + out + ": " + summary(manifest));
         warnOfFilesLeftOut(path);
         return ExitCode.OK;
+    }
+
+    private Manifest write(VenueFolder folder) {
+        if (pieces != null && recipients.isEmpty() || linksCold && !recipients.isEmpty()) {
+            throw new UserError(ExitCode.USAGE, "--pieces needs --recipient, and --link-cold takes none");
+        }
+        if (pieces != null) {
+            return Backup.writeIncremental(folder, out, recipients, pieces);
+        }
+        return linksCold ? Backup.writeLinked(folder, out) : Backup.write(folder, out, recipients);
     }
 
     static void warnOfFilesLeftOut(Path venue) {

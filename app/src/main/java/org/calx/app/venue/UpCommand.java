@@ -19,6 +19,7 @@ import org.calx.venue.LocalVenue;
 import org.calx.venue.SiteStart;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.BackupSchedule;
+import org.calx.venue.internal.ColdMover;
 import org.calx.venue.internal.Release;
 import org.calx.venue.internal.upgrade.Handover;
 import org.calx.venue.internal.upgrade.Launch;
@@ -142,7 +143,7 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    /** @return what stops the scheduled backups */
+    /** @return what stops the scheduled backups and the moving of cold files */
     private Runnable announce(VenueFolder folder, LocalVenue venue) {
         Release.noteRunning(folder);
         if (isUpgrade) {
@@ -151,11 +152,15 @@ public final class UpCommand implements Callable<Integer> {
             isUpgrade = false;
         }
         Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);
+        Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
         venue.urls().forEach(url -> System.out.println("listening " + url));
         if (noGateway) {
             System.out.println("running without a gateway; stop it and run calx up again to let customers in");
         }
-        return stopBackups;
+        return () -> {
+            stopMoving.run();
+            stopBackups.run();
+        };
     }
 
     private static Optional<List<String>> awaitEndOrHandover(VenueFolder folder, LocalVenue venue) {

@@ -64,7 +64,7 @@ final class ConfinedVenue implements AutoCloseable {
     String start() throws IOException {
         InProcessVenue.open(folder).close();
         Files.writeString(folder.resolve("venue.conf"), "runtime.processes = separate\n", StandardOpenOption.APPEND);
-        for (String written : List.of("statements", "export")) {
+        for (String written : List.of("statements", "export", "cold/records", "cold/supervision")) {
             Files.createDirectories(folder.resolve(written));
         }
         String url = null;
@@ -165,6 +165,7 @@ final class ConfinedVenue implements AutoCloseable {
                         in("", folders),
                         in("run", "(" + part.name() + "|calendar|day-end|pruning)\\.conf"),
                         part.kind() == Admin.GATEWAY ? List.<Path>of() : in("keys", "(service-)?" + name + "\\..*"),
+                        in("cold", name),
                         in("services", name))
                 .flatMap(List::stream)
                 .toList();

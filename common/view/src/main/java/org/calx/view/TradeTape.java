@@ -47,6 +47,11 @@ public final class TradeTape {
         }
     }
 
+    /** Numbers the next trades as if it had been told this many, for a view that began at a state image. */
+    public void continueAfter(long trades) {
+        count = trades;
+    }
+
     /** Number that the next trade gets. */
     long nextNumber() {
         return count + 1;

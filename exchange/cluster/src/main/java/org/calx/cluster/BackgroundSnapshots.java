@@ -69,13 +69,21 @@ final class BackgroundSnapshots implements AutoCloseable {
         return cycles.get();
     }
 
-    /** Whether the newest snapshot is so large that the next should be made here. */
-    boolean areNeeded() {
+    /** The place and size of the newest snapshot; both 0 if there is none. */
+    record Newest(long logPosition, long bytes) {
+        /** Whether the next should be made in the background. */
+        boolean isLarge() {
+            return bytes >= LARGE_BYTES;
+        }
+    }
+
+    Newest newest() {
         try (AeronArchive archive = LocalArchive.connect(folder)) {
-            List<StoredSnapshot> snapshots =
-                    StoredLog.read(folder.cluster(), archive).snapshots();
-            return !snapshots.isEmpty()
-                    && archive.getStopPosition(snapshots.getFirst().recordingId()) >= LARGE_BYTES;
+            return StoredLog.read(folder.cluster(), archive).snapshots().stream()
+                    .findFirst()
+                    .map(snapshot ->
+                            new Newest(snapshot.logPosition(), archive.getStopPosition(snapshot.recordingId())))
+                    .orElse(new Newest(0, 0));
         }
     }
 

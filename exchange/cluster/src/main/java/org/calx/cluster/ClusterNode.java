@@ -100,7 +100,7 @@ public final class ClusterNode implements AutoCloseable {
             if (config.members().size() <= 1 && node.exchange != null) {
                 node.stall.start(node::checkProgress);
             }
-            node.snapshotTimer = SnapshotTimer.start(node, config, node.room, node.background);
+            node.snapshotTimer = new SnapshotTimer(node, config, node.background).start(node.room);
             return node;
         } catch (RuntimeException e) {
             node.closeNow();
@@ -180,16 +180,21 @@ public final class ClusterNode implements AutoCloseable {
      *
      * @throws IllegalStateException if the member has not started, or is stopping
      */
-    public synchronized PruneReport prune(Retention retention) {
+    public PruneReport prune(Retention retention) {
+        return prune(retention, Duration.ZERO);
+    }
+
+    /** Makes the node keep the log and the events of this long when it prunes by itself. */
+    public void keepAtLeast(Duration age) {
+        snapshotTimer.setMinAge(age);
+    }
+
+    synchronized PruneReport prune(Retention retention, Duration minAge) {
         if (!started || closing.get() || failure.get() != null) {
             throw new IllegalStateException("a node cannot be pruned while it starts or stops");
         }
-        long retainedAfter = exchange.checkpoint().retainedAfter();
-        try (AeronArchive archive = LocalArchive.connect(folder)) {
-            MemberLogs others = new MemberLogs(config, archive.context().aeron());
-            return new Pruning(archive, retention, retainedAfter)
-                    .run(StoredLog.read(folder.cluster(), archive), others);
-        }
+        return Pruning.run(
+                folder, config, retention, minAge, exchange.checkpoint().retainedAfter());
     }
 
     /** What a backup copies. @throws IllegalStateException if the node is not ready */
@@ -302,7 +307,7 @@ public final class ClusterNode implements AutoCloseable {
     private void launch(ClusteredService clusteredService) {
         media = new MediaThread(folder, config, this::onError, idle).start();
         if (exchange != null) {
-            checkFiles();
+            RecoveryCheck.run(folder);
         }
         AeronContexts contexts = new AeronContexts(config, folder, idle, this::onError, this::fail);
         consensus = ConsensusModule.launch(contexts.consensus().clusterTimeConsumerSupplier(background::dutyCycle));
@@ -314,12 +319,6 @@ public final class ClusterNode implements AutoCloseable {
         if (stall.isLost(
                 new StallWatch.Progress(media.cycles(), background.cycles(), writtenBytes, exchange.logPosition()))) {
             fail(new IllegalStateException("it has been stuck for " + StallWatch.STOP_AFTER.toMinutes() + " minutes"));
-        }
-    }
-
-    private void checkFiles() {
-        try (AeronArchive archive = LocalArchive.connect(folder)) {
-            RecoveryCheck.run(archive, folder.cluster());
         }
     }
 

@@ -189,6 +189,16 @@ public final class LogCopy implements AutoCloseable {
         }
     }
 
+    /**
+     * Prunes the copy as a node would, but never beyond the replica.
+     *
+     * @param minAge what is younger stays; the next start needs a snapshot from before its stores' event
+     */
+    public PruneReport prune(Retention retention, Duration minAge) {
+        return new Pruning(archive, retention, replica.retainedAfter(), MinAge.of(config.directory(), minAge))
+                .run(StoredLog.read(folder.cluster(), archive), replica::position);
+    }
+
     /** The replica's last event. */
     public long lastEvent() {
         return replica.lastEvent();

@@ -2,11 +2,13 @@ package org.calx.cluster;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.calx.api.client.EventRecording;
 import org.calx.api.client.EventStream;
 import org.calx.api.client.EventsMissingException;
+import org.calx.cluster.internal.BackupMark;
 
 /**
  * Removes what a member no longer needs: old snapshots, the log before the oldest that stays, old events. The log stays as
@@ -17,13 +19,31 @@ final class Pruning {
     private final AeronArchive archive;
     private final Retention retention;
     private final long retainedAfter;
+    private final BackupMark backedUp;
+    private final MinAge minAge;
     private final List<String> kept = new ArrayList<>();
 
-    /** @param retainedAfter a sender needs the events after this number, {@link Long#MAX_VALUE} if none does */
-    Pruning(AeronArchive archive, Retention retention, long retainedAfter) {
+    Pruning(AeronArchive archive, Retention retention, long retainedAfter, MinAge minAge) {
         this.archive = archive;
         this.retention = retention;
         this.retainedAfter = retainedAfter;
+        this.minAge = minAge;
+        backedUp = BackupMark.read(minAge.nodeFolder());
+    }
+
+    /**
+     * Prunes a running node.
+     *
+     * @param minAge what is younger stays
+     * @param retainedAfter a sender needs the events after this number, {@link Long#MAX_VALUE} if none does
+     */
+    static PruneReport run(
+            NodeFolder folder, ClusterNodeConfig config, Retention retention, Duration minAge, long retainedAfter) {
+        try (AeronArchive archive = LocalArchive.connect(folder)) {
+            MemberLogs others = new MemberLogs(config, archive.context().aeron());
+            return new Pruning(archive, retention, retainedAfter, MinAge.of(config.directory(), minAge))
+                    .run(StoredLog.read(folder.cluster(), archive), others);
+        }
     }
 
     /**
@@ -39,13 +59,19 @@ final class Pruning {
         if (staying < retention.snapshots()) {
             kept.add("the log: only " + staying + " snapshots are there, " + retention.snapshots() + " are to be kept");
         } else {
-            List<StoredSnapshot> old =
-                    log.snapshots().subList(staying, log.snapshots().size());
-            old.forEach(this::remove);
-            snapshots = old.size();
-            logBytes = pruneLog(log, log.snapshots().get(staying - 1).logPosition(), others);
+            List<StoredSnapshot> left = minAge.kept(log.snapshots(), staying, this::writtenMs);
+            log.snapshots().stream()
+                    .filter(snapshot -> !left.contains(snapshot))
+                    .forEach(this::remove);
+            snapshots = log.snapshots().size() - left.size();
+            logBytes = pruneLog(log, left.getLast().logPosition(), others);
         }
         return new PruneReport(snapshots, logBytes, pruneEvents(), List.copyOf(kept));
+    }
+
+    private long writtenMs(StoredSnapshot snapshot) {
+        Recording recording = Recording.of(archive, snapshot.recordingId());
+        return minAge.writtenMs(recording, recording.startPosition());
     }
 
     private void remove(StoredSnapshot snapshot) {
@@ -54,7 +80,10 @@ final class Pruning {
     }
 
     private long pruneLog(StoredLog log, long snapshotPosition, OtherLogs others) {
-        long position = snapshotPosition;
+        long position = Math.min(snapshotPosition, backedUp.logPosition());
+        if (position < snapshotPosition) {
+            kept.add("the log: the last scheduled backup has it up to position " + position + " only");
+        }
         try {
             long theirs = others.leastPosition();
             if (theirs < position) {
@@ -74,27 +103,26 @@ final class Pruning {
             return 0;
         }
         long end = archive.getMaxRecordedPosition(events.recordingId());
-        long position = end - Math.min(end, retention.eventBytes());
-        return purge(
-                "the events",
-                Recording.of(archive, events.recordingId()),
-                Math.min(position, retainedPosition(events, position)));
+        Recording recording = Recording.of(archive, events.recordingId());
+        long position = minAge.firstRecent(recording, end - Math.min(end, retention.eventBytes()));
+        position = Math.min(position, neededPosition(events, "a sender", retainedAfter, position));
+        position = Math.min(position, neededPosition(events, "the next backup", backedUp.event(), position));
+        return purge("the events", recording, position);
     }
 
     /** From where the events are needed; what was removed before they were asked for keeps nothing. */
-    private long retainedPosition(EventRecording events, long otherwise) {
-        if (retainedAfter == Long.MAX_VALUE) {
+    private long neededPosition(EventRecording events, String reader, long after, long otherwise) {
+        if (after == Long.MAX_VALUE || otherwise <= events.startPosition()) {
             return otherwise;
         }
         try {
-            long position =
-                    events.positionOf(retainedAfter + 1, archive, EventStream.REPLAY_CHANNEL, Thread::onSpinWait);
+            long position = events.positionOf(after + 1, archive, EventStream.REPLAY_CHANNEL, Thread::onSpinWait);
             if (position < otherwise) {
-                kept.add("the events: a sender needs those after " + retainedAfter);
+                kept.add("the events: " + reader + " needs those after " + after);
             }
             return position;
         } catch (EventsMissingException e) {
-            kept.add("the events: a sender needs those after " + retainedAfter + ", and " + e.getMessage());
+            kept.add("the events: " + reader + " needs those after " + after + ", and " + e.getMessage());
             return events.startPosition();
         }
     }

@@ -55,11 +55,6 @@ record Recording(long recordingId, long startPosition, long stopPosition, int te
         return "archive/" + recordingId + "-" + segmentBase(position) + ".rec";
     }
 
-    /** Whether an archive has the recording of this id; one that was purged it has not. */
-    static boolean exists(AeronArchive archive, long recordingId) {
-        return archive.listRecording(recordingId, ArchiveEntry.to(entry -> {})) > 0;
-    }
-
     /**
      * Reads all messages from a position to the end.
      *

@@ -1,6 +1,7 @@
 package org.calx.cluster;
 
 import io.aeron.archive.client.AeronArchive;
+import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import java.io.File;
 
@@ -24,9 +25,11 @@ final class RecoveryCheck {
     }
 
     /** Checks the files of a node. @throws IllegalStateException if it cannot start from them */
-    static void run(AeronArchive archive, File clusterFolder) {
-        if (new File(clusterFolder, RecordingLog.RECORDING_LOG_FILE_NAME).isFile()) {
-            new RecoveryCheck(archive, clusterFolder).check();
+    static void run(NodeFolder folder) {
+        try (AeronArchive archive = LocalArchive.connect(folder)) {
+            if (new File(folder.cluster(), RecordingLog.RECORDING_LOG_FILE_NAME).isFile()) {
+                new RecoveryCheck(archive, folder.cluster()).check();
+            }
         }
     }
 
@@ -48,7 +51,7 @@ final class RecoveryCheck {
         } catch (DamagedFileException e) {
             throw new IllegalStateException(e.getMessage() + REMEDY, e);
         }
-        forget(damaged, damaged == log.snapshots().size());
+        forgetAfter(damaged == log.snapshots().size() ? -1 : from);
         if (damaged > 0) {
             LOGGER.log(System.Logger.Level.WARNING, "the log is replayed from position {0}", Long.toString(from));
         }
@@ -67,13 +70,13 @@ final class RecoveryCheck {
         }
     }
 
-    /** Forgets the newest snapshots; if none is left, those too that were purged and that Aeron would take next. */
-    private void forget(int snapshots, boolean all) {
+    /** Forgets the snapshots after a position of the log, also those that were purged and that Aeron would take next. */
+    private void forgetAfter(long position) {
         try (RecordingLog log = new RecordingLog(clusterFolder, false)) {
-            int forgotten = 0;
-            while ((all || forgotten < snapshots) && log.invalidateLatestSnapshot()) {
-                forgotten++;
-            }
+            RecordingLog.Entry latest;
+            do {
+                latest = log.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID);
+            } while (latest != null && latest.logPosition > position && log.invalidateLatestSnapshot());
         }
     }
 }

@@ -102,6 +102,11 @@ final class Replica {
         return isSuspended;
     }
 
+    /** A sender needs the events after this number; {@link Long#MAX_VALUE} if none does. */
+    long retainedAfter() {
+        return exchange.retainedAfter();
+    }
+
     long lastEvent() {
         return exchange.lastEventSequence();
     }

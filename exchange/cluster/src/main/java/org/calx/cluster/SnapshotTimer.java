@@ -5,36 +5,49 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Takes a snapshot again and again while the node leads, or in the background on every node of a large venue, and prunes after each time; between them it looks at the disk. */
+/**
+ * Takes a snapshot after each interval, or sooner if the log has grown much, and then prunes; between them it looks at the disk. The leader
+ * orders the snapshot, or every node of a large venue makes its own in the background.
+ */
 final class SnapshotTimer implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger("org.calx.cluster");
 
     private static final long DISK_CHECK_SECONDS = 10;
+    private static final long CHECK_MS = 2_000;
 
-    private final ScheduledExecutorService executor;
+    /** Some 150,000 orders, which a start replays in about two seconds. */
+    private static final long MIN_LOG_BYTES = 32 << 20;
 
-    private SnapshotTimer(ScheduledExecutorService executor) {
-        this.executor = executor;
+    /** A large venue takes snapshots less often, so that they cost a small part of what the log does. */
+    private static final long LOG_BYTES_PER_SNAPSHOT_BYTE = 32;
+
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("calx-snapshots").daemon().factory());
+    private final ClusterNode node;
+    private final ClusterNodeConfig config;
+    private final BackgroundSnapshots background;
+    private volatile Duration minAge = Duration.ZERO;
+    private long lastNs = System.nanoTime();
+    private long dueLogPosition;
+
+    SnapshotTimer(ClusterNode node, ClusterNodeConfig config, BackgroundSnapshots background) {
+        this.node = node;
+        this.config = config;
+        this.background = background;
     }
 
     /** Begins; there are no snapshots if their interval is zero. */
-    static SnapshotTimer start(
-            ClusterNode node, ClusterNodeConfig config, DiskRoom room, BackgroundSnapshots background) {
-        Duration interval = config.snapshotInterval();
-        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, "calx-snapshots");
-            thread.setDaemon(true);
-            return thread;
-        });
+    SnapshotTimer start(DiskRoom room) {
         executor.scheduleWithFixedDelay(room::check, 0, DISK_CHECK_SECONDS, TimeUnit.SECONDS);
-        if (!interval.isZero()) {
-            executor.scheduleWithFixedDelay(
-                    () -> run(node, config.retention(), background),
-                    interval.toMillis(),
-                    interval.toMillis(),
-                    TimeUnit.MILLISECONDS);
+        if (!config.snapshotInterval().isZero()) {
+            long everyMs = Math.clamp(config.snapshotInterval().toMillis(), 1, CHECK_MS);
+            executor.scheduleWithFixedDelay(this::check, everyMs, everyMs, TimeUnit.MILLISECONDS);
         }
-        return new SnapshotTimer(executor);
+        return this;
+    }
+
+    void setMinAge(Duration age) {
+        minAge = age;
     }
 
     @Override
@@ -42,22 +55,43 @@ final class SnapshotTimer implements AutoCloseable {
         executor.shutdownNow();
     }
 
-    private static void run(ClusterNode node, Retention retention, BackgroundSnapshots background) {
+    private void check() {
         try {
-            if (!background.areNeeded() || !tryInBackground(node)) {
-                node.takeSnapshot();
+            MemberStatus status = node.status();
+            boolean isTime =
+                    System.nanoTime() - lastNs >= config.snapshotInterval().toNanos();
+            if (dueLogPosition == 0) {
+                // Counted from the last snapshot, so that a node which is killed often still takes one.
+                dueLogPosition = background.newest().logPosition() + MIN_LOG_BYTES;
             }
-            if (!retention.isEverything()) {
-                PruneReport report = node.prune(retention);
-                LOGGER.log(System.Logger.Level.INFO, "pruned: {0}", report);
+            if (isTime || status.ready() && status.commitPosition() >= dueLogPosition) {
+                run(status.commitPosition(), isTime);
             }
         } catch (RuntimeException e) {
             LOGGER.log(System.Logger.Level.WARNING, "snapshot or pruning failed", e);
         }
     }
 
+    private void run(long logPosition, boolean isTime) {
+        dueLogPosition = logPosition + MIN_LOG_BYTES;
+        lastNs = isTime ? System.nanoTime() : lastNs;
+        BackgroundSnapshots.Newest newest = background.newest();
+        long largeDuePosition = newest.logPosition() + LOG_BYTES_PER_SNAPSHOT_BYTE * newest.bytes();
+        if (!isTime && newest.isLarge() && logPosition < largeDuePosition) {
+            dueLogPosition = largeDuePosition;
+            return;
+        }
+        if (!newest.isLarge() || !tryInBackground()) {
+            node.takeSnapshot();
+        }
+        lastNs = System.nanoTime();
+        if (!config.retention().isEverything()) {
+            LOGGER.log(System.Logger.Level.INFO, "pruned: {0}", node.prune(config.retention(), minAge));
+        }
+    }
+
     /** @return false if it failed: a pause is then better than a log that grows for ever */
-    private static boolean tryInBackground(ClusterNode node) {
+    private boolean tryInBackground() {
         try {
             node.takeBackgroundSnapshot();
             return true;

@@ -5,7 +5,12 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import java.io.File;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.calx.api.client.ArchiveEntry;
 
 /**
  * The commands in a node's log and where its snapshots are, read from the files without taking part in the cluster.
@@ -23,11 +28,14 @@ record StoredLog(long recordingId, List<StoredSnapshot> snapshots) {
      */
     static StoredLog read(File clusterFolder, AeronArchive archive) {
         StoredLog log = read(clusterFolder);
+        // The folder names every snapshot that there ever was, so the archive is asked only once.
+        Set<Long> existing = new HashSet<>();
+        archive.listRecordings(0, Integer.MAX_VALUE, ArchiveEntry.to(entry -> existing.add(entry.recordingId())));
         return new StoredLog(
                 log.recordingId,
                 log.snapshots.stream()
-                        .filter(snapshot -> Recording.exists(archive, snapshot.recordingId()))
-                        .filter(snapshot -> Recording.exists(archive, snapshot.consensusRecordingId()))
+                        .filter(snapshot -> existing.contains(snapshot.recordingId()))
+                        .filter(snapshot -> existing.contains(snapshot.consensusRecordingId()))
                         .toList());
     }
 
@@ -42,18 +50,18 @@ record StoredLog(long recordingId, List<StoredSnapshot> snapshots) {
     }
 
     private static List<StoredSnapshot> snapshots(List<RecordingLog.Entry> entries) {
+        Map<Long, List<RecordingLog.Entry>> ofExchange = entries.stream()
+                .filter(entry -> isSnapshot(entry, EXCHANGE_SERVICE))
+                .collect(Collectors.groupingBy(entry -> entry.logPosition));
         List<StoredSnapshot> found = new ArrayList<>();
         for (RecordingLog.Entry consensus : entries) {
             if (isSnapshot(consensus, ConsensusModule.Configuration.SERVICE_ID)) {
-                for (RecordingLog.Entry exchange : entries) {
-                    if (isSnapshot(exchange, EXCHANGE_SERVICE) && exchange.logPosition == consensus.logPosition) {
-                        found.addFirst(
-                                new StoredSnapshot(exchange.recordingId, consensus.recordingId, exchange.logPosition));
-                    }
+                for (RecordingLog.Entry exchange : ofExchange.getOrDefault(consensus.logPosition, List.of())) {
+                    found.add(new StoredSnapshot(exchange.recordingId, consensus.recordingId, exchange.logPosition));
                 }
             }
         }
-        return List.copyOf(found);
+        return List.copyOf(found.reversed());
     }
 
     private static boolean isSnapshot(RecordingLog.Entry entry, int serviceId) {

@@ -8,6 +8,7 @@ import io.aeron.cluster.RecordingLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -163,6 +164,50 @@ class LogCopyTest {
         promote(early, cut, _ -> false);
         assertThat(newestSnapshot(early)).isLessThan(newestSnapshot(data));
         assertOpens(early, cut);
+    }
+
+    @Test
+    @Tag("long")
+    void aPrunedCopyGoesOnAndItsNodeStarts() throws IOException {
+        List<MemberAddress> members = List.of(new MemberAddress("localhost", ThreeMembers.freePort()));
+        Path data = folder.resolve("primary");
+        ClusterNodeConfig config = ClusterNodeConfig.single(data)
+                .withMembers(0, members)
+                .withIdle(IdleMode.SPARING)
+                .withStorage(new StorageLengths(1 << 16, 1 << 16, 1 << 16));
+        ClusterNode first = keep(ClusterNode.start(config));
+        open(members);
+        first.close();
+        copy(data, standby);
+        ClusterNode node = keep(ClusterNode.start(config));
+        try (LogCopy copy = follow(members)) {
+            day.trade(1_500);
+            advance(copy, () -> copy.lastEvent() == tape.lastSequence());
+            assertThat(node.takeSnapshot()).isTrue();
+            day.trade(10);
+            await(() -> hasSnapshot(standby) && newestSnapshot(standby) == newestSnapshot(data));
+            advance(copy, () -> copy.lastEvent() == tape.lastSequence());
+
+            PruneReport report = copy.prune(new Retention(1, 0), Duration.ZERO);
+
+            assertThat(report.eventBytes()).isPositive();
+            day.trade(10);
+            advance(copy, () -> copy.lastEvent() == tape.lastSequence());
+        }
+        try (LogCopy copy = follow(members)) {
+            day.trade(10);
+            advance(copy, () -> copy.lastEvent() == tape.lastSequence());
+        }
+        assertThat(promote(standby, tape.lastSequence(), _ -> true).digest())
+                .isEqualTo(node.state().stateDigest());
+        try (ClusterNode promoted =
+                ClusterNode.start(ClusterNodeConfig.single(standby).withIdle(IdleMode.SPARING))) {
+            assertThat(promoted.state().lastEventSequence()).isEqualTo(tape.lastSequence());
+        }
+    }
+
+    private static boolean hasSnapshot(Path data) {
+        return !StoredLog.read(data.resolve("cluster").toFile()).snapshots().isEmpty();
     }
 
     /** Its log position. */

@@ -16,6 +16,7 @@ import org.calx.api.client.EventFeed;
 import org.calx.api.client.EventsMissingException;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.cluster.internal.BackupMark;
 import org.calx.model.ProtocolVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -81,6 +82,34 @@ class PruningTest {
             assertThat(report.logBytes()).isZero();
             assertThat(report.kept()).anyMatch(line -> line.contains("only 0 snapshots are there"));
             tape.readTo(slow, node.state().lastEventSequence());
+        }
+    }
+
+    @Test
+    void whatIsRecentOrInNoBackupStays() throws IOException {
+        try (ClusterNode node = ClusterNode.start(config());
+                ExchangeClient client = AeronExchangeClient.connect(node.endpoint(), 1, 1, 0)) {
+            TradingDay day = new TradingDay(client, 1);
+            day.open();
+            day.trade(600);
+            BackupMark backedUp =
+                    new BackupMark(node.status().commitPosition(), node.state().lastEventSequence());
+            day.trade(900);
+            assertThat(node.takeSnapshot()).isTrue();
+            Retention tight = new Retention(1, 0);
+
+            BackupMark.require(folder);
+            assertThat(node.prune(tight)).extracting("logBytes", "eventBytes").containsOnly(0L);
+            backedUp.write(folder);
+            assertThat(node.prune(tight, Duration.ofDays(1)).eventBytes()).isZero();
+            assertThat(node.prune(tight).eventBytes()).isPositive();
+            try (EventFeed feed = AeronExchangeClient.feed(node.endpoint(), backedUp.event())) {
+                new EventTape(backedUp.event()).readTo(feed, node.state().lastEventSequence());
+            }
+            BackupMark.remove(folder);
+            PruneReport rest = node.prune(tight);
+            assertThat(rest.logBytes()).isPositive();
+            assertThat(rest.eventBytes()).isPositive();
         }
     }
 

@@ -46,9 +46,10 @@ final class Activity {
                 (SELECT MIN(event_sequence) FROM service_payments WHERE event_sequence >= m.event_sequence)
             WHERE m.account_id = ? AND m.event_sequence < ? ORDER BY m.event_sequence DESC LIMIT ?""";
 
-    private static final String CASH_TYPES =
-            "('deposit', 'withdrawal', 'transfer', 'interest', 'collateral', 'default_fund')";
+    private static final List<String> CASH_TYPES =
+            List.of("deposit", "withdrawal", "transfer", "interest", "collateral", "default_fund");
 
+    private final Tiers tiers;
     private final Map<Long, String> servicesBySender = new HashMap<>();
     private final Map<String, AccountQuestions> peers;
 
@@ -135,7 +136,8 @@ final class Activity {
     private record Row(ActivityItem item, HeldCashMove move) {}
 
     /** @throws org.calx.app.UserError naming the key that is wrong */
-    Activity(ConfigFile config, int senderId) {
+    Activity(ConfigFile config, int senderId, Tiers tiers) {
+        this.tiers = tiers;
         PAYERS.stream()
                 .filter(name -> config.has(name + "-sender"))
                 .forEach(name ->
@@ -196,38 +198,57 @@ final class Activity {
                         : Optional.empty());
     }
 
-    private static List<Row> transactions(Transaction sql, int accountId, GetActivity query, long belowId) {
+    private List<Row> transactions(Transaction sql, int accountId, GetActivity query, long belowId) {
         if (query.group().orElse(null) == ActivityGroup.SERVICES) {
             return List.of();
         }
-        String types = query.group()
-                .map(group -> " AND type " + (group == ActivityGroup.CASH ? "IN " : "NOT IN ") + CASH_TYPES)
-                .orElse("");
-        return sql.query(
-                "SELECT * FROM transactions t WHERE account_id = ? AND event_sequence < ?" + types
-                        + " AND NOT EXISTS (SELECT 1 FROM hold_moves m WHERE m.account_id = t.account_id"
-                        + " AND m.event_sequence = t.event_sequence) ORDER BY event_sequence DESC LIMIT ?",
-                Activity::transaction,
-                accountId,
-                belowId,
-                query.count() + 1);
+        Select select = tiers.select(Tables.TRANSACTIONS, PackedTable.SEQUENCE)
+                .equal("account_id", (long) accountId)
+                .atMost(PackedTable.SEQUENCE, belowId - 1);
+        int type = Tables.TRANSACTIONS.index("type");
+        query.group()
+                .map(group -> group == ActivityGroup.CASH)
+                .ifPresent(isCash -> select.where(
+                        row -> CASH_TYPES.contains(row[type]) == isCash,
+                        "type " + (isCash ? "IN" : "NOT IN") + " ('" + String.join("', '", CASH_TYPES) + "')"));
+        // A trade's line is never a service's, which saves most look-ups.
+        select.where(
+                row -> "trade".equals(row[type]) || !isMove(sql, accountId, PackedTable.TRANSACTIONS.sequence(row)),
+                "NOT EXISTS (SELECT 1 FROM hold_moves m WHERE m.account_id = t.account_id AND m.event_sequence = t.event_sequence)");
+        return select.rows(sql, false, query.count() + 1, 0).stream()
+                .map(Activity::transaction)
+                .toList();
     }
 
-    private static Row transaction(ResultSet row) throws SQLException {
-        long id = row.getLong("event_sequence");
-        long tradeId = row.getLong("trade_id");
-        long lots = row.getLong("amount") * (row.getString("side").matches(".*sell|short") ? -1 : 1);
-        BigDecimal price = new Money(row.getLong("price_micros")).decimal();
-        Optional<String> instrument = Optional.ofNullable(row.getString("instrument_name"));
-        boolean hasSide = !"-".equals(row.getString("side"));
+    private static boolean isMove(Transaction sql, int accountId, long sequence) {
+        return sql.number("SELECT 1 FROM hold_moves WHERE account_id = ? AND event_sequence = ?", accountId, sequence)
+                == 1;
+    }
+
+    /** A transaction's cell; 0 if it is null. */
+    private static long number(Object[] cells, String column) {
+        return Tables.TRANSACTIONS.cell(cells, column) instanceof Long value ? value : 0;
+    }
+
+    private static String text(Object[] cells, String column) {
+        return (String) Tables.TRANSACTIONS.cell(cells, column);
+    }
+
+    private static Row transaction(Object[] row) {
+        long id = number(row, "event_sequence");
+        long tradeId = number(row, "trade_id");
+        long lots = number(row, "amount") * (text(row, "side").matches(".*sell|short") ? -1 : 1);
+        BigDecimal price = new Money(number(row, "price_micros")).decimal();
+        Optional<String> instrument = Optional.ofNullable(text(row, "instrument_name"));
+        boolean hasSide = !"-".equals(text(row, "side"));
         ActivityItem item = new ActivityItem(
                 id,
-                row.getLong("timestamp_ms"),
-                row.getString("type"),
-                row.getString("currency"),
-                new Money(row.getLong("change_micros")).decimal(),
+                number(row, "timestamp_ms"),
+                text(row, "type"),
+                text(row, "currency"),
+                new Money(number(row, "change_micros")).decimal(),
                 BigDecimal.ZERO,
-                new Money(row.getLong("commission_micros")).decimal(),
+                new Money(number(row, "commission_micros")).decimal(),
                 instrument,
                 instrument.filter(_ -> hasSide).map(_ -> lots),
                 instrument.map(_ -> price),

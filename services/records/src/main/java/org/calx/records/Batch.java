@@ -11,8 +11,33 @@ final class Batch {
     private SequencedMap<String, List<Object[]>> rows = new LinkedHashMap<>();
     private int size;
 
+    /** Null if all rows go to SQL. */
+    private final Packer packer;
+
+    Batch(Packer packer) {
+        this.packer = packer;
+    }
+
+    boolean packs() {
+        return packer != null;
+    }
+
     int size() {
-        return size;
+        return size + (packs() ? packer.waitingRows() : 0);
+    }
+
+    /** Adds a row that is final. */
+    void add(PackedTable table, Object... cells) {
+        if (canPack(table.sequence(cells))) {
+            packer.add(table, cells);
+        } else {
+            add(table.insert(), cells);
+        }
+    }
+
+    /** Whether a final row of this event would be packed. */
+    boolean canPack(long sequence) {
+        return packs() && packer.accepts(sequence);
     }
 
     void add(String sql, Object... cells) {
@@ -21,6 +46,10 @@ final class Batch {
     }
 
     void flushInBackground(Transaction transaction) {
+        if (packs()) {
+            flush(transaction);
+            return;
+        }
         transaction.batchInBackground(rows);
         rows = new LinkedHashMap<>();
         size = 0;
@@ -30,5 +59,8 @@ final class Batch {
         rows.forEach(transaction::batch);
         rows.clear();
         size = 0;
+        if (packs()) {
+            packer.flush(transaction);
+        }
     }
 }

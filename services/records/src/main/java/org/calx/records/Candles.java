@@ -64,15 +64,19 @@ final class Candles {
     }
 
     /** Builds the candles that hold a corrected trade again, each from the next finer ones. */
-    static void rebuild(Transaction transaction, String instrument, long timestampMs) {
+    static void rebuild(Transaction transaction, Tiers tiers, String instrument, long timestampMs) {
         long minuteMs = start(timestampMs, 1);
-        List<Bar> parts = transaction.query(
-                "SELECT price_micros, amount FROM trades WHERE instrument_name = ? AND busted = 0"
-                        + " AND event_sequence >= ? AND event_sequence < ? ORDER BY event_sequence",
-                row -> Bar.of(minuteMs, row.getLong(1), row.getLong(2)),
-                instrument,
-                Minutes.firstFrom(transaction, minuteMs),
-                Minutes.firstFrom(transaction, minuteMs + MINUTE_MS));
+        int price = Tables.TRADES.index("price_micros");
+        int amount = Tables.TRADES.index("amount");
+        List<Bar> parts = TradeRows.standing(tiers.select(Tables.TRADES))
+                .equal("instrument_name", instrument)
+                .atLeast(PackedTable.SEQUENCE, Minutes.firstFrom(transaction, minuteMs))
+                .atMost(PackedTable.SEQUENCE, Minutes.firstFrom(transaction, minuteMs + MINUTE_MS) - 1)
+                .stream(transaction)
+                .map(trade -> Bar.of(minuteMs, (Long) trade[price], (Long) trade[amount]))
+                .reduce(Bar::then)
+                .stream()
+                .toList();
         for (int i = 0; i < STORED_MINUTES.length; i++) {
             Key key = new Key(instrument, STORED_MINUTES[i], start(timestampMs, STORED_MINUTES[i]));
             if (i > 0) {

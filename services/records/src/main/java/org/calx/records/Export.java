@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,7 +20,7 @@ import org.calx.service.store.Transaction;
  */
 final class Export {
     private static final long DAY_MS = 86_400_000;
-    private static final int ROWS_AT_ONCE = 10_000;
+    private static final int ROWS_AT_ONCE = 40_000;
 
     /** A trade can be corrected for a day, which changes these tables of the day before. */
     private static final List<Table> CORRECTABLE = List.of(Tables.TRADES, Tables.FILLS, Tables.ORDERS);
@@ -32,9 +33,11 @@ final class Export {
 
     private final Path folder;
     private final Reader store;
+    private final Tiers tiers;
     private final ServicePayments payments;
 
-    Export(Path folder, Reader store, ServicePayments payments) {
+    Export(Path folder, Reader store, Tiers tiers, ServicePayments payments) {
+        this.tiers = tiers;
         this.payments = payments;
         this.folder = folder;
         this.store = store;
@@ -57,7 +60,7 @@ final class Export {
             }
             if (next.isPresent() && !Files.exists(mark)) {
                 write(day.get(), Tables.EXPORTED);
-                if (!rows(select(Tables.TRANSACTIONS, day.get()).where("type = 'correction'"))
+                if (!rows(select(Tables.TRANSACTIONS, day.get()).equal("type", "correction"))
                         .isEmpty()) {
                     write(day.get() - 1, CORRECTABLE);
                 }
@@ -103,7 +106,7 @@ final class Export {
             try (TableWriter writer = TableWriter.create(begun, columns(table))) {
                 for (; !rows.isEmpty(); rows = rows(select(table, day, select.position(rows.getLast())))) {
                     for (Object[] row : rows) {
-                        writer.row(row);
+                        writer.row(Arrays.copyOf(row, table.columns().size() + 1));
                     }
                 }
             }
@@ -113,7 +116,7 @@ final class Export {
     }
 
     private Select select(Table table, long day) {
-        return untilEndOf(table, day).where("event_sequence >= ?", firstEvent(day));
+        return untilEndOf(table, day).atLeast(PackedTable.SEQUENCE, firstEvent(day));
     }
 
     /** Without the day's first event as a second lower bound, which SQLite might prefer and then scan from for every page. */
@@ -123,8 +126,8 @@ final class Export {
     }
 
     private Select untilEndOf(Table table, long day) {
-        Select select = new Select(table, table.key()).where("event_sequence < ?", firstEvent(day + 1));
-        return table == Tables.ORDERS ? select.where("closed = 1") : select;
+        Select select = tiers.select(table).atMost(PackedTable.SEQUENCE, firstEvent(day + 1) - 1);
+        return table == Tables.ORDERS ? select.inSql(PackedTable.ORDERS.isFinal()) : select;
     }
 
     private long firstEvent(long day) {

@@ -1,8 +1,13 @@
 package org.calx.records;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.calx.model.Currency;
 import org.calx.service.Invoice;
@@ -15,13 +20,14 @@ import org.calx.service.method.Field;
 import org.calx.service.method.MethodSpec;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.StoreException;
+import org.calx.service.store.Transaction;
 
 /**
  * The data of the tax invoice for an account's exchange fees of a month of venue time.
  *
  * @param storedVenueMs the venue's time up to which the store has all fees
  */
-record FeeInvoices(ServiceRuntime runtime, Optional<Vat> vat, LongSupplier storedVenueMs) {
+record FeeInvoices(ServiceRuntime runtime, Tiers tiers, Optional<Vat> vat, LongSupplier storedVenueMs) {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
     record FeeInvoiceQuery(
@@ -63,23 +69,36 @@ record FeeInvoices(ServiceRuntime runtime, Optional<Vat> vat, LongSupplier store
                             caller.accountId(),
                             request,
                             Currency.valueOf(query.currency()),
-                            sql.query(
-                                    """
-SELECT type, SUM(commission_micros) FROM transactions
-WHERE account_id = ? AND currency = ? AND COALESCE(venue_ms, timestamp_ms) >= ? AND COALESCE(venue_ms, timestamp_ms) < ?
-GROUP BY type ORDER BY type DESC""",
-                                    row -> new Vat.Charged(
-                                            "Exchange fees: " + row.getString(1),
-                                            Optional.empty(),
-                                            Optional.empty(),
-                                            row.getLong(2)),
-                                    caller.accountId(),
-                                    query.currency(),
-                                    fromMs,
-                                    toMs),
+                            fees(sql, tiers, caller.accountId(), query.currency(), fromMs, toMs),
                             stored));
+        } catch (UncheckedIOException e) {
+            throw RecordsApi.unreadable(e);
         } catch (StoreException e) {
             throw ApiError.SERVICE_UNAVAILABLE.because("the store did not answer: " + e.getMessage());
         }
+    }
+
+    /** The sum of each type of transaction in a range of venue time, whose end is excluded. */
+    static List<Vat.Charged> fees(
+            Transaction sql, Tiers tiers, int accountId, String currency, long fromMs, long toMs) {
+        Map<String, Long> sums = new TreeMap<>(Comparator.reverseOrder());
+        sql.query("""
+                SELECT type, SUM(commission_micros) FROM transactions WHERE account_id = ? AND currency = ?
+                AND COALESCE(venue_ms, timestamp_ms) >= ? AND COALESCE(venue_ms, timestamp_ms) < ? GROUP BY type""", row -> Map.entry(row.getString(1), row.getLong(2)), accountId, currency, fromMs, toMs)
+                .forEach(sum -> sums.put(sum.getKey(), sum.getValue()));
+        int timestamp = Tables.TRANSACTIONS.index("timestamp_ms");
+        int type = Tables.TRANSACTIONS.index("type");
+        int fee = Tables.TRANSACTIONS.index("commission_micros");
+        tiers.select(Tables.TRANSACTIONS)
+                .equal("account_id", (long) accountId)
+                .equal("currency", currency)
+                .inSegments("s.max_fee_ms >= ? AND s.min_fee_ms < ?", fromMs, toMs)
+                .packedRows(sql, true)
+                .filter(row -> PackedTable.feeMs(row, timestamp) >= fromMs && PackedTable.feeMs(row, timestamp) < toMs)
+                .forEach(row -> sums.merge((String) row[type], (Long) row[fee], Math::addExact));
+        return sums.entrySet().stream()
+                .map(sum -> new Vat.Charged(
+                        "Exchange fees: " + sum.getKey(), Optional.empty(), Optional.empty(), sum.getValue()))
+                .toList();
     }
 }

@@ -1,14 +1,18 @@
 package org.calx.records;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.calx.gateway.history.HistoryPage;
 import org.calx.gateway.history.HistoryQuery;
 import org.calx.gateway.history.HistoryQuery.Subject;
 import org.calx.gateway.json.Json;
 import org.calx.service.method.ApiException;
 import org.calx.service.store.Transaction;
+import org.calx.support.internal.cold.ColdFiles;
 import tools.jackson.databind.JsonNode;
 
 /** Answers one {@link HistoryQuery} from the store. */
@@ -21,12 +25,14 @@ public final class History {
     private static final long MAX_MS = 1L << 60;
 
     private final Transaction transaction;
+    private final Tiers tiers;
     private final int account;
     private final HistoryQuery query;
     private final long fromMs;
     private final long toMs;
 
-    private History(Transaction transaction, int account, HistoryQuery query) {
+    private History(Transaction transaction, Tiers tiers, int account, HistoryQuery query) {
+        this.tiers = tiers;
         this.transaction = transaction;
         this.account = account;
         this.query = query;
@@ -35,19 +41,32 @@ public final class History {
     }
 
     /**
-     * Reads a page.
+     * Reads a page of a store that has no cold files.
      *
      * @param account whose history; 0 for the market's
      * @throws ApiException if the query is invalid or names an instrument that was never listed
      */
     public static HistoryPage page(Transaction transaction, int account, HistoryQuery query) {
+        return page(transaction, Tiers.WITHOUT_FILES, account, query);
+    }
+
+    /**
+     * The same for any store.
+     *
+     * @throws java.io.UncheckedIOException if a cold file is missing or damaged
+     */
+    public static HistoryPage page(Transaction transaction, ColdFiles files, int account, HistoryQuery query) {
+        return page(transaction, new Tiers(files), account, query);
+    }
+
+    static HistoryPage page(Transaction transaction, Tiers tiers, int account, HistoryQuery query) {
         for (Optional<String> text :
                 List.of(query.instrumentName(), query.currency(), query.kind(), query.query(), query.continuation())) {
             if (text.orElse("").indexOf(0) >= 0) {
                 throw RecordsApi.NOT_FOUND.because("no name has a NUL character");
             }
         }
-        return new History(transaction, account, query).page();
+        return new History(transaction, tiers, account, query).page();
     }
 
     private HistoryPage page() {
@@ -80,49 +99,56 @@ public final class History {
             case REJECTS -> inInstruments(timed(own(Tables.REJECTS, SEQUENCE)), INSTRUMENT);
             case TRANSACTIONS -> transactions();
             case SETTLEMENTS -> {
-                Select select = new Select(Tables.SETTLEMENTS, List.of(SEQUENCE)).where("account_id = ?", account);
-                query.query().filter(type -> !type.isEmpty()).ifPresent(type -> select.where("type = ?", type));
+                Select select = tiers.select(Tables.SETTLEMENTS, SEQUENCE).inSql("account_id = ?", account);
+                query.query().filter(type -> !type.isEmpty()).ifPresent(type -> select.equal("type", type));
                 yield inInstruments(timed(select), INSTRUMENT);
             }
             case DEPOSITS -> payments("deposit");
             case WITHDRAWALS -> payments("withdrawal");
             case TRANSFERS -> payments("transfer");
             case FIXINGS ->
-                new Select(Tables.FIXINGS, List.of("fixing_date"))
-                        .where(
+                tiers.select(Tables.FIXINGS, "fixing_date")
+                        .inSql(
                                 "UPPER(index_name) = ?",
                                 currency().orElseThrow(() -> ApiException.invalid("currency", "fixings need an index")))
-                        .where("timestamp_ms BETWEEN ? AND ?", fromMs, toMs);
-            case INSTRUMENTS, CANDLES ->
-                inInstruments(new Select(Tables.INSTRUMENTS, Tables.INSTRUMENTS.key()), INSTRUMENT);
+                        .inSql("timestamp_ms BETWEEN ? AND ?", fromMs, toMs);
+            case INSTRUMENTS, CANDLES -> inInstruments(tiers.select(Tables.INSTRUMENTS), INSTRUMENT);
         };
     }
 
     private Select trades() {
-        Select select =
-                account == 0 ? new Select(Tables.TRADES, List.of(SEQUENCE)) : own(Tables.FILLS, SEQUENCE, "liquidity");
-        select.where("busted = 0");
+        Select select = account == 0 ? tiers.select(Tables.TRADES) : own(Tables.FILLS, SEQUENCE, "liquidity");
+        TradeRows.standing(select);
         query.orderId().ifPresent(id -> {
             requireAccount();
-            select.where("order_id = ?", id);
+            select.equal("order_id", id);
         });
+        inInstruments(timed(select), account == 0 ? INSTRUMENT : "order_instrument");
         bound(select, "trade_id", query.startId(), query.endId());
         bound(select, "trade_seq", query.startSeq(), query.endSeq());
-        return inInstruments(timed(select), account == 0 ? INSTRUMENT : "order_instrument");
+        return select;
     }
 
     /** Trade ids, and trade numbers within an instrument, rise with the events, so a bound on them also bounds the scan. */
     private void bound(Select select, String column, Optional<Long> first, Optional<Long> last) {
-        first.ifPresent(value -> select.where(column + " >= ?", value));
-        last.ifPresent(value -> select.where(column + " <= ?", value));
+        first.ifPresent(value -> select.atLeast(column, value));
+        last.ifPresent(value -> select.atMost(column, value));
         // The fills of an order in a spread also carry the numbers of its legs.
         Optional<String> name = query.instrumentName()
                 .filter(each ->
                         account == 0 || !"future_combo".equals(Tables.INSTRUMENTS.cell(instrument(each), "kind")));
         if ("trade_id".equals(column) || name.isPresent()) {
             first.ifPresent(
-                    value -> select.where("event_sequence >= ?", eventOf(column, ">=", "", value, Long.MAX_VALUE)));
-            last.ifPresent(value -> select.where("event_sequence <= ?", eventOf(column, "<=", " DESC", value, 0)));
+                    value -> select.inSql("event_sequence >= ?", eventOf(column, ">=", "", value, Long.MAX_VALUE)));
+            last.ifPresent(value -> select.inSql("event_sequence <= ?", eventOf(column, "<=", " DESC", value, 0)));
+        }
+        if ("trade_seq".equals(column) && account != 0 && name.isPresent()) {
+            select.inSegments(
+                    "NOT EXISTS (SELECT 1 FROM segment_instruments i WHERE i.instrument_name = ?"
+                            + " AND i.last_sequence = s.last_sequence AND (i.max_trade_seq < ? OR i.min_trade_seq > ?))",
+                    name.get(),
+                    first.orElse(0L),
+                    last.orElse(Long.MAX_VALUE));
         }
     }
 
@@ -139,40 +165,66 @@ public final class History {
     private Select orders() {
         Select select = own(Tables.ORDERS, SEQUENCE, "order_id");
         if (query.orderId().isPresent()) {
-            return select.where("order_id = ?", query.orderId().get());
+            return select.equal("order_id", query.orderId().get());
         }
-        select.where(query.includeUnfilled() ? "closed = 1" : "closed = 1 AND filled_amount > 0");
+        select.inSql(PackedTable.ORDERS.isFinal());
+        if (!query.includeUnfilled()) {
+            int filled = Tables.ORDERS.index("filled_amount");
+            select.where(row -> (Long) row[filled] > 0, "filled_amount > 0");
+        }
         return inInstruments(timed(select), INSTRUMENT);
     }
 
     private Select transactions() {
         Select select = timed(own(Tables.TRANSACTIONS, SEQUENCE));
-        query.instrumentName().ifPresent(name -> select.where("instrument_name = ?", name));
-        currency()
-                .ifPresent(code -> select.where(
-                        "currency = ? OR " + exists(INSTRUMENT, "? IN (UPPER(i.product), UPPER(i.commodity))"),
-                        code,
-                        code));
+        query.instrumentName().ifPresent(name -> select.equal(INSTRUMENT, name));
+        currency().ifPresent(code -> {
+            String condition = "? IN (UPPER(i.product), UPPER(i.commodity))";
+            select.where(
+                    has("currency", code).or(isListed(select, INSTRUMENT, condition, code)),
+                    "currency = ? OR " + exists(INSTRUMENT, condition),
+                    code,
+                    code);
+        });
         String word = query.query().orElse("").strip().toLowerCase(Locale.ROOT);
         if (word.matches("[1-9][0-9]{0,17}")) {
-            return select.where("? IN (trade_id, order_id)", Long.parseLong(word));
+            long id = Long.parseLong(word);
+            return select.where(has("trade_id", id).or(has("order_id", id)), "? IN (trade_id, order_id)", id)
+                    .inSegments(
+                            "? BETWEEN s.min_trade_id AND s.max_trade_id OR ? BETWEEN s.min_order_id AND s.max_order_id",
+                            id,
+                            id);
         }
-        if (word.isEmpty()) {
-            return select;
-        }
-        String side = word.matches("[a-z-]+") ? "% " + word + " %" : "";
+        return word.isEmpty() ? select : withWord(select, word);
+    }
+
+    private Select withWord(Select select, String word) {
+        boolean mayBeSide = word.matches("[a-z-]+");
+        int side = Tables.TRANSACTIONS.index("side");
+        int instrument = Tables.TRANSACTIONS.index(INSTRUMENT);
         return select.where(
+                has("type", word)
+                        .or(has("user_role", word))
+                        .or(row -> row[instrument] instanceof String name && word.equals(name.toLowerCase(Locale.ROOT)))
+                        .or(row -> mayBeSide && (" " + row[side] + " ").contains(" " + word + " "))
+                        .or(isListed(select, INSTRUMENT, "i.kind = ?", word)),
                 "? IN (type, user_role, LOWER(instrument_name)) OR ' ' || side || ' ' LIKE ? OR "
                         + exists(INSTRUMENT, "i.kind = ?"),
                 word,
-                side,
+                mayBeSide ? "% " + word + " %" : "",
                 word);
+    }
+
+    /** Tests a transaction's cell. */
+    private static Predicate<Object[]> has(String column, Object value) {
+        int cell = Tables.TRANSACTIONS.index(column);
+        return row -> value.equals(row[cell]);
     }
 
     private Select payments(String type) {
         Select select = own(Tables.PAYMENTS, "payment_id")
-                .where("type = ? AND timestamp_ms BETWEEN ? AND ?", type, fromMs, toMs);
-        currency().ifPresent(code -> select.where("currency = ?", code));
+                .inSql("type = ? AND timestamp_ms BETWEEN ? AND ?", type, fromMs, toMs);
+        currency().ifPresent(code -> select.equal("currency", code));
         return select;
     }
 
@@ -209,7 +261,7 @@ public final class History {
 
     private Select own(Table table, String... key) {
         requireAccount();
-        return new Select(table, List.of(key)).where("account_id = ?", account);
+        return tiers.select(table, key).equal("account_id", (long) account);
     }
 
     private void requireAccount() {
@@ -220,19 +272,17 @@ public final class History {
 
     private Select timed(Select select) {
         if (query.startTimestamp().isPresent()) {
-            select.where(
-                    "timestamp_ms >= ? AND event_sequence >= ?",
-                    fromMs,
-                    Minutes.firstFrom(transaction, fromMs - Minutes.MINUTE_MS + 1));
+            select.atLeast("timestamp_ms", fromMs)
+                    .atLeast(SEQUENCE, Minutes.firstFrom(transaction, fromMs - Minutes.MINUTE_MS + 1));
         }
         if (query.endTimestamp().isPresent()) {
-            select.where("timestamp_ms <= ? AND event_sequence < ?", toMs, Minutes.firstFrom(transaction, toMs + 1));
+            select.atMost("timestamp_ms", toMs).atMost(SEQUENCE, Minutes.firstFrom(transaction, toMs + 1) - 1);
         }
         return select;
     }
 
     private Select inInstruments(Select select, String column) {
-        query.instrumentName().ifPresent(name -> select.where(column + " = ?", name));
+        query.instrumentName().ifPresent(name -> select.equal(column, name));
         currency()
                 .ifPresent(code -> having(
                         select, column, "? IN (i.settlement_currency, UPPER(i.product), UPPER(i.commodity))", code));
@@ -244,9 +294,20 @@ public final class History {
 
     /** Clients ask for every currency and kind in turn; one that nothing was ever listed in must not scan the table. */
     private void having(Select select, String column, String condition, String value) {
-        boolean isListed =
-                transaction.number("SELECT 1 FROM instruments i WHERE " + condition + " LIMIT 1", value) == 1;
-        select.where(isListed ? exists(column, condition) : "1 = 0", isListed ? new Object[] {value} : new Object[0]);
+        if (transaction.number("SELECT 1 FROM instruments i WHERE " + condition + " LIMIT 1", value) == 1) {
+            select.where(isListed(select, column, condition, value), exists(column, condition), value);
+        } else {
+            select.none();
+        }
+    }
+
+    /** The test that goes with {@link #exists}. */
+    private Predicate<Object[]> isListed(Select select, String column, String condition, String value) {
+        int cell = select.table().index(column);
+        String sql = "SELECT 1 FROM instruments i WHERE i.instrument_name = ? AND " + condition;
+        Map<String, Boolean> known = new HashMap<>();
+        return row -> row[cell] instanceof String name
+                && known.computeIfAbsent(name, _ -> transaction.number(sql, name, value) == 1);
     }
 
     private static String exists(String column, String condition) {

@@ -24,7 +24,8 @@ final class LostRows {
     private LostRows() {}
 
     /** An order or withdrawal that was open at {@code survived} gets its row back with its next change. */
-    static void setAside(Transaction sql, long survived) {
+    static void setAside(Transaction sql, Tiers tiers, long survived) {
+        tiers.unpackAfter(sql, survived);
         List<TradedMinute> minutes = sql.query(
                 "SELECT DISTINCT instrument_name, timestamp_ms - timestamp_ms % ? FROM trades WHERE event_sequence > ?",
                 row -> new TradedMinute(row.getString(1), row.getLong(2)), Minutes.MINUTE_MS, survived);
@@ -33,8 +34,9 @@ final class LostRows {
             delete(sql, table.name(), survived);
         }
         DERIVED_TABLES.forEach(table -> delete(sql, table, survived));
+        minutes.forEach(minute -> sql.update("DELETE FROM last_trades WHERE instrument_name = ?", minute.instrument));
         sql.update("DELETE FROM minutes WHERE first_sequence > ?", survived);
-        minutes.forEach(minute -> Candles.rebuild(sql, minute.instrument, minute.startMs));
+        minutes.forEach(minute -> Candles.rebuild(sql, tiers, minute.instrument, minute.startMs));
         // If the last state image is lost too, recording goes on at the image that the restart has requested.
         sql.update("UPDATE coverage SET replay_after = ? WHERE replay_after > ?", survived, survived);
         sql.update("UPDATE coverage SET known_after = NULL, known_from_ms = NULL WHERE known_after > ?", survived);

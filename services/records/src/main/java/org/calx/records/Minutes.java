@@ -15,6 +15,12 @@ final class Minutes {
         }
     }
 
+    /** When the minute of an event began. It takes longer the older the event is. */
+    static long startOf(Transaction transaction, long sequence) {
+        return transaction.number(
+                "SELECT start_ms FROM minutes WHERE first_sequence <= ? ORDER BY start_ms DESC LIMIT 1", sequence);
+    }
+
     /** The first event of the first minute that begins at or after this time; {@link Long#MAX_VALUE} if there is none yet. */
     static long firstFrom(Transaction transaction, long timestampMs) {
         return transaction

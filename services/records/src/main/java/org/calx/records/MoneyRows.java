@@ -1,5 +1,6 @@
 package org.calx.records;
 
+import java.util.Arrays;
 import java.util.Locale;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.gateway.shape.PaymentShape;
@@ -14,12 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Records journal entries, what they meant to each account, settlements and payments. */
 final class MoneyRows {
-    private static final String JOURNAL =
-            "INSERT INTO journal (event_sequence, timestamp_ms, journal_id, kind, debit_account_id,"
-                    + " credit_account_id, currency, amount_micros) VALUES (?, ?, ?, ?, ?, ?, ?, ?)";
-    private static final String TRANSACTION = Tables.TRANSACTIONS.insert();
-    private static final String VENUE_TIME =
-            "UPDATE transactions SET venue_ms = ? WHERE event_sequence = ? AND account_id = ?";
     private static final String SETTLEMENT = Tables.SETTLEMENTS.insert();
 
     /** An image repeats withdrawals, which must not touch their rows. */
@@ -34,16 +29,14 @@ final class MoneyRows {
         }
         for (Transaction each : changes.transactions()) {
             int account = each.account.accountId;
-            // The name may be personal data, which history must not keep for good.
-            batch.add(
-                    TRANSACTION,
-                    Tables.TRANSACTIONS.split(TransactionShape.transaction(each).without("username")));
             long id = each.eventSequence;
+            Object[] cells = Arrays.copyOf(cells(each), PackedTable.VENUE_MS + 1);
             long venueNs = venue.venueTimeNs(each.timestampNs);
             // A fee belongs to the invoice of the venue's month, which in a rehearsal is not the log's.
             if (each.feeMicros() != 0 && venueNs != each.timestampNs) {
-                batch.add(VENUE_TIME, Prices.ms(venueNs), id, account);
+                cells[PackedTable.VENUE_MS] = Prices.ms(venueNs);
             }
+            batch.add(PackedTable.TRANSACTIONS, cells);
             switch (each.kind) {
                 case DEPOSIT -> addPayment(batch, "deposit", PaymentShape.deposit(each), account, id, id);
                 case TRANSFER -> addPayment(batch, "transfer", PaymentShape.transfer(each), account, id, id);
@@ -55,6 +48,38 @@ final class MoneyRows {
                 default -> {}
             }
         }
+    }
+
+    /** A transaction's row. A trade's is written out, since its tree would cost a fifth of all that an order does. */
+    static Object[] cells(Transaction each) {
+        if (each.kind != Transaction.Kind.TRADE || each.trade() == null || each.tradeId() == 0) {
+            // The name may be personal data, which history must not keep for good.
+            return Tables.TRANSACTIONS.split(TransactionShape.transaction(each).without("username"));
+        }
+        String cash = each.cashJournalId() == 0 ? "" : each.cashJournalId() + (each.feeJournalId() == 0 ? "" : ",");
+        String fee = each.feeJournalId() == 0 ? "" : Long.toString(each.feeJournalId());
+        return new Object[] {
+            each.eventSequence,
+            (long) each.account.accountId,
+            Prices.ms(each.timestampNs),
+            TransactionShape.type(each),
+            each.currency.name(),
+            each.cashMicros(),
+            each.feeMicros(),
+            each.changeMicros(),
+            each.balanceMicros(),
+            TransactionShape.side(each),
+            each.instrument.spec.symbol(),
+            each.positionLots(),
+            each.priceMicros(),
+            each.currency.name(),
+            Math.abs(each.lots()),
+            each.tradeId(),
+            each.orderId(),
+            TransactionShape.role(each),
+            "{\"info\":{\"business_date\":\"" + Prices.date(each.businessDay) + "\",\"journal_ids\":[" + cash + fee
+                    + "]}}"
+        };
     }
 
     static void add(Batch batch, WithdrawalView withdrawal, long sequence) {
@@ -69,15 +94,16 @@ final class MoneyRows {
 
     static void add(Batch batch, ExchangeEvent.Posted entry, long sequence, long timestampNs) {
         batch.add(
-                JOURNAL,
+                PackedTable.JOURNAL,
                 sequence,
                 Prices.ms(timestampNs),
                 entry.journalId(),
                 entry.kind() == null ? "unknown" : entry.kind().name().toLowerCase(Locale.ROOT),
-                entry.debitAccountId(),
-                entry.creditAccountId(),
+                (long) entry.debitAccountId(),
+                (long) entry.creditAccountId(),
                 entry.currency().name(),
-                entry.amountMicros());
+                entry.amountMicros(),
+                null);
     }
 
     private static void addSettlement(Batch batch, ObjectNode json, int account, long sequence) {

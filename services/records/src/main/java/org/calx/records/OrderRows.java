@@ -24,10 +24,12 @@ final class OrderRows {
     private static final String INSERT = Tables.ORDERS.insert();
     private static final String UPSERT =
             Tables.ORDERS.upsert("order_id", "account_id", "instrument_name", "created_ms");
+    private static final String DELETE = "DELETE FROM orders WHERE order_id = ?";
     private static final String SELECT = "SELECT " + Tables.ORDERS.names() + " FROM orders WHERE order_id = ?";
 
     /** Fields that an image can lack, and that no longer change once an order is in the book. */
     private static final List<String> SETTLED_FIELDS = List.of(
+            "creation_timestamp",
             "order_type",
             "original_order_type",
             "reject_post_only",
@@ -72,7 +74,7 @@ final class OrderRows {
         });
     }
 
-    /** A fill of the order got another price. Its row must have been written. @param moreMicros change of price times lots */
+    /** A fill of the order got another price. Its row must be in SQL. @param moreMicros change of price times lots */
     void adjust(Transaction transaction, long orderId, long moreMicros) {
         long closed = transaction.number(
                 "UPDATE orders SET filled_value_micros = filled_value_micros + ? WHERE order_id = ? RETURNING closed",
@@ -95,30 +97,54 @@ final class OrderRows {
         return changed.size();
     }
 
-    /** Adds the rows of all but the newest changed orders. The batch must be written before the next call. */
+    /**
+     * Adds the rows of all but the newest changed orders; a batch that packs gets every closed one. The batch must be written before the next
+     * call.
+     */
     void flush(Batch batch, int keptOrders) {
         long stored = lastStored;
+        if (batch.packs()) {
+            changed.removeIf(
+                    order -> batch.canPack(order.changedSequence()) && isClosed(order) && pack(batch, order, stored));
+        }
         while (changed.size() > keptOrders) {
             OrderView order = changed.removeFirst();
-            boolean closed = order.state() == OrderState.FILLED || order.state() == OrderState.CANCELLED;
-            long valueMicros = valueMicros(order) + missingValueMicros.getOrDefault(order.orderId, 0L);
-            Row row = new Row(Tables.ORDERS);
-            OrderShape.write(order, new TreeFields(row));
-            row.put("event_sequence", order.changedSequence())
-                    .put("account_id", order.accountId)
-                    .put("closed", closed ? 1 : 0)
-                    .put("filled_value", Json.micros(valueMicros));
-            row.remove("average_price");
-            if (missingFields.containsKey(order.orderId)) {
-                row.setAll(missingFields.get(order.orderId));
-            }
-            batch.add(order.orderId > stored ? INSERT : UPSERT, row.cells());
+            batch.add(order.orderId > stored ? INSERT : UPSERT, cells(order));
             lastStored = Math.max(lastStored, order.orderId);
-            if (closed) {
-                missingValueMicros.remove(order.orderId);
-                missingFields.remove(order.orderId);
-            }
         }
+    }
+
+    private boolean pack(Batch batch, OrderView order, long stored) {
+        if (order.orderId <= stored) {
+            batch.add(DELETE, order.orderId);
+        }
+        batch.add(PackedTable.ORDERS, cells(order));
+        return true;
+    }
+
+    private static boolean isClosed(OrderView order) {
+        return order.state() == OrderState.FILLED || order.state() == OrderState.CANCELLED;
+    }
+
+    /** An order's row. What is known of a closed one is forgotten. */
+    private Object[] cells(OrderView order) {
+        boolean closed = isClosed(order);
+        long valueMicros = valueMicros(order) + missingValueMicros.getOrDefault(order.orderId, 0L);
+        Row row = new Row(Tables.ORDERS);
+        OrderShape.write(order, new TreeFields(row));
+        row.put("event_sequence", order.changedSequence())
+                .put("account_id", order.accountId)
+                .put("closed", closed ? 1 : 0)
+                .put("filled_value", Json.micros(valueMicros));
+        row.remove("average_price");
+        if (missingFields.containsKey(order.orderId)) {
+            row.setAll(missingFields.get(order.orderId));
+        }
+        if (closed) {
+            missingValueMicros.remove(order.orderId);
+            missingFields.remove(order.orderId);
+        }
+        return row.cells();
     }
 
     /** A stored order as the API shows it. */

@@ -12,6 +12,7 @@ import org.calx.gateway.shape.VenueShape;
 import org.calx.model.Fixing;
 import org.calx.model.RejectReason;
 import org.calx.service.store.Transaction;
+import org.calx.support.internal.cold.ColdFiles;
 import org.calx.view.AccountView;
 import org.calx.view.Changes;
 import org.calx.view.Detail;
@@ -28,7 +29,6 @@ import tools.jackson.databind.node.ObjectNode;
  * store: after a restart or a takeover a new one replays the events from the last state image to the cursor, and writes nothing for them.
  */
 public final class Recorder {
-    private static final String REJECT = Tables.REJECTS.insert();
     private static final String INSTRUMENT =
             Tables.INSTRUMENTS.upsert("instrument_name", "event_sequence", "created_ms")
                     + " WHERE instruments.state <> excluded.state AND excluded.state = 'closed'";
@@ -36,16 +36,19 @@ public final class Recorder {
             + " WHERE fixings.status <> excluded.status OR fixings.price_micros <> excluded.price_micros";
 
     /** A long transaction writes as it goes, but keeps its newest orders back: most end soon, and are then written once. */
-    private static final int KEPT_ORDERS = 4_096;
+    static final int KEPT_ORDERS = 4_096;
 
     private final int keptOrders;
 
     private final VenueMirror venue = new VenueMirror(Detail.ORDERS);
-    private final Batch batch = new Batch();
+    private final Batch batch;
     private final Minutes minutes = new Minutes();
     private final HoldRows holds = new HoldRows(venue);
     private final OrderRows orders = new OrderRows();
-    private final TradeRows trades = new TradeRows(orders);
+    private final TradeRows trades;
+
+    /** Null if new rows go to SQL. */
+    private final Packer packer;
 
     /** Events of the current command whose rows need the view as it is at the command's end. */
     private final List<ExchangeEvent> noted = new ArrayList<>();
@@ -58,13 +61,34 @@ public final class Recorder {
     private long imageEvents;
     private long replayAfter;
 
-    /** @param cursor the last event stored */
+    /**
+     * A recorder that writes all rows to SQL tables, for a store that has never had tiers.
+     *
+     * @param cursor the last event stored
+     */
     public Recorder(Transaction transaction, long cursor) {
         this(transaction, cursor, KEPT_ORDERS);
     }
 
+    /** A recorder that packs rows, and moves them to cold files. */
+    public Recorder(Transaction transaction, long cursor, ColdFiles files) {
+        this(
+                transaction,
+                cursor,
+                KEPT_ORDERS,
+                new Tiers(files),
+                new Packer(transaction, cursor, files, Packer.SEGMENT_ROWS));
+    }
+
     Recorder(Transaction transaction, long cursor, int keptOrders) {
+        this(transaction, cursor, keptOrders, Tiers.WITHOUT_FILES, null);
+    }
+
+    Recorder(Transaction transaction, long cursor, int keptOrders, Tiers tiers, Packer packer) {
         this.keptOrders = keptOrders;
+        this.packer = packer;
+        batch = new Batch(packer);
+        trades = new TradeRows(orders, tiers);
         transaction.update("UPDATE coverage SET replay_after = ? WHERE replay_after IS NULL", cursor);
         replayAfter = transaction.number("SELECT replay_after FROM coverage");
         hasBegun = transaction.number("SELECT COUNT(known_after) FROM coverage") > 0;
@@ -118,6 +142,15 @@ public final class Recorder {
         orders.flush(batch, 0);
         trades.flush(batch);
         batch.flush(current);
+    }
+
+    /**
+     * Moves some of the rows before an event to a cold file. It must follow a {@link #flush}.
+     *
+     * @return whether there may be more to move
+     */
+    public boolean closeBefore(Transaction current, long sequence) {
+        return packer != null && packer.sealBefore(current, sequence);
     }
 
     private void note(long sequence, long timestampNs, ExchangeEvent event) {
@@ -177,7 +210,7 @@ public final class Recorder {
                         .put("direction", Codes.of(refused.side()))
                         .put("acceptable_amount", refused.acceptableLots());
             }
-            batch.add(REJECT, Tables.REJECTS.split(json));
+            batch.add(PackedTable.REJECTS, Tables.REJECTS.split(json));
         }
         refused = null;
     }

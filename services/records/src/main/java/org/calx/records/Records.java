@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.ops.Metrics;
 import org.calx.model.DayEndStep;
@@ -24,7 +25,7 @@ final class Records implements Service {
     private static final long LOOK_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** A restart replays about so many events at most, unless state images are so large that they would fill the stream. */
-    private static final long EVENTS_BETWEEN_IMAGES = 1_000_000;
+    private static final long EVENTS_BETWEEN_IMAGES = 200_000;
 
     private static final Duration EXPORT_READ_TIMEOUT = Duration.ofMinutes(10);
     private static final int MIN_STREAM_PER_IMAGE = 10;
@@ -34,6 +35,8 @@ final class Records implements Service {
     private final ServicePayments payments;
     private final Optional<Export> export;
     private final Cursor cursor = new Cursor();
+    private final Tiers tiers;
+    private final boolean packs;
 
     private Recorder recorder;
     private long lastSequence;
@@ -41,6 +44,11 @@ final class Records implements Service {
     private boolean isLookDue = true;
     private long lookedNs;
     private long lastDay;
+    private long closedDay;
+
+    /** The rows before this event are to move to cold files; 0 if they have. */
+    private long closeBefore;
+
     private long exportedDay;
     private long exportedNs;
     private Thread exporter;
@@ -54,18 +62,28 @@ final class Records implements Service {
             Path statementFolder,
             Optional<Path> exportFolder,
             Optional<Vat> vat,
-            ServicePayments payments) {
+            ServicePayments payments,
+            Tiers tiers,
+            boolean packs) {
         this.payments = payments;
-        export = exportFolder.map(folder -> new Export(folder, this::read, payments));
+        this.tiers = tiers;
+        this.packs = packs;
+        export = exportFolder.map(folder -> new Export(folder, this::read, tiers, payments));
         this.runtime = runtime;
         statements = new Statements(statementFolder);
-        new RecordsApi(runtime, cursor).declare(api);
-        new FeeInvoices(runtime, vat, () -> storedVenueMs).declare(api);
+        new RecordsApi(runtime, cursor, tiers).declare(api);
+        new FeeInvoices(runtime, tiers, vat, () -> storedVenueMs).declare(api);
     }
 
     @Override
     public long resume(Transaction transaction, long stored) {
-        recorder = new Recorder(transaction, stored);
+        Packer packer = tiers.packer(transaction, stored, Packer.SEGMENT_ROWS);
+        if (!packs) {
+            // Runs from a time with tiers must not get older than rows in SQL, which may be moved to segments later.
+            packer.sealRuns(transaction);
+        }
+        recorder = new Recorder(transaction, stored, Recorder.KEPT_ORDERS, tiers, packs ? packer : null);
+        closedDay = 0;
         cursor.set(stored);
         payments.onRows();
         return recorder.replayAfter();
@@ -73,7 +91,7 @@ final class Records implements Service {
 
     @Override
     public void onLostEvents(Transaction transaction, long survived) {
-        LostRows.setAside(transaction, survived);
+        LostRows.setAside(transaction, tiers, survived);
     }
 
     @Override
@@ -95,7 +113,10 @@ final class Records implements Service {
         }
         lastSequence = sequence;
         lastDay = TimeUnit.NANOSECONDS.toDays(timestampNs);
-        isLookDue |= event instanceof ExchangeEvent.DayStepFinished step && step.step() == DayEndStep.STATEMENTS;
+        if (event instanceof ExchangeEvent.DayStepFinished step && step.step() == DayEndStep.STATEMENTS) {
+            isLookDue = true;
+            closeBefore = sequence;
+        }
     }
 
     @Override
@@ -109,17 +130,32 @@ final class Records implements Service {
 
     @Override
     public int doWork(long nowNs) {
-        return requestImage() + collectStatements(nowNs) + payments.doWork(nowNs) + startExport(nowNs);
+        return requestImage() + collectStatements(nowNs) + payments.doWork(nowNs) + closeDays() + startExport(nowNs);
     }
 
     @Override
     public List<Problem> problems() {
-        return payments.problems();
+        return Stream.concat(payments.problems().stream(), tiers.problem().stream())
+                .toList();
     }
 
     @Override
     public void addMetrics(Metrics metrics) {
         metrics.flag("calx.records.export.failed", "Whether the last Parquet export failed", () -> hasExportFailed);
+    }
+
+    private int closeDays() {
+        if (!packs || closedDay == lastDay && closeBefore == 0) {
+            return 0;
+        }
+        return runtime.transact(transaction -> {
+            if (closedDay != lastDay) {
+                closedDay = lastDay;
+                closeBefore = Math.max(closeBefore, Minutes.firstFrom(transaction, TimeUnit.DAYS.toMillis(lastDay)));
+            }
+            closeBefore = recorder.closeBefore(transaction, closeBefore) ? closeBefore : 0;
+            return 1;
+        });
     }
 
     private int startExport(long nowNs) {

@@ -1,5 +1,6 @@
 package org.calx.records;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.calx.gateway.rpc.ErrorCode;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiError;
+import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 import org.calx.service.method.Field;
 import org.calx.service.method.MethodSpec;
@@ -57,8 +59,10 @@ final class RecordsApi {
 
     private final ServiceRuntime runtime;
     private final Cursor cursor;
+    private final Tiers tiers;
 
-    RecordsApi(ServiceRuntime runtime, Cursor cursor) {
+    RecordsApi(ServiceRuntime runtime, Cursor cursor, Tiers tiers) {
+        this.tiers = tiers;
         this.runtime = runtime;
         this.cursor = cursor;
     }
@@ -115,7 +119,7 @@ final class RecordsApi {
             throw ApiError.SERVICE_UNAVAILABLE.because(
                     "the records have not reached event " + query.afterEvent() + " yet");
         }
-        return read(transaction -> History.page(transaction, caller.accountId(), query));
+        return read(transaction -> History.page(transaction, tiers, caller.accountId(), query));
     }
 
     private StatementDates statements(Caller caller, StatementsQuery query) {
@@ -145,10 +149,18 @@ final class RecordsApi {
     static <T> T read(ServiceRuntime runtime, Function<Transaction, T> work) {
         try {
             return runtime.read(READ_TIMEOUT, work);
+        } catch (UncheckedIOException e) {
+            throw unreadable(e);
         } catch (StoreException e) {
             LOG.log(System.Logger.Level.WARNING, "a query failed: " + e.getMessage());
             throw ApiError.SERVICE_UNAVAILABLE.because("the store did not answer within " + READ_TIMEOUT.toSeconds()
                     + " s; ask for one instrument or a shorter time range");
         }
+    }
+
+    /** The file's name goes to the log alone. */
+    static ApiException unreadable(UncheckedIOException cause) {
+        LOG.log(System.Logger.Level.WARNING, "a query failed: " + cause.getMessage());
+        return ApiError.SERVICE_UNAVAILABLE.because("a part of the history cannot be read; ask for another time range");
     }
 }

@@ -13,6 +13,7 @@ import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
 import org.calx.service.method.ServiceApi;
+import org.calx.support.internal.cold.ColdFiles;
 
 /** Registers the {@code records} service. */
 public final class RecordsProvider implements ServiceProvider {
@@ -30,7 +31,7 @@ public final class RecordsProvider implements ServiceProvider {
     @Override
     public Set<String> configKeys() {
         return Stream.of(
-                        Set.of("statements", "export", Vat.KEY),
+                        Set.of("statements", "export", "tiers", ColdFiles.KEY, Vat.KEY),
                         senderKeys().keySet(),
                         peerKeys().keySet())
                 .flatMap(Set::stream)
@@ -70,14 +71,17 @@ public final class RecordsProvider implements ServiceProvider {
 
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
-        new Activity(config, runtime.client().senderId()).declare(api, runtime);
+        Tiers tiers = new Tiers(ColdFiles.of(config, name()));
+        new Activity(config, runtime.client().senderId(), tiers).declare(api, runtime);
         return new Records(
                 runtime,
                 api,
                 statements(config),
                 export(config),
                 Vat.read(config),
-                new ServicePayments(runtime, config));
+                new ServicePayments(runtime, config),
+                tiers,
+                config.yes("tiers", false));
     }
 
     @Override
@@ -85,6 +89,8 @@ public final class RecordsProvider implements ServiceProvider {
         statements(config);
         export(config);
         Vat.read(config);
+        ColdFiles.of(config, name());
+        config.yes("tiers", false);
     }
 
     private static Path statements(ConfigFile config) {

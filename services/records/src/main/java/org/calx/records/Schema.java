@@ -87,7 +87,7 @@ public final class Schema {
             key_id TEXT NOT NULL, PRIMARY KEY (account_id, business_date, digest));
         """, """
         ALTER TABLE transactions ADD COLUMN venue_ms BIGINT;
-        """, HoldRows.MIGRATION, ServicePayments.MIGRATION, LostRows.MIGRATION);
+        """, HoldRows.MIGRATION, ServicePayments.MIGRATION, LostRows.MIGRATION, Tiers.MIGRATION);
 
     private Schema() {}
 }

@@ -125,7 +125,17 @@ record Table(
 
     /** The cell of a column. */
     Object cell(Object[] cells, String column) {
-        return cells[columns.indexOf(column(column))];
+        return cells[index(column)];
+    }
+
+    /** The place of a column's cell; -1 if there is no such column. */
+    int index(String column) {
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).name().equals(column)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     Column column(String column) {

@@ -17,8 +17,12 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Records trades, each party's fill and the candles, and applies busts and price adjustments to them. */
 final class TradeRows {
-    private static final String TRADE = Tables.TRADES.insert();
-    private static final String FILL = Tables.FILLS.insert();
+    private static final Table TRADES = Tables.TRADES;
+
+    /** Saves reading a cold file for an instrument's next trade. A missing row is found from the trades. */
+    private static final String LAST = """
+            INSERT INTO last_trades VALUES (?, ?, ?, ?) ON CONFLICT (instrument_name) DO UPDATE SET
+            trade_seq = excluded.trade_seq, price_micros = excluded.price_micros, tick_direction = excluded.tick_direction""";
 
     /** An instrument's last trade. It comes from the store, since a view that began at an image counts from 1 again. */
     private record Last(long number, long priceMicros, long tickDirection) {
@@ -38,10 +42,13 @@ final class TradeRows {
             long comboTradeId) {}
 
     private final Map<String, Last> lasts = new HashMap<>();
+    private final Map<String, Last> unwritten = new HashMap<>();
     private final Candles candles = new Candles();
     private final OrderRows orders;
+    private final Tiers tiers;
 
-    TradeRows(OrderRows orders) {
+    TradeRows(OrderRows orders, Tiers tiers) {
+        this.tiers = tiers;
         this.orders = orders;
     }
 
@@ -53,12 +60,13 @@ final class TradeRows {
                     trade.priceTicks(), trade.instrument().product.spec.tickMicros());
             Last last = lasts.compute(instrument, (_, known) -> (known == null ? last(transaction, instrument) : known)
                     .next(priceMicros));
+            unwritten.put(instrument, last);
             numbered.put(trade.tradeId(), last);
             ObjectNode json = number(TradeShape.trade(trade), last)
                     .put("event_sequence", trade.eventSequence())
                     .put("buyer_account_id", trade.buyerAccountId())
                     .put("seller_account_id", trade.sellerAccountId());
-            batch.add(TRADE, Tables.TRADES.split(json));
+            batch.add(PackedTable.TRADES, Tables.TRADES.split(json));
             candles.add(instrument, Prices.ms(trade.timestampNs()), priceMicros, trade.quantityLots());
         }
         for (UserTrade fill : changes.userTrades()) {
@@ -67,12 +75,14 @@ final class TradeRows {
             number(row, numbered.get(fill.trade().tradeId()))
                     .put("order_instrument", fill.order().instrument.spec.symbol());
             orders.correctType(fill.order(), row);
-            batch.add(FILL, row.cells());
+            batch.add(PackedTable.FILLS, row.cells());
         }
     }
 
     void flush(Batch batch) {
         candles.flush(batch);
+        unwritten.forEach((name, last) -> batch.add(LAST, name, last.number, last.priceMicros, last.tickDirection));
+        unwritten.clear();
     }
 
     /** The instrument will not trade again. */
@@ -109,46 +119,79 @@ final class TradeRows {
 
     private void reprice(Transaction transaction, Stored trade, long priceMicros) {
         correct(transaction, trade, "price_micros", priceMicros);
-        for (long orderId : transaction.query(
-                "SELECT order_id FROM fills WHERE event_sequence = ? AND order_instrument = instrument_name",
-                row -> row.getLong(1),
+        for (long[] order : transaction.query(
+                "SELECT account_id, order_id FROM fills WHERE event_sequence = ? AND order_instrument = instrument_name",
+                row -> new long[] {row.getLong(1), row.getLong(2)},
                 trade.sequence)) {
-            orders.adjust(transaction, orderId, Math.multiplyExact(priceMicros - trade.priceMicros, trade.lots));
+            tiers.select(Tables.ORDERS)
+                    .equal("account_id", order[0])
+                    .equal("order_id", order[1])
+                    .atLeast(PackedTable.SEQUENCE, trade.sequence)
+                    .packedRows(transaction, true)
+                    .findFirst()
+                    .ifPresent(
+                            cells -> tiers.unpack(transaction, PackedTable.ORDERS, PackedTable.ORDERS.sequence(cells)));
+            orders.adjust(transaction, order[1], Math.multiplyExact(priceMicros - trade.priceMicros, trade.lots));
         }
     }
 
     private void correct(Transaction transaction, Stored trade, String column, long value) {
+        tiers.unpack(transaction, PackedTable.TRADES, trade.sequence);
+        tiers.unpack(transaction, PackedTable.FILLS, trade.sequence);
         transaction.update("UPDATE trades SET " + column + " = ? WHERE trade_id = ?", value, trade.tradeId);
         transaction.update("UPDATE fills SET " + column + " = ? WHERE event_sequence = ?", value, trade.sequence);
-        Candles.rebuild(transaction, trade.instrument, trade.timestampMs);
+        Candles.rebuild(transaction, tiers, trade.instrument, trade.timestampMs);
+        transaction.update("DELETE FROM last_trades WHERE instrument_name = ?", trade.instrument);
         forget(trade.instrument);
     }
 
-    private static Optional<Stored> find(Transaction transaction, long tradeId) {
-        return transaction.first(
-                "SELECT event_sequence, timestamp_ms, instrument_name, price_micros, amount, combo_trade_id FROM trades"
-                        + " WHERE trade_id = ? AND busted = 0",
-                row -> new Stored(
+    /** @param tradeId 0 for none */
+    private Optional<Stored> find(Transaction transaction, long tradeId) {
+        return Optional.of(tradeId)
+                .filter(id -> id != 0)
+                .flatMap(id ->
+                        standing(tiers.select(TRADES).equal("trade_id", id)).first(transaction, false))
+                .map(cells -> new Stored(
                         tradeId,
-                        row.getLong(1),
-                        row.getLong(2),
-                        row.getString(3),
-                        row.getLong(4),
-                        row.getLong(5),
-                        row.getLong(6)),
-                tradeId);
+                        number(cells, PackedTable.SEQUENCE),
+                        number(cells, "timestamp_ms"),
+                        (String) TRADES.cell(cells, "instrument_name"),
+                        number(cells, "price_micros"),
+                        number(cells, "amount"),
+                        number(cells, "combo_trade_id")));
+    }
+
+    /** Keeps the trades or fills that are not busted. */
+    static Select standing(Select select) {
+        int busted = select.table().index("busted");
+        return select.where(row -> (Long) row[busted] == 0, "busted = 0");
+    }
+
+    private Last last(Transaction transaction, String instrument) {
+        return transaction
+                .first(
+                        "SELECT trade_seq, price_micros, tick_direction FROM last_trades WHERE instrument_name = ?",
+                        row -> new Last(row.getLong(1), row.getLong(2), row.getLong(3)),
+                        instrument)
+                .orElseGet(() -> findLast(transaction, instrument));
     }
 
     /** A busted trade keeps its number, but the next tick is measured from the last trade that stands. */
-    private static Last last(Transaction transaction, String instrument) {
-        long number = transaction.number("SELECT MAX(trade_seq) FROM trades WHERE instrument_name = ?", instrument);
-        return transaction
-                .first(
-                        "SELECT price_micros, tick_direction FROM trades WHERE instrument_name = ? AND busted = 0"
-                                + " ORDER BY event_sequence DESC LIMIT 1",
-                        row -> new Last(number, row.getLong(1), row.getLong(2)),
-                        instrument)
+    private Last findLast(Transaction transaction, String instrument) {
+        long number = tiers.select(TRADES)
+                .equal("instrument_name", instrument)
+                .first(transaction, false)
+                .map(cells -> number(cells, "trade_seq"))
+                .orElse(0L);
+        return standing(tiers.select(TRADES).equal("instrument_name", instrument))
+                .first(transaction, false)
+                .map(cells -> new Last(number, number(cells, "price_micros"), number(cells, "tick_direction")))
                 .orElse(new Last(number, Long.MIN_VALUE, 0));
+    }
+
+    /** A trade's cell; 0 if it is null. */
+    private static long number(Object[] cells, String column) {
+        return TRADES.cell(cells, column) instanceof Long value ? value : 0;
     }
 
     private static ObjectNode number(ObjectNode trade, Last last) {

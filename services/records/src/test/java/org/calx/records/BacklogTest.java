@@ -48,7 +48,7 @@ class BacklogTest {
             record(venue.exchange, rewound, false);
 
             rewound.transact(sql -> {
-                LostRows.setAside(sql, survived);
+                LostRows.setAside(sql, Tiers.WITHOUT_FILES, survived);
                 Recorder recorder = new Recorder(sql, survived);
                 venue.exchange
                         .feed(0)

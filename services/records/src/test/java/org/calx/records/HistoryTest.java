@@ -37,10 +37,11 @@ class HistoryTest {
     @EnumSource
     void answersAfterCrashesAndPruningAsAGatewayThatSawEverything(Engine engine) throws IOException {
         try (RecordedVenue venue = new RecordedVenue(engine, folder)) {
+            venue.config = "tiers = " + (engine == Engine.SQLITE);
             venue.restart();
             for (int round = 0; round < 40; round++) {
                 venue.trade(50);
-                correctATrade(venue);
+                correctATrade(venue, random, 5);
                 for (int cycles = random.nextInt(60); cycles > 0; cycles--) {
                     venue.work();
                 }
@@ -59,16 +60,19 @@ class HistoryTest {
             TestClient records = venue.gateway(true);
 
             assertThat(venue.firstEvent()).as("the log is pruned").isGreaterThan(1_000);
-            assertThat(venue.number("SELECT COUNT(*) FROM orders"))
+            assertThat(venue.count(Tables.ORDERS, _ -> true))
                     .isEqualTo(events(venue, ExchangeEvent.OrderAccepted.class).stream()
                             .map(ExchangeEvent.OrderAccepted::orderId)
                             .distinct()
                             .count());
-            assertThat(venue.number("SELECT COUNT(*) FROM trades"))
+            assertThat(venue.count(Tables.TRADES, _ -> true))
                     .isEqualTo(events(venue, ExchangeEvent.Trade.class).size());
-            assertThat(venue.number("SELECT COUNT(*) FROM journal"))
+            assertThat(venue.count(Tables.JOURNAL, _ -> true))
                     .isEqualTo(events(venue, ExchangeEvent.Posted.class).size());
-            assertThat(venue.number("SELECT SUM(busted) FROM trades")).isPositive();
+            assertThat(venue.count(
+                            Tables.TRADES,
+                            row -> Tables.TRADES.cell(row, "busted").equals(1L)))
+                    .isPositive();
             compareTrades(memory, records);
             compareMoney(memory, records);
             compareOrders(memory, records);
@@ -192,7 +196,7 @@ class HistoryTest {
     }
 
     /** Busts or reprices one of the last trades; the exchange rejects some of these. */
-    private void correctATrade(RecordedVenue venue) {
+    static void correctATrade(RecordedVenue venue, Random random, int lastTrades) {
         List<ErrorTrade> trades = new ArrayList<>();
         int[] day = {0};
         venue.exchange
@@ -218,7 +222,7 @@ class HistoryTest {
                         },
                         Integer.MAX_VALUE);
         if (!trades.isEmpty()) {
-            ErrorTrade trade = trades.get(trades.size() - 1 - random.nextInt(Math.min(5, trades.size())));
+            ErrorTrade trade = trades.get(trades.size() - 1 - random.nextInt(Math.min(lastTrades, trades.size())));
             venue.market.send(operator -> random.nextBoolean()
                     ? operator.bustTrade(trade)
                     : operator.adjustTrade(trade, trade.priceTicks() + 1));

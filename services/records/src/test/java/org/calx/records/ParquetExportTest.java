@@ -30,6 +30,7 @@ class ParquetExportTest {
     void duckDbReadsEachFinishedDay(Engine engine) throws SQLException {
         try (RecordedVenue venue = new RecordedVenue(engine, folder);
                 Connection duck = DriverManager.getConnection("jdbc:duckdb:")) {
+            venue.config = "tiers = " + (engine == Engine.SQLITE);
             venue.restart();
             LocalDate last = null;
             for (int day = 0; day < 2; day++) {

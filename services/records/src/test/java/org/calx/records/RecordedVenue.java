@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.calx.api.client.CommandOutcome;
@@ -37,6 +38,7 @@ import org.calx.service.Standby;
 import org.calx.service.method.ApiServer;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Store;
+import org.calx.support.internal.cold.ColdFiles;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.RandomMarket;
@@ -140,6 +142,13 @@ final class RecordedVenue implements Connection, AutoCloseable {
 
     long number(String sql) {
         return store.read(Duration.ofMinutes(1), transaction -> transaction.number(sql));
+    }
+
+    /** Counts rows, wherever they are. */
+    long count(Table table, Predicate<Object[]> filter) {
+        Select select = new Tiers(ColdFiles.in(folder.resolve("cold/records"))).select(table);
+        return store.read(
+                Duration.ofMinutes(1), sql -> select.stream(sql).filter(filter).count());
     }
 
     /** Runs the service on a thread of its own, behind its API server. */

@@ -10,6 +10,7 @@ import org.calx.gateway.internal.json.TreeFields;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.OrderShape;
 import org.calx.gateway.shape.TradeShape;
+import org.calx.gateway.shape.TransactionShape;
 import org.calx.testkit.venue.RandomMarket;
 import org.calx.testkit.venue.ToldExchange;
 import org.calx.view.Detail;
@@ -32,6 +33,9 @@ class RowTest {
         VenueMirror venue = new VenueMirror(Detail.ORDERS);
         venue.setListener(changes -> {
             changes.orders().forEach(order -> compare(Tables.ORDERS, fields -> OrderShape.write(order, fields)));
+            changes.transactions().forEach(each -> assertThat(MoneyRows.cells(each))
+                    .isEqualTo(Tables.TRANSACTIONS.split(
+                            TransactionShape.transaction(each).without("username"))));
             changes.userTrades().forEach(fill -> compare(Tables.FILLS, fields -> TradeShape.write(fill, fields)));
         });
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.model.Currency;
@@ -87,7 +88,16 @@ class ServicePaymentsTest {
             try (Store store = engine.open(folder)) {
                 assertThat(store.transact(ServicePaymentsTest::parties)).isEqualTo(PARTIES);
                 store.transact(sql -> sql.update("DROP TABLE service_payments")
-                        + sql.update("DROP TABLE lost_rows")
+                        + Stream.of(
+                                        "lost_rows",
+                                        "runs",
+                                        "segments",
+                                        "segment_accounts",
+                                        "segment_instruments",
+                                        "last_trades",
+                                        "unpacked_events")
+                                .mapToInt(table -> sql.update("DROP TABLE " + table))
+                                .sum()
                         + sql.update(
                                 "DELETE FROM calx_migration WHERE part = 'records' AND version >= ?",
                                 Schema.MIGRATIONS.indexOf(ServicePayments.MIGRATION) + 1));

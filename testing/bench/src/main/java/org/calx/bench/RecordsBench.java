@@ -1,5 +1,6 @@
 package org.calx.bench;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.calx.records.Schema;
 import org.calx.service.CommitSize;
 import org.calx.service.method.ApiJson;
 import org.calx.service.store.Store;
+import org.calx.support.internal.cold.ColdFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,7 +47,8 @@ final class RecordsBench implements Callable<Integer> {
 
     @Option(
             names = "--dir",
-            description = "Where the SQLite file is written; it needs about 5 GB (default: the temporary folder).")
+            description =
+                    "Where the files are written; they need about 1 GB, or 5 GB without tiers (default: the temporary folder).")
     private Path parent = Path.of(System.getProperty("java.io.tmpdir"));
 
     @Option(
@@ -54,6 +57,13 @@ final class RecordsBench implements Callable<Integer> {
             description = "Use this database instead. A new schema bench-N is left in it.")
     private String url;
 
+    @Option(names = "--all-trade", description = "Let every order trade, instead of two in ten.")
+    private boolean allTrade;
+
+    @Option(names = "--no-tiers", description = "Keep every row in SQL tables.")
+    private boolean hasNoTiers;
+
+    private ColdFiles files;
     private final List<Event> unstored = new ArrayList<>();
     private final CommitSize commitSize = new CommitSize();
     private long recordingNs;
@@ -69,15 +79,17 @@ final class RecordsBench implements Callable<Integer> {
                 ? Store.sqlite(folder.resolve("records.db"))
                 : Store.postgresql(url, "bench-" + System.currentTimeMillis())) {
             store.migrate("records", Schema.MIGRATIONS);
-            run(store, folder.resolve("records.db"));
+            files = ColdFiles.in(folder.resolve("cold"));
+            run(store, folder);
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }
         return 0;
     }
 
-    private void run(Store store, Path file) {
-        Recorder recorder = store.transact(transaction -> new Recorder(transaction, 0));
+    private void run(Store store, Path folder) {
+        Recorder recorder = store.transact(
+                transaction -> hasNoTiers ? new Recorder(transaction, 0) : new Recorder(transaction, 0, files));
         RecordsDay day = new RecordsDay(
                 (sequence, timestampNs, last, event) -> unstored.add(new Event(sequence, timestampNs, last, event)));
         System.out.println(
@@ -87,7 +99,11 @@ final class RecordsBench implements Callable<Integer> {
         for (int tenth = 1; tenth <= 10; tenth++) {
             long startNs = System.nanoTime();
             for (; entered < orders * tenth / 10; entered += RecordsDay.ORDERS_PER_ROUND) {
-                day.round();
+                if (allTrade) {
+                    day.tradingRound();
+                } else {
+                    day.round();
+                }
                 if (unstored.size() >= commitSize.events()) {
                     commit(store, recorder);
                 }
@@ -105,19 +121,33 @@ final class RecordsBench implements Callable<Integer> {
                     recordingNs / 1e9,
                     processCpuNs() / 1e9,
                     heapBytes >> 20,
-                    file.toFile().length() >> 20,
+                    bytes(folder.toFile()) >> 20,
                     tenth == 1 || tenth == 10 ? timePages(store, day) : "");
         }
-        long stored = store.transact(transaction -> transaction.number("SELECT COUNT(*) FROM orders"));
-        if (stored != entered) {
-            throw new IllegalStateException(entered + " orders were entered, and " + stored + " are stored");
+        while (store.transact(transaction -> recorder.closeBefore(transaction, Long.MAX_VALUE))) {
+            // Each call writes one file.
+        }
+        store.purge();
+        long stored = store.transact(transaction -> 2
+                * transaction.number(
+                        "SELECT (SELECT COUNT(*) FROM trades) + (SELECT COALESCE(SUM(trade_count), 0) FROM segments)"));
+        long traded = allTrade ? entered : 2 * entered / RecordsDay.ORDERS_PER_ROUND;
+        if (stored != traded) {
+            throw new IllegalStateException(traded + " orders traded, and " + stored + " are stored as such");
         }
         System.out.println(new JsonLine()
                 .put("bench", "records")
                 .put("orders", entered)
                 .put("ordersPerSecond", Math.round(entered * 1e9 / recordingNs))
                 .put("ordersPerCpuSecond", Math.round(entered * 1e9 / Math.max(1, recordingCpuNs)))
+                .put("bytesPerOrder", bytes(folder.toFile()) / entered)
                 .put("conditions", Conditions.now().json()));
+    }
+
+    private static long bytes(File file) {
+        return file.isDirectory()
+                ? Arrays.stream(file.listFiles()).mapToLong(RecordsBench::bytes).sum()
+                : file.length();
     }
 
     private void commit(Store store, Recorder recorder) {
@@ -141,7 +171,7 @@ final class RecordsBench implements Callable<Integer> {
     }
 
     /** Pages of random accounts that end at random times, from the query to the JSON text. */
-    private static String timePages(Store store, RecordsDay day) {
+    private String timePages(Store store, RecordsDay day) {
         long[] durationsNs = new long[PAGES];
         long rows = 0;
         for (int i = 0; i < PAGES; i++) {
@@ -149,7 +179,7 @@ final class RecordsBench implements Callable<Integer> {
             int account = day.account();
             long startNs = System.nanoTime();
             HistoryPage page =
-                    store.read(Duration.ofMinutes(1), transaction -> History.page(transaction, account, query));
+                    store.read(Duration.ofMinutes(1), transaction -> History.page(transaction, files, account, query));
             ApiJson.MAPPER.writeValueAsBytes(page);
             durationsNs[i] = System.nanoTime() - startNs;
             rows += page.rows().size();

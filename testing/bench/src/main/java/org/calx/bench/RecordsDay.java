@@ -82,6 +82,17 @@ final class RecordsDay implements EventFeed {
                 done(client.cancelOrder((int) oldest[0], oldest[1]));
             }
         }
+        trade();
+    }
+
+    /** Enters {@value #ORDERS_PER_ROUND} orders that all trade. */
+    void tradingRound() {
+        for (int i = 0; i < ORDERS_PER_ROUND; i += 2) {
+            trade();
+        }
+    }
+
+    private void trade() {
         int seller = account();
         int instrument = instrument();
         long ticks = 248 + random.nextInt(5);

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.calx.bench.load.LaunchedVenue;
 import org.calx.bench.load.PacedOrders;
@@ -190,7 +192,14 @@ final class VenuePhases {
                 "closeDaysSeconds",
                 Duration.ofNanos(System.nanoTime() - startNs).toSeconds());
         Thread.sleep(SETTLE);
-        result.put("closedDayBytesPerOrder", increases(diskAtStart, use.diskBytesByPath(), 1.0 / orders));
+        Map<String, Long> closed = use.diskBytesByPath();
+        result.put("closedDayBytesPerOrder", increases(diskAtStart, closed, 1.0 / orders));
+        // The log is kept for days of real time, which setting the venue's clock does not make pass.
+        if (Files.readString(venue.folder().resolve("run/pruning.conf")).contains("keep-snapshots")) {
+            Map<String, Long> before = new TreeMap<>(diskAtStart);
+            Stream.of(before, closed).forEach(sizes -> sizes.keySet().removeIf(path -> path.startsWith("node-")));
+            result.put("prunedDayBytesPerOrder", increases(before, closed, 1.0 / orders));
+        }
     }
 
     private Traders.Offered offer(int perSecond, Duration length) throws IOException, InterruptedException {

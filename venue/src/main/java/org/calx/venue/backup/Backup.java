@@ -1,18 +1,15 @@
 package org.calx.venue.backup;
 
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitOption;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -35,11 +33,13 @@ import org.calx.service.ServiceProvider;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
+import org.calx.support.AtomicFile;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.SiteState;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.AgeFile;
+import org.calx.venue.internal.BackupPieces;
 import org.calx.venue.internal.Inventory;
 import org.calx.venue.internal.LostStores;
 import org.calx.venue.internal.Release;
@@ -49,6 +49,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** Writes a backup of a running or stopped venue. Trading goes on; services wait only while the cut is taken. */
 public final class Backup {
     private static final int ATTEMPTS = 3;
+
+    /** 128 GiB. A node with more files has probably never been pruned. */
+    private static final int MAX_OPEN_SEGMENTS = 2_048;
+
     private static final List<String> CATALOGUE =
             List.of("cluster/recording.log", Manifest.VOTE, "archive/archive.catalog");
 
@@ -58,6 +62,7 @@ public final class Backup {
     private final Map<String, Snapshot> snapshots = new TreeMap<>();
     private final Map<String, byte[]> catalogue = new TreeMap<>();
     private final Set<Path> storeFiles = new HashSet<>();
+    private final Map<String, InputStream> segments = new TreeMap<>();
     private SourceNode.Mark mark;
 
     private Backup(VenueFolder folder, SourceNode node) {
@@ -76,7 +81,48 @@ public final class Backup {
 
     /** The same, encrypted for public keys of age unless there are none. */
     public static Manifest write(VenueFolder folder, Path out, List<String> recipients) {
-        return write(folder, () -> SourceNode.of(folder), out, recipients);
+        return write(folder, () -> SourceNode.of(folder), out, recipients, Entries::new);
+    }
+
+    /**
+     * Writes an incremental backup, and the {@linkplain BackupPieces#listOf list} of its pieces. Internal: not a supported API.
+     *
+     * @param pieces the folder that gets those which it lacks; it must be beside the backup when that is read
+     * @param recipients at least one
+     */
+    public static Manifest writeIncremental(VenueFolder folder, Path out, List<String> recipients, Path pieces) {
+        PieceEntries[] entries = new PieceEntries[1];
+        Manifest manifest = write(folder, () -> SourceNode.of(folder), out, recipients, zip -> {
+            entries[0] = new PieceEntries(zip, pieces, folder.secret("backup pieces"), recipients);
+            return entries[0];
+        });
+        try {
+            String text = String.join("\n", BackupPieces.listLines(entries[0].ids())) + "\n";
+            AtomicFile.write(BackupPieces.listOf(out), text, AtomicFile.Sync.CONTENT);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, "the list of " + out + " cannot be written: " + e, e);
+        }
+        return manifest;
+    }
+
+    /** Writes a backup whose cold files are hard links in the folder {@code FILE.cold}. Internal: not a supported API. */
+    public static Manifest writeLinked(VenueFolder folder, Path out) {
+        return write(
+                folder,
+                () -> SourceNode.of(folder),
+                out,
+                List.of(),
+                zip -> new LinkedEntries(zip, LinkedEntries.beside(out)));
+    }
+
+    /** Writes a backup without cold files, for a reader of its node. */
+    static void writeWithoutCold(VenueFolder folder, Path out) {
+        write(folder, () -> SourceNode.of(folder), out, List.of(), zip -> new Entries(zip) {
+            @Override
+            void addCold(String name, Path file) {
+                // Left out.
+            }
+        });
     }
 
     /** A backup of a folder's files with the log of a stopped node elsewhere. */
@@ -84,10 +130,15 @@ public final class Backup {
         if (SourceNode.hasLog(nodeData) && StoppedNode.isInUse(nodeData)) {
             throw new UserError(ExitCode.CONFLICT, "the node in " + nodeData + " is running; stop the cluster first");
         }
-        return write(folder, () -> SourceNode.stopped(nodeData), out, List.of());
+        return write(folder, () -> SourceNode.stopped(nodeData), out, List.of(), Entries::new);
     }
 
-    private static Manifest write(VenueFolder folder, Supplier<SourceNode> source, Path out, List<String> recipients) {
+    private static Manifest write(
+            VenueFolder folder,
+            Supplier<SourceNode> source,
+            Path out,
+            List<String> recipients,
+            Function<ZipOutputStream, Entries> form) {
         SiteState.refuseStandby(folder);
         if (Files.exists(out)) {
             throw new UserError(ExitCode.CONFLICT, "--out: " + out + " exists; choose a new name");
@@ -104,7 +155,7 @@ public final class Backup {
             Path zip = Files.createFile(
                     scratch.path().resolve("backup.zip"),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Manifest manifest = backup.writeAndClose(zip, copies.path(), recipients);
+            Manifest manifest = backup.writeAndClose(zip, copies.path(), recipients, form);
             Files.move(zip, out);
             return manifest;
         } catch (IOException | StoreException e) {
@@ -120,30 +171,37 @@ public final class Backup {
     public static void writeSeed(VenueFolder folder, OutputStream out) throws IOException {
         try (SourceNode node = SourceNode.running(folder)) {
             Backup backup = new Backup(folder, node);
-            NodeExtent extent = backup.cut();
             ZipOutputStream zip = new ZipOutputStream(out);
             zip.setLevel(Deflater.BEST_SPEED);
+            Entries entries = new Entries(zip);
             for (Path file : Inventory.seed(folder)) {
-                zip.putNextEntry(new ZipEntry(Manifest.FILES + backup.name(file)));
-                Files.copy(file, zip);
+                entries.add(Manifest.FILES + folder.path().relativize(file), file);
             }
-            backup.addManifest(zip, Map.of(), backup.addNode(zip, extent));
+            try {
+                backup.addManifest(entries, Map.of(), backup.addNode(entries, backup.cut()));
+            } finally {
+                backup.closeSegments();
+            }
             zip.finish();
         }
     }
 
-    private Manifest writeAndClose(Path file, Path copies, List<String> recipients) throws IOException {
+    private Manifest writeAndClose(
+            Path file, Path copies, List<String> recipients, Function<ZipOutputStream, Entries> form)
+            throws IOException {
         try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            Manifest manifest = write(file, copies, recipients);
+            Manifest manifest = write(file, copies, recipients, form);
             written.force(true);
             return manifest;
         } finally {
+            closeSegments();
             CloseHelper.quietCloseAll(snapshots.values());
             CloseHelper.quietCloseAll(stores.values());
         }
     }
 
-    private Manifest write(Path file, Path copies, List<String> recipients) throws IOException {
+    private Manifest write(Path file, Path copies, List<String> recipients, Function<ZipOutputStream, Entries> form)
+            throws IOException {
         List<RegisteredService> services = VenueFile.read(folder).services();
         // A backup without a store would in time replace the last one that has it.
         services.forEach(new LostStores(folder)::check);
@@ -156,17 +214,19 @@ public final class Backup {
                 ZipOutputStream zip =
                         new ZipOutputStream(recipients.isEmpty() ? bytes : AgeFile.encrypt(bytes, recipients))) {
             zip.setLevel(Deflater.BEST_SPEED);
-            Map<String, Long> lengths = addNode(zip, extent);
-            Map<String, Long> cursors = addStores(zip, copies);
-            addFiles(zip);
-            return addManifest(zip, cursors, lengths);
+            Entries entries = form.apply(zip);
+            Map<String, Long> lengths = addNode(entries, extent);
+            Map<String, Long> cursors = addStores(entries, copies);
+            new FolderEntries(folder, storeFiles, entries).addAll();
+            return addManifest(entries, cursors, lengths);
         }
     }
 
-    private Manifest addManifest(ZipOutputStream zip, Map<String, Long> cursors, Map<String, Long> lengths)
+    private Manifest addManifest(Entries entries, Map<String, Long> cursors, Map<String, Long> lengths)
             throws IOException {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        Manifest manifest = new Manifest(Manifest.FORMAT, now, mark.event(), mark.digest(), cursors, lengths);
+        Manifest manifest = new Manifest(entries.finish(), now, mark.event(), mark.digest(), cursors, lengths);
+        ZipOutputStream zip = entries.zip;
         zip.putNextEntry(new ZipEntry(Manifest.ENTRY));
         ObjectNode fields = JsonMapper.shared().valueToTree(manifest);
         fields.put(Manifest.VERSION, Release.version());
@@ -183,12 +243,33 @@ public final class Backup {
             }
             mark = node.mark();
             NodeExtent extent = whileLocked(List.copyOf(stores.keySet()));
-            if (extent.layout().equals(layout)) {
+            if (extent.layout().equals(layout) && open(extent)) {
                 return extent;
             }
         }
         throw new UserError(
                 ExitCode.UNAVAILABLE, "the node keeps taking snapshots or electing a leader; try again later");
+    }
+
+    /** An open file stays readable when pruning removes it. @return false if one is gone already */
+    private boolean open(NodeExtent extent) throws IOException {
+        closeSegments();
+        try {
+            for (NodeExtent.Segment segment : extent.segments()) {
+                if (segments.size() < MAX_OPEN_SEGMENTS) {
+                    segments.put(
+                            segment.name(), Files.newInputStream(node.data().resolve(segment.name())));
+                }
+            }
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    private void closeSegments() {
+        CloseHelper.quietCloseAll(segments.values());
+        segments.clear();
     }
 
     /** With all stores locked no service can commit, and so none can send a command that its snapshot does not have. */
@@ -205,25 +286,17 @@ public final class Backup {
         });
     }
 
-    private Map<String, Long> addNode(ZipOutputStream zip, NodeExtent extent) throws IOException {
+    private Map<String, Long> addNode(Entries entries, NodeExtent extent) throws IOException {
         for (Map.Entry<String, byte[]> file : catalogue.entrySet()) {
-            zip.putNextEntry(new ZipEntry(Manifest.NODE + file.getKey()));
-            zip.write(file.getValue());
+            entries.add(Manifest.NODE + file.getKey(), new ByteArrayInputStream(file.getValue()), Entries.TO_END);
         }
         Map<String, Long> lengths = new TreeMap<>();
-        byte[] buffer = new byte[1 << 16];
         for (NodeExtent.Segment segment : extent.segments()) {
-            zip.putNextEntry(new ZipEntry(Manifest.NODE + segment.name()));
             lengths.put(Manifest.NODE + segment.name(), segment.lengthBytes());
-            try (InputStream in = Files.newInputStream(node.data().resolve(segment.name()))) {
-                for (long left = segment.usedBytes(); left > 0; ) {
-                    int read = in.read(buffer, 0, (int) Math.min(left, buffer.length));
-                    if (read < 0) {
-                        throw new IOException(segment.name() + " is shorter than the node says");
-                    }
-                    zip.write(buffer, 0, read);
-                    left -= read;
-                }
+            try (InputStream in = segments.containsKey(segment.name())
+                    ? segments.remove(segment.name())
+                    : Files.newInputStream(node.data().resolve(segment.name()))) {
+                entries.add(Manifest.NODE + segment.name(), in, segment.usedBytes());
             } catch (NoSuchFileException e) {
                 throw new UserError(ExitCode.UNAVAILABLE, "the node was pruned during the backup; try again", e);
             }
@@ -231,7 +304,7 @@ public final class Backup {
         return lengths;
     }
 
-    private Map<String, Long> addStores(ZipOutputStream zip, Path scratch) throws IOException {
+    private Map<String, Long> addStores(Entries entries, Path scratch) throws IOException {
         Map<String, Long> cursors = new TreeMap<>();
         for (String service : snapshots.keySet()) {
             try (Snapshot snapshot = snapshots.get(service)) {
@@ -242,64 +315,11 @@ public final class Backup {
                             store -> ServiceHost.migrate(
                                     ServiceProvider.named(service).orElseThrow(), store));
                     cursors.put(service, snapshot.lastEvent());
-                    zip.putNextEntry(new ZipEntry(Manifest.STORES + service + ".db"));
-                    Files.copy(copy, zip);
+                    entries.add(Manifest.STORES + service + ".db", copy);
                     Files.delete(copy);
                 }
             }
         }
         return cursors;
-    }
-
-    /** Follows links, so that keys which are kept on another volume are in the backup. */
-    private void addFiles(ZipOutputStream zip) throws IOException {
-        Inventory inventory = Inventory.read(folder);
-        Files.walkFileTree(
-                folder.path(), Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
-                            throws IOException {
-                        if (isScratch(directory) || !inventory.isBackedUp(directory)) {
-                            return FileVisitResult.SKIP_SUBTREE;
-                        }
-                        if (!name(directory).isEmpty()) {
-                            zip.putNextEntry(new ZipEntry(Manifest.FILES + name(directory) + "/"));
-                        }
-                        return FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                        if (attributes.isRegularFile()
-                                && !storeFiles.contains(file)
-                                && !isScratch(file)
-                                && inventory.isBackedUp(file)) {
-                            try (InputStream in = Files.newInputStream(file)) {
-                                zip.putNextEntry(new ZipEntry(Manifest.FILES + name(file)));
-                                in.transferTo(zip);
-                            } catch (NoSuchFileException e) {
-                                return visitFileFailed(file, e);
-                            }
-                        }
-                        return FileVisitResult.CONTINUE;
-                    }
-
-                    @Override
-                    public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-                        if (failure instanceof NoSuchFileException) {
-                            // A temporary file, which its writer has renamed.
-                            return FileVisitResult.CONTINUE;
-                        }
-                        throw failure;
-                    }
-                });
-    }
-
-    private boolean isScratch(Path path) {
-        return ("/" + name(path)).contains("/" + Scratch.PREFIX);
-    }
-
-    private String name(Path file) {
-        return folder.path().relativize(file).toString();
     }
 }

@@ -46,14 +46,17 @@ public final class BackupFile {
         ZipInputStream zip = new ZipInputStream(new BufferedInputStream(in, 1 << 16));
         for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
             Path path = inside(folder, entry.getName());
-            Files.createDirectories(
-                    entry.isDirectory() ? path : path.getParent(),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            createFolders(entry.isDirectory() ? path : path.getParent());
             if (!entry.isDirectory()) {
                 Files.copy(zip, path);
                 Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
             }
         }
+    }
+
+    static void createFolders(Path folder) throws IOException {
+        Files.createDirectories(
+                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
 
     private static Manifest finish(BackupSource source, Path folder) throws IOException {
@@ -64,10 +67,12 @@ public final class BackupFile {
         JsonNode fields = JsonMapper.shared().readTree(folder.resolve(Manifest.ENTRY));
         source.setVersion(fields.path(Manifest.VERSION).asString(""));
         Manifest manifest = JsonMapper.shared().treeToValue(fields, Manifest.class);
-        if (manifest.format() != Manifest.FORMAT) {
+        if (manifest.format() != Manifest.FORMAT && manifest.format() != Manifest.FORMAT_WITH_PARTS) {
             throw new UserError(
                     ExitCode.CONFLICT, file + " has format " + manifest.format() + "; use the release that wrote it");
         }
+        PieceEntries.unpack(source, folder);
+        LinkedEntries.unpack(file, folder);
         for (Map.Entry<String, Long> sparse : manifest.sparseLengths().entrySet()) {
             Path path = inside(folder, sparse.getKey());
             if (!Files.exists(path)) {

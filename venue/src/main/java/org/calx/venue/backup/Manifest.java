@@ -19,6 +19,10 @@ public record Manifest(
         Map<String, Long> stores,
         Map<String, Long> sparseLengths) {
     static final int FORMAT = 1;
+
+    /** Some of its files are beside it, which an earlier release must not overlook. */
+    static final int FORMAT_WITH_PARTS = 2;
+
     static final String ENTRY = "backup.json";
 
     /** A further field of the entry: the version of Calx that wrote it. */

@@ -351,7 +351,7 @@ public final class Restore {
             Path file = source;
             if (Files.isDirectory(source)) {
                 file = scratch.path().resolve("venue.zip");
-                Backup.write(VenueFolder.of(source), file);
+                Backup.writeWithoutCold(VenueFolder.of(source), file);
             }
             Path unpacked = Files.createDirectory(scratch.path().resolve("unpacked"));
             check(plain(file), unpacked, Optional.empty());

@@ -8,11 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.agrona.IoUtil;
 import org.calx.app.UserError;
+import org.calx.cluster.internal.BackupMark;
+import org.calx.service.supervisor.AdminClient;
 import org.calx.venue.Deployment;
 import org.calx.venue.JavaCommand;
 import org.calx.venue.JsonFile;
@@ -61,6 +64,7 @@ public final class BackupSchedule implements AutoCloseable {
     public static Runnable start(VenueFolder folder, String mainClass, Consumer<String> notices) {
         Optional<Upkeep.Backups> settings = settings(folder);
         if (settings.isEmpty()) {
+            holdLog(folder, false, notices);
             IoUtil.deleteIfExists(stateFile(folder).toFile());
             return () -> {};
         }
@@ -77,7 +81,37 @@ public final class BackupSchedule implements AutoCloseable {
                 .filter(_ -> Deployment.inForce(folder).localNodes(folder).contains(0));
     }
 
+    /** Keeps the nodes from pruning what no backup has, or lets them. */
+    private static void holdLog(VenueFolder folder, boolean holds, Consumer<String> notices) {
+        for (Path node : folder.allNodeData()) {
+            try {
+                if (holds) {
+                    BackupMark.require(node);
+                } else {
+                    BackupMark.remove(node);
+                }
+            } catch (IOException e) {
+                notices.accept(node + " cannot be written: " + e);
+            }
+        }
+    }
+
+    /** How far this machine's slowest ready node is, which a backup that begins now will have; empty if none is ready. */
+    private Optional<BackupMark> present() {
+        Deployment deployment = Deployment.inForce(folder);
+        return deployment.localNodes(folder).stream()
+                .flatMap(node -> AdminClient.status(
+                        deployment.admin(Deployment.Admin.NODE, node).toString())
+                        .stream())
+                .filter(status -> status.path("ready").asBoolean(false))
+                .map(status -> new BackupMark(
+                        status.path("commitPosition").asLong(0),
+                        status.path("lastEventSequence").asLong(0)))
+                .min(Comparator.comparingLong(BackupMark::event));
+    }
+
     void plan(Instant now) {
+        holdLog(folder, !LiveMark.isCopy(folder), notices);
         Instant next =
                 shelf.newest(now).map(last -> last.plus(settings.every())).orElse(now);
         due = next.isBefore(now) ? now : next;
@@ -102,7 +136,12 @@ public final class BackupSchedule implements AutoCloseable {
         }
         try {
             if (!LiveMark.isCopy(folder)) {
+                holdLog(folder, true, notices);
+                Optional<BackupMark> mark = folder.allNodeData().isEmpty() ? Optional.empty() : present();
                 shelf.add(now, writer);
+                for (Path node : mark.isPresent() ? folder.allNodeData() : List.<Path>of()) {
+                    mark.get().write(node);
+                }
                 shelf.keepNewest(settings.keep(), now);
                 due = now.plus(settings.every());
             } else {
@@ -142,6 +181,11 @@ public final class BackupSchedule implements AutoCloseable {
             throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("backup", folder.path().toString(), "--out", file.toString()));
         settings.recipients().forEach(key -> arguments.addAll(List.of("--recipient", key)));
+        if (settings.isIncremental()) {
+            arguments.addAll(List.of(
+                    "--pieces",
+                    new BackupShelf(folder, settings.folder()).pieces().toString()));
+        }
         Path log = Files.createDirectories(folder.logs()).resolve("backup.log");
         Process process = new ProcessBuilder(
                         new JavaCommand(mainClass, Deployment.inForce(folder).heapBytes())

@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -20,54 +21,84 @@ final class BackupShelf {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final String ENDING = ".zip.age";
+
+    /** Such a file is of no use without the pieces, so it must not pass for a whole backup. */
+    private static final String INCREMENTAL_ENDING = ".index.age";
+
     private static final int ID_LENGTH = 8;
 
     private final Path path;
     private final String prefix;
+
+    private record Kept(Instant time, Path file) {}
 
     BackupShelf(VenueFolder venue, Path path) {
         this.path = path;
         prefix = "calx-" + venue.secret("backup name").substring(0, ID_LENGTH) + "-";
     }
 
-    /** When the newest was begun. One from the future, left by a wrong clock, must not put off the next. */
-    Optional<Instant> newest(Instant now) {
-        return times().stream().filter(time -> !time.isAfter(now)).findFirst();
+    /** The folder of the pieces that its incremental backups share. */
+    Path pieces() {
+        return path.resolve(prefix + "pieces");
     }
 
-    /** The file appears only once it is complete and on the disk. */
+    /** When the newest was begun. One from the future, left by a wrong clock, must not put off the next. */
+    Optional<Instant> newest(Instant now) {
+        return all().stream().map(Kept::time).filter(time -> !time.isAfter(now)).findFirst();
+    }
+
+    /** The file appears only once it is complete and on the disk. It is incremental if the writer leaves a list of pieces. */
     void add(Instant now, BackupSchedule.Writer writer) throws IOException, InterruptedException {
         Path partial = path.resolve("." + prefix + "partial");
         IoUtil.delete(partial.toFile(), true);
         try {
             Path file = Files.createDirectories(partial).resolve("backup" + ENDING);
             writer.write(file);
-            Files.move(file, file(now));
+            boolean isIncremental = Files.exists(BackupPieces.listOf(file));
+            Path target = path.resolve(prefix + TIME.format(now) + (isIncremental ? INCREMENTAL_ENDING : ENDING));
+            if (isIncremental) {
+                Files.move(BackupPieces.listOf(file), BackupPieces.listOf(target), StandardCopyOption.ATOMIC_MOVE);
+                JsonFile.sync(path);
+            }
+            Files.move(file, target);
             JsonFile.sync(path);
         } finally {
             IoUtil.delete(partial.toFile(), true);
         }
     }
 
-    /** Removes the oldest. Backups from the future neither count nor go. */
+    /** Removes the oldest, and then the pieces that only they had. Backups from the future neither count nor go. */
     void keepNewest(int count, Instant now) throws IOException {
-        for (Instant old :
-                times().stream().filter(time -> !time.isAfter(now)).skip(count).toList()) {
-            Files.deleteIfExists(file(old));
+        for (Kept old : all().stream()
+                .filter(kept -> !kept.time.isAfter(now))
+                .skip(count)
+                .toList()) {
+            Files.deleteIfExists(old.file);
+            JsonFile.sync(path);
+            Files.deleteIfExists(BackupPieces.listOf(old.file));
+        }
+        List<Path> left = all().stream().map(Kept::file).toList();
+        // A folder that cannot be listed for a moment must not pass for one without backups.
+        if (!left.isEmpty()) {
+            new BackupPieces(pieces())
+                    .keepOnlyOf(left.stream()
+                            .filter(file -> file.toString().endsWith(INCREMENTAL_ENDING))
+                            .toList());
         }
     }
 
-    private Path file(Instant time) {
-        return path.resolve(prefix + TIME.format(time) + ENDING);
-    }
-
-    private List<Instant> times() {
-        File[] files = path.toFile().listFiles((_, name) -> name.matches(prefix + "\\d{8}T\\d{6}Z\\Q" + ENDING));
+    private List<Kept> all() {
+        File[] files =
+                path.toFile().listFiles((_, name) -> name.matches(prefix + "\\d{8}T\\d{6}Z\\.(zip|index)\\.age"));
         return Stream.of(files == null ? new File[0] : files)
-                .map(File::getName)
-                .map(name ->
-                        TIME.parse(name.substring(prefix.length(), name.length() - ENDING.length()), Instant::from))
-                .sorted(Comparator.reverseOrder())
+                .map(file -> new Kept(
+                        TIME.parse(
+                                file.getName()
+                                        .substring(
+                                                prefix.length(), file.getName().indexOf('.')),
+                                Instant::from),
+                        file.toPath()))
+                .sorted(Comparator.comparing(Kept::time).reversed())
                 .toList();
     }
 }

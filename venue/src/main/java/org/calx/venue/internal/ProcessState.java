@@ -29,7 +29,11 @@ final class ProcessState {
             case NODE -> List.of(output("node-\\d+", NOWHERE), generated("node-\\d+|pruning"));
             // FIX sessions reset.
             case GATEWAY ->
-                List.of(output("fix", NOWHERE), keys("master\\.key|api-keys\\.sealed.*"), generated("gateway-\\d+"));
+                List.of(
+                        output("fix", NOWHERE),
+                        keys("master\\.key|api-keys\\.sealed.*"),
+                        generated("gateway-\\d+"),
+                        files("run/gateway-\\d+\\.trades", BACKUP_AND_STANDBY));
             case PUBLISHER -> List.of(generated("publisher-\\d+"));
             case DAYS ->
                 List.of(
@@ -65,7 +69,7 @@ final class ProcessState {
                 files("machines(/.*)?|machine\\.conf|live\\.json", BACKUP),
                 generated("deployment"),
                 output("log", NOWHERE),
-                files("run/(backups|launch|processes|targets|time-confirmed|upgrade|version)\\.json", NOWHERE),
+                files("run/(backups|cold|launch|processes|targets|time-confirmed|upgrade|version)\\.json", NOWHERE),
                 files("run/([^/]+\\.(pid|lock|socket)|no-gateway|stores-before-upgrade/.*)", NOWHERE));
     }
 

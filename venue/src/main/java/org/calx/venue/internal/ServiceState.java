@@ -33,6 +33,8 @@ public record ServiceState(ConfigFile file, String name) {
     /** What all services keep under its default name. */
     static List<StateEntry> entries() {
         List<StateEntry> entries = new ArrayList<>();
+        // Drafts, fetched copies and the bucket's address.
+        entries.add(StateEntry.files(ColdFiles.KEY + "/(.*/)?\\..*", Reach.NOWHERE));
         entries.add(StateEntry.output(ColdFiles.KEY, Reach.BACKUP_AND_STANDBY));
         PROVIDERS.forEach((name, provider) -> {
             KEY_ENDINGS.forEach(ending -> entries.add(StateEntry.keys(Pattern.quote("service-" + name + ending))));

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
+import org.calx.cluster.LogCopy;
 import org.calx.cluster.Retention;
+import org.calx.support.internal.cold.ColdBucket;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
@@ -23,8 +25,9 @@ public record Upkeep(
     /** {@code max-downtime = off}. */
     static final Duration UNLIMITED = Duration.ofDays(36_500);
 
-    private static final Set<String> BACKUP_KEYS = Set.of("folder", "every", "keep", "recipients");
+    private static final Set<String> BACKUP_KEYS = Set.of("folder", "every", "keep", "recipients", "incremental");
     private static final int MAX_SNAPSHOTS = 1_000;
+    private static final int MAX_DAYS = 36_500;
     private static final int MAX_BACKUPS = 10_000;
     private static final int DEFAULT_BACKUPS = 7;
 
@@ -33,21 +36,42 @@ public record Upkeep(
      *
      * @param keep how many of the newest stay
      * @param recipients public keys, any of whose private keys opens a backup
+     * @param isIncremental whether each stores only what is new
      */
-    public record Backups(Path folder, Duration every, int keep, List<String> recipients) {}
+    public record Backups(Path folder, Duration every, int keep, List<String> recipients, boolean isIncremental) {}
 
     /** Reads a folder's file, with the keys of its own site. @throws org.calx.app.UserError naming the key that is wrong */
     public static Upkeep read(VenueFolder folder) {
+        return read(folder, ofOwnSite(folder));
+    }
+
+    /** Prunes a standby's copy of the log, if the venue prunes. It must have just applied a cut. */
+    public static void prune(VenueFolder folder, LogCopy log) {
+        ConfigFile file = ofOwnSite(folder);
+        int snapshots = file.whole("keep-snapshots", 0, MAX_SNAPSHOTS, 0);
+        if (snapshots > 0) {
+            // A day keeps a snapshot from before the cut, however many have come since.
+            log.prune(
+                    new Retention(snapshots, file.bytes("keep-events", Retention.DEFAULT.eventBytes())),
+                    Duration.ofDays(Math.max(1, file.whole("keep-days", 0, MAX_DAYS, 0))));
+        }
+    }
+
+    /** Where old cold files go; empty if they stay. */
+    static Optional<ColdBucket> bucket(VenueFolder folder) {
+        return ColdBucket.of(ofOwnSite(folder));
+    }
+
+    private static ConfigFile ofOwnSite(VenueFolder folder) {
         ConfigFile file = ConfigFile.readWithAnyKeys(folder.config());
-        return read(
-                folder,
-                Sites.read(folder)
-                        .map(sites -> file.overlaid("sites." + sites.self().name()))
-                        .orElse(file));
+        return Sites.read(folder)
+                .map(sites -> file.overlaid("sites." + sites.self().name()))
+                .orElse(file);
     }
 
     /** The same from the file as it has been parsed. */
     public static Upkeep read(VenueFolder folder, ConfigFile file) {
+        ColdBucket.of(file);
         return new Upkeep(
                 nodeText(file),
                 file.has("backups") ? Optional.of(backups(folder, file)) : Optional.empty(),
@@ -65,15 +89,19 @@ public record Upkeep(
         Duration interval = file.duration("snapshot-interval", Duration.ZERO, Duration.ofDays(1), null);
         int snapshots = file.whole("keep-snapshots", 0, MAX_SNAPSHOTS, 0);
         long eventBytes = file.bytes("keep-events", Retention.DEFAULT.eventBytes());
-        if (snapshots == 0 && file.has("keep-events")) {
-            throw file.wrong("keep-events", "needs keep-snapshots, which turns pruning on");
+        int days = file.whole("keep-days", 0, MAX_DAYS, 0);
+        for (String key : List.of("keep-events", "keep-days")) {
+            if (!file.has("keep-snapshots") && file.has(key)) {
+                throw file.wrong(key, "needs keep-snapshots, which turns pruning on");
+            }
         }
         if (snapshots > 0 && Duration.ZERO.equals(interval)) {
             throw file.wrong(
                     "keep-snapshots", "needs a snapshot-interval above 0, since nodes prune after each interval");
         }
         return (interval == null ? "" : "snapshot-interval = " + interval.toMillis() + "ms\n")
-                + (snapshots == 0 ? "" : "keep-snapshots = " + snapshots + "\nkeep-events = " + eventBytes + "\n");
+                + (snapshots == 0 ? "" : "keep-snapshots = " + snapshots + "\nkeep-events = " + eventBytes + "\n")
+                + (snapshots == 0 || days == 0 ? "" : "keep-days = " + days + "\n");
     }
 
     private static Optional<Duration> maxDowntime(ConfigFile file) {
@@ -105,6 +133,7 @@ public record Upkeep(
                 target,
                 file.duration("backups.every", Duration.ofMinutes(1), Duration.ofDays(31), Duration.ofDays(1)),
                 file.whole("backups.keep", 1, MAX_BACKUPS, DEFAULT_BACKUPS),
-                recipients);
+                recipients,
+                file.yes("backups.incremental", false));
     }
 }

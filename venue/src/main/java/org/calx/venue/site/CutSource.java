@@ -95,10 +95,12 @@ final class CutSource implements AutoCloseable {
                     Map.of(),
                     List.of());
         }
+        Map<String, FolderFiles.Stamp> ours = now.files().list(request.hasAllFiles());
+        Map<String, FolderFiles.Stamp> theirs = new TreeMap<>(request.files());
+        // A short listing lacks a cold file that is no longer recent, which must not pass for a removed one.
+        theirs.keySet().removeIf(name -> !request.hasAllFiles() && FolderFiles.isCold(name) && !ours.containsKey(name));
         writer.addFiles(
-                now.files().list(request.hasAllFiles()),
-                request.files(),
-                name -> now.files().isWithheld(name) || skipsConfig && VenueFolder.CONFIG.equals(name));
+                ours, theirs, name -> now.files().isWithheld(name) || skipsConfig && VenueFolder.CONFIG.equals(name));
         writer.finish(cut);
     }
 

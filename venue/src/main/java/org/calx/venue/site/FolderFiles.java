@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.calx.service.internal.PeerGrant;
+import org.calx.support.internal.cold.ColdFiles;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.Inventory;
@@ -22,6 +24,12 @@ import org.calx.venue.internal.Inventory;
 /** The plain files of a venue's folder that its sites have in common. */
 final class FolderFiles {
     private static final Set<String> SMALL_FOLDERS = Set.of("", "keys", "run");
+
+    /** A store may name a cold file in the very next cut, so every listing has those of this long. */
+    static final long RECENT_MS = TimeUnit.MINUTES.toMillis(10);
+
+    /** The depth of the first folders that a service makes for its cold files, below the venue's. */
+    private static final int COLD_DEPTH = 3;
 
     /** Tells versions of a file apart. */
     record Stamp(long bytes, long modifiedMs) {}
@@ -74,7 +82,7 @@ final class FolderFiles {
         return sites.withholds() && isPinned(name);
     }
 
-    /** The files by their names in the folder. @param all false for only the configuration and the keys */
+    /** The files by their names in the folder. @param all false for only the configuration, the keys and recent cold files */
     Map<String, Stamp> list(boolean all) throws IOException {
         Map<String, Stamp> files = new TreeMap<>();
         Files.walkFileTree(
@@ -82,14 +90,19 @@ final class FolderFiles {
                     @Override
                     public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
                         String name = name(directory);
-                        return !inventory.reachesStandby(directory) || !all && !SMALL_FOLDERS.contains(name)
+                        boolean mayHaveRecent =
+                                isCold(name) && (Path.of(name).getNameCount() < COLD_DEPTH || isRecent(attributes));
+                        return !inventory.reachesStandby(directory)
+                                        || !all && !SMALL_FOLDERS.contains(name) && !mayHaveRecent
                                 ? FileVisitResult.SKIP_SUBTREE
                                 : FileVisitResult.CONTINUE;
                     }
 
                     @Override
                     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                        if (attributes.isRegularFile() && inventory.reachesStandby(file)) {
+                        if (attributes.isRegularFile()
+                                && (all || !isCold(name(file)) || isRecent(attributes))
+                                && inventory.reachesStandby(file)) {
                             files.put(
                                     name(file),
                                     new Stamp(
@@ -108,6 +121,14 @@ final class FolderFiles {
                     }
                 });
         return files;
+    }
+
+    static boolean isCold(String name) {
+        return (name + "/").startsWith(ColdFiles.KEY + "/");
+    }
+
+    private static boolean isRecent(BasicFileAttributes attributes) {
+        return System.currentTimeMillis() - attributes.lastModifiedTime().toMillis() < RECENT_MS;
     }
 
     private String name(Path file) {

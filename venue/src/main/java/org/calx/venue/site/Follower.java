@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.calx.cluster.LogCopy;
@@ -17,6 +18,7 @@ import org.calx.service.ServiceProcess;
 import org.calx.venue.SiteState;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.Upkeep;
 
 /** The standby's process. It asks for a cut, waits until the copied log has the cut's event, and applies the cut, twice a second. */
 public final class Follower {
@@ -35,6 +37,8 @@ public final class Follower {
     /** Listing all files may take one part in this many of the time. */
     private static final int LISTING_SHARE = 20;
 
+    private static final long PRUNE_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
+
     private final VenueFolder folder;
     private final SiteState state;
     private final ServiceProcess process;
@@ -46,6 +50,7 @@ public final class Follower {
     private LogCopy log;
     private long markDueNs = System.nanoTime();
     private long listingDueNs = System.nanoTime();
+    private long prunedNs = System.nanoTime();
     private long roleCheckNs = System.nanoTime();
     private volatile CutStore.Applied applied;
     private volatile boolean isComplete;
@@ -97,6 +102,7 @@ public final class Follower {
             try {
                 takeCut();
                 report(null);
+                pruneIfDue();
             } catch (Retry e) {
                 markDueNs = System.nanoTime();
                 report(e.getMessage());
@@ -106,6 +112,17 @@ public final class Follower {
         report(
                 "the primary's log is no longer the one that was copied, as after a restore; make a new standby with calx site init");
         waitFor(() -> false);
+    }
+
+    private void pruneIfDue() {
+        if (System.nanoTime() - prunedNs >= PRUNE_INTERVAL_NS) {
+            prunedNs = System.nanoTime();
+            try {
+                Upkeep.prune(folder, log);
+            } catch (RuntimeException e) {
+                System.getLogger("org.calx.venue").log(System.Logger.Level.WARNING, "pruning failed", e);
+            }
+        }
     }
 
     private void readConfig() throws IOException {
@@ -151,8 +168,10 @@ public final class Follower {
 
     private Cut.Request request() throws IOException {
         long nowNs = System.nanoTime();
-        boolean isAll =
-                nowNs - listingDueNs >= 0 || applied == null || applied.cut().isFinal();
+        boolean isAll = nowNs - listingDueNs >= 0
+                || applied == null
+                || applied.cut().isFinal()
+                || lagMs() > FolderFiles.RECENT_MS / 2;
         Map<String, FolderFiles.Stamp> listed = files.list(isAll);
         if (isAll) {
             listingDueNs = nowNs + LISTING_SHARE * (System.nanoTime() - nowNs);

@@ -107,7 +107,7 @@ class UpkeepTest {
 
     @Test
     void aFolderThatTheUnitMayNotWriteToIsNamedWithItsRemedy() throws Exception {
-        Upkeep.Backups settings = new Upkeep.Backups(temp.resolve("shelf"), Duration.ofDays(1), 2, List.of());
+        Upkeep.Backups settings = new Upkeep.Backups(temp.resolve("shelf"), Duration.ofDays(1), 2, List.of(), false);
         BackupSchedule.Writer readOnly = file -> {
             throw new FileSystemException(file.toString(), null, "Read-only file system");
         };

@@ -23,7 +23,6 @@ import org.calx.index.market.RowCorrection;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.print.PrintSigner;
 import org.calx.index.print.PrintState;
-import org.calx.index.run.IndexRun;
 import org.calx.index.run.Publication;
 
 /** An index that takes observations while it runs, and prints from what it has. Thread-safe: one caller at a time. */
@@ -203,9 +202,9 @@ public final class IndexService {
             return false;
         }
         inputs.addAll(rentals.inputs());
-        IndexRun.Summary summary = IndexRun.compute(inputs, rules, out);
+        LocalDate lastDay = new LastRun(out).compute(inputs, rules);
         Publication.publish(inputs, rules, out, now, signingKey, zone);
-        rentals.onPrinted(out, summary.lastDay(), now, zone);
+        rentals.onPrinted(out, lastDay, now, zone);
         return true;
     }
 

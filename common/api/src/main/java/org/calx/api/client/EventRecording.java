@@ -71,8 +71,21 @@ public record EventRecording(
     public long positionOf(long sequence, AeronArchive archive, String channel, Runnable idle) {
         long end = archive.getMaxRecordedPosition(recordingId);
         long term = termBase(end);
-        while (term > startPosition && firstSequence(archive, term, end, channel, idle) > sequence) {
-            term -= termLength;
+        // Steps back grow, and are then halved: most readers want the last term, and a recording has thousands.
+        long after = term + termLength;
+        for (long step = termLength;
+                term > startPosition && firstSequence(archive, term, end, channel, idle) > sequence;
+                step *= 2) {
+            after = term;
+            term = Math.max(termBase(startPosition), term - step);
+        }
+        while (after - term > termLength) {
+            long middle = termBase(term + (after - term) / 2);
+            if (firstSequence(archive, middle, end, channel, idle) > sequence) {
+                after = middle;
+            } else {
+                term = middle;
+            }
         }
         long position = Math.max(term, startPosition);
         long first = firstSequence(archive, position, end, channel, idle);

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.model.Currency;
 import org.calx.view.AccountView;
+import org.calx.view.Listings;
 import org.calx.view.MarketView;
 import org.calx.view.PositionView;
 import org.calx.view.ProductView;
@@ -35,7 +36,9 @@ final class AccountDay {
             new HashMap<>(),
             new HashSet<>());
 
-    AccountDay(AccountView account, int day, BusinessDays days) {
+    AccountDay(AccountView account, int day, BusinessDays days, Listings listings) {
+        days.carriedSums(account.accountId)
+                .forEach((id, sums) -> monthResults.put(listings.product(id), Result.of(sums)));
         this.account = account;
         this.day = day;
         this.days = days;
@@ -59,9 +62,21 @@ final class AccountDay {
             }
             addTo(dayResults, transaction);
         }
-        if (days.countsForMonth(transaction.businessDay)) {
-            addTo(monthResults, transaction);
+        if (!days.countsForMonth(transaction.businessDay)) {
+            return;
         }
+        if (!days.isCarried(transaction)) {
+            addTo(monthResults, transaction);
+        } else if (transaction.instrument != null && monthResults.containsKey(transaction.instrument.product)) {
+            monthResults.get(transaction.instrument.product).remember(transaction);
+        }
+    }
+
+    /** The sums of the month's results by product. */
+    Map<Integer, long[]> monthSums() {
+        Map<Integer, long[]> sums = new TreeMap<>();
+        monthResults.forEach((product, result) -> sums.put(product.spec.productId(), result.sums()));
+        return sums;
     }
 
     private static void addTo(Map<ProductView, Result> results, Transaction transaction) {

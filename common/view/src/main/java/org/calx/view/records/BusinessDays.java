@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.calx.view.MarketView;
+import org.calx.view.Transaction;
 import org.calx.view.VenueMirror;
 
 /** The business dates that a venue has had, and when its markets leave the one that is asked for. */
@@ -18,6 +19,9 @@ final class BusinessDays {
 
     /** The last date of which a part is missing, because the history begins after it did. */
     private int lastBroken = Integer.MIN_VALUE;
+
+    /** The month's earlier results; null if they come from the events. */
+    private MonthTotals carried;
 
     BusinessDays(int wanted, int firstOfMonth) {
         this.wanted = wanted;
@@ -45,9 +49,23 @@ final class BusinessDays {
         return day > lastBroken;
     }
 
+    void carry(MonthTotals totals) {
+        carried = totals;
+    }
+
     /** Whether a date up to the wanted one is part of its month's results. */
     boolean countsForMonth(int day) {
-        return day >= firstOfMonth && isWhole(day);
+        return carried == null ? day >= firstOfMonth && isWhole(day) : day >= carried.monthFromDay();
+    }
+
+    /** Whether a transaction is in the month's results without being added. */
+    boolean isCarried(Transaction transaction) {
+        return carried != null && carried.has(transaction);
+    }
+
+    /** The sums of an account's earlier results by product. */
+    Map<Integer, long[]> carriedSums(int accountId) {
+        return carried == null ? Map.of() : carried.sums().getOrDefault(accountId, Map.of());
     }
 
     /** The date before the wanted one, if there is any. */
@@ -57,7 +75,7 @@ final class BusinessDays {
 
     /** The first date of the wanted one's month that is known whole. */
     int monthFrom() {
-        return days.ceiling(Math.max(firstOfMonth, lastBroken + 1));
+        return carried != null ? carried.monthFromDay() : days.ceiling(Math.max(firstOfMonth, lastBroken + 1));
     }
 
     /** @throws StatementException if the wanted date is none, or is not known whole */

@@ -4,12 +4,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PrimitiveIterator;
+import java.util.stream.LongStream;
 import org.calx.model.Decimals;
 import org.calx.view.Transaction;
 import org.calx.view.Transaction.Kind;
 
 /** What an account has bought, sold and gained in one product over some days. Units are those of futures. */
 public final class Result {
+    static final int SUMS = 7;
+
     private long boughtUnits;
     private long boughtMicros;
     private long soldUnits;
@@ -18,6 +22,36 @@ public final class Result {
     private long premiumMicros;
     private long feeMicros;
     private final Map<Long, List<Transaction>> byTradeId = new HashMap<>();
+
+    /** Its sums, for {@link #of}. */
+    long[] sums() {
+        return new long[] {boughtUnits, boughtMicros, soldUnits, soldMicros, variationMicros, premiumMicros, feeMicros};
+    }
+
+    static Result of(long[] sums) {
+        PrimitiveIterator.OfLong each = LongStream.of(sums).iterator();
+        Result result = new Result();
+        result.boughtUnits = each.nextLong();
+        result.boughtMicros = each.nextLong();
+        result.soldUnits = each.nextLong();
+        result.soldMicros = each.nextLong();
+        result.variationMicros = each.nextLong();
+        result.premiumMicros = each.nextLong();
+        result.feeMicros = each.nextLong();
+        return result;
+    }
+
+    /** Takes a transaction that is in the sums already, so that a later correction finds its trade. */
+    void remember(Transaction transaction) {
+        if (transaction.kind == Kind.TRADE
+                && !transaction.instrument.spec.kind().isPremiumStyle()) {
+            byTradeId
+                    .computeIfAbsent(transaction.trade().tradeId(), _ -> new ArrayList<>(1))
+                    .add(transaction);
+        } else if (transaction.kind == Kind.CORRECTION) {
+            byTradeId.remove(transaction.tradeId());
+        }
+    }
 
     void add(Transaction transaction) {
         boolean isPremium = transaction.instrument.spec.kind().isPremiumStyle();
@@ -28,11 +62,6 @@ public final class Result {
             if (!isPremium) {
                 count(transaction, transaction.priceMicros(), 1);
             }
-            if (!isPremium && transaction.kind == Kind.TRADE) {
-                byTradeId
-                        .computeIfAbsent(transaction.trade().tradeId(), _ -> new ArrayList<>(1))
-                        .add(transaction);
-            }
         } else {
             variationMicros = Math.addExact(variationMicros, transaction.cashMicros());
         }
@@ -40,6 +69,7 @@ public final class Result {
         if (transaction.kind == Kind.CORRECTION) {
             correct(transaction);
         }
+        remember(transaction);
     }
 
     /** A trade of these days counts no longer, or at its new price. */
@@ -50,7 +80,6 @@ public final class Result {
                 count(trade, correction.priceMicros(), 1);
             }
         }
-        byTradeId.remove(correction.tradeId());
     }
 
     /** @param sign 1 to count its lots, −1 to take them out again */

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
@@ -40,6 +41,8 @@ public final class StatementReader implements EventReader {
     private long lastSequence;
     private long imageAfter;
     private long monthAfter;
+    private long dayAfter;
+    private MonthTotals earlier;
 
     /**
      * Begins.
@@ -54,6 +57,38 @@ public final class StatementReader implements EventReader {
         firstOfMonth = (int) LocalDate.ofEpochDay(day).withDayOfMonth(1).toEpochDay();
         days = new BusinessDays(day, firstOfMonth);
         venue.setListener(this::onChanges);
+    }
+
+    /**
+     * A reader of all accounts that needs only the events after {@link #neededAfter}.
+     *
+     * @param totals the {@link #monthTotals} of an earlier date
+     * @param lastEvent the last that is recorded
+     * @return empty if the totals count a later event, as in a restored venue
+     * @throws IllegalArgumentException if the totals are malformed or not of an earlier date
+     */
+    public static Optional<StatementReader> continuing(List<String> totals, int day, long lastEvent) {
+        StatementReader reader = new StatementReader(null, day);
+        reader.earlier = MonthTotals.parse(totals);
+        if (reader.earlier.day() >= day) {
+            throw new IllegalArgumentException("the totals are not of an earlier date");
+        }
+        if (reader.earlier.day() >= reader.firstOfMonth) {
+            reader.days.carry(reader.earlier);
+        }
+        return Optional.of(reader).filter(_ -> reader.earlier.lastEvent() <= lastEvent);
+    }
+
+    /** The event after which it must read; 0 unless it is {@link #continuing}. */
+    public long neededAfter() {
+        return earlier == null ? 0 : earlier.imageAfter();
+    }
+
+    /** All accounts' results of the month up to the date, as lines of text for {@link #continuing}. Ask after {@link #finishAll}. */
+    public List<String> monthTotals() {
+        Map<Integer, Map<Integer, long[]>> sums = new TreeMap<>();
+        accounts.forEach((id, account) -> sums.put(id, account.monthSums()));
+        return new MonthTotals(day, days.monthFrom(), lastSequence, dayAfter, sums).lines();
     }
 
     /** The first day, days since 1970-01-01, from which on it needs to know what has been: the first of the date's month. */
@@ -72,10 +107,14 @@ public final class StatementReader implements EventReader {
                     .add(order.orderId()));
         } else if (event instanceof ExchangeEvent.ImageBegin) {
             imageAfter = sequence - 1;
-        } else if (event instanceof ExchangeEvent.ImageEnd
-                && venue.listings().markets().stream().allMatch(market -> market.businessDay() < firstOfMonth)) {
-            monthAfter = imageAfter;
+        } else if (event instanceof ExchangeEvent.ImageEnd) {
+            monthAfter = isBefore(firstOfMonth) ? imageAfter : monthAfter;
+            dayAfter = isBefore(day) ? imageAfter : dayAfter;
         }
+    }
+
+    private boolean isBefore(int date) {
+        return venue.listings().markets().stream().allMatch(market -> market.businessDay() < date);
     }
 
     /** The events after this number are enough for every statement of the date's month; 0 if it has read no state image before the month. */
@@ -146,9 +185,10 @@ public final class StatementReader implements EventReader {
         return of(statement.account()).details;
     }
 
-    /** Whether the events have begun before the date's month, so that earlier ones would change nothing. */
+    /** Whether the events have begun before the date's month or the earlier totals' end, so that earlier ones would change nothing. */
     public boolean knowsMonth() {
-        return venue.isReady() && days.isWhole(firstOfMonth);
+        return venue.isReady()
+                && days.isWhole(earlier == null ? firstOfMonth : Math.max(firstOfMonth, earlier.day() + 1));
     }
 
     /** The business date before the wanted one, days since 1970-01-01; empty if the events have told none. */
@@ -171,7 +211,7 @@ public final class StatementReader implements EventReader {
     }
 
     private AccountDay of(AccountView account) {
-        return accounts.computeIfAbsent(account.accountId, _ -> new AccountDay(account, day, days));
+        return accounts.computeIfAbsent(account.accountId, _ -> new AccountDay(account, day, days, venue.listings()));
     }
 
     private AccountView account() {

@@ -108,7 +108,10 @@ public record GatewaySettings(
         WHOLE,
 
         /** A state image and what comes after it: it knows what is now, and starts at once. */
-        PRESENT
+        PRESENT,
+
+        /** The last few hundred thousand, from their first state image on: it starts within seconds at any age. */
+        RECENT
     }
 
     /** With the time to close, it stays within the minute that a process has after a signal. */

@@ -1,6 +1,9 @@
 package org.calx.operations.day;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +38,9 @@ public final class DayStatements implements DayStep.Gate {
     private final BiConsumer<Statement, ClearingDetails> keeper;
     private volatile long neededAfter;
 
+    /** Null if each statement reads its whole month. */
+    private TotalsFolder totals;
+
     /**
      * @param recording feeds of the recorded events after a number
      * @param executor reads them, which may take long
@@ -65,18 +71,33 @@ public final class DayStatements implements DayStep.Gate {
                 () -> {
                     StatementReader reader = keep(day, last);
                     reader.dayBefore().ifPresent(before -> keepAgain(before, last));
-                    neededAfter = Math.max(neededAfter, reader.monthAfter());
+                    neededAfter = Math.max(neededAfter, totals == null ? reader.monthAfter() : neededForTotals(last));
                 },
                 executor);
     }
 
-    /** Later statements need the events after this number; 0 until statements have been made since the start. */
+    /** Keeps each month's running totals in a folder, so that statements need only the events of their last dates. @return this */
+    public DayStatements keepingTotalsIn(Path folder) {
+        totals = new TotalsFolder(folder);
+        neededAfter = neededForTotals(venue.lastSequence());
+        return this;
+    }
+
+    private long neededForTotals(long last) {
+        return totals.days().stream()
+                .flatMap(day -> totals.readerFrom(day, day + 1, last).stream())
+                .findFirst()
+                .map(StatementReader::neededAfter)
+                .orElse(0L);
+    }
+
+    /** Later statements need the events after this number; 0 if that is not known yet. */
     long neededAfter() {
         return neededAfter;
     }
 
     private StatementReader keep(int day, long last) {
-        StatementReader reader = read(day, last);
+        StatementReader reader = readFromTotals(day, last).orElseGet(() -> read(day, last));
         for (Statement statement : reader.finishAll()) {
             if (!statement.cash().isEmpty()
                     || !statement.defaultFund().isEmpty()
@@ -88,10 +109,36 @@ public final class DayStatements implements DayStep.Gate {
     }
 
     private void keepAgain(int day, long last) {
+        // Its statements are final then, and the events for them may be gone.
+        if (totals != null
+                && totals.days().contains(day)
+                && totals.readerFrom(day, day + 1, last).isPresent()) {
+            return;
+        }
         try {
-            keep(day, last);
+            StatementReader reader = keep(day, last);
+            if (totals != null) {
+                totals.write(day, reader.monthTotals());
+            }
         } catch (StatementException _) {
             // The recording no longer has that date whole: what was written on it stays.
+        }
+    }
+
+    /** Empty if there are no totals of an earlier date, or the recording does not reach back to them. */
+    private Optional<StatementReader> readFromTotals(int day, long last) {
+        Optional<StatementReader> reader = (totals == null ? List.<Integer>of() : totals.days())
+                .stream()
+                        .filter(earlier -> earlier < day)
+                        .flatMap(earlier -> totals.readerFrom(earlier, day, last).stream())
+                        .findFirst();
+        if (reader.isEmpty()) {
+            return reader;
+        }
+        try (EventFeed feed = recording.apply(reader.get().neededAfter())) {
+            return Optional.of(read(reader.get(), feed, last)).filter(StatementReader::knowsMonth);
+        } catch (EventsMissingException _) {
+            return Optional.empty();
         }
     }
 

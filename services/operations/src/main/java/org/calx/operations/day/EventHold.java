@@ -12,7 +12,7 @@ import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
 
 /**
- * Keeps pruning from removing the events that the day runner will read again: those of the month for statements, and those of the business date
+ * Keeps pruning from removing the events that the day runner will read again: those since the last final statements, and those of the business date
  * for quoting obligations. Both are read from a state image on, so it also requests an image on each business date.
  *
  * <p>After a start it holds all that is recorded, until it has seen how much is enough.

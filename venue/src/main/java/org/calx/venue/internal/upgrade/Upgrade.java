@@ -21,6 +21,7 @@ import org.calx.operations.OperatorError;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.store.StoreException;
 import org.calx.service.supervisor.AdminClient;
+import org.calx.support.internal.cold.ColdFiles;
 import org.calx.venue.Deployment;
 import org.calx.venue.LocalVenue;
 import org.calx.venue.ProcessFiles;
@@ -155,15 +156,19 @@ public final class Upgrade implements AutoCloseable {
     private void backUp(Optional<Launch> old, Path file) {
         Launch self = Launch.ofThisBuild(folder, mainClass);
         if (old.isEmpty() || old.get().classPath().equals(self.classPath())) {
-            Backup.write(folder, file);
+            Backup.writeLinked(folder, file);
             return;
         }
-        List<String> command = old.get()
-                .command(
-                        "backup",
-                        folder.path().toString(),
-                        "--out",
-                        file.toAbsolutePath().toString());
+        List<String> arguments = new ArrayList<>(List.of(
+                "backup",
+                folder.path().toString(),
+                "--out",
+                file.toAbsolutePath().toString()));
+        // Only a build that has cold files knows the option.
+        if (Files.isDirectory(folder.path().resolve(ColdFiles.KEY))) {
+            arguments.add("--link-cold");
+        }
+        List<String> command = old.get().command(arguments.toArray(String[]::new));
         try {
             for (int attempt = 1; ; attempt++) {
                 Process backup =

@@ -3,7 +3,6 @@ package org.calx.support.internal.cold;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -15,6 +14,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +28,7 @@ import org.calx.service.PrivateFiles;
  *
  * <p>To move history here: {@link #put} it, then store the {@link ColdFile} and delete the rows in one transaction. A crash in between leaves
  * an unused file, and the same content later gets the same file. A service adds {@link #KEY} to its configuration keys, and a venue fills
- * it in.
+ * it in. The venue may later move the file to a {@link ColdBucket}, from which {@link #open} fetches it.
  */
 public final class ColdFiles {
     /** The section of a service's file and of {@code venue.conf}, and the folder at the top of a venue's. */
@@ -35,6 +36,7 @@ public final class ColdFiles {
 
     private static final String DRAFT = ".draft-";
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+    private static final long MAX_CACHE_BYTES = 256 << 20;
     private static final int BUFFER_BYTES = 1 << 16;
 
     /** Writes a file's content. It may close the stream. */
@@ -128,7 +130,7 @@ public final class ColdFiles {
     public Path open(ColdFile file) throws IOException {
         Path path = folder.resolve(file.path());
         if (!Files.exists(path)) {
-            throw new IOException(path + " is missing; copy it from a backup");
+            return fetch(file, path);
         }
         if (Files.size(path) != file.bytes()
                 || !verified.contains(file) && !sha256(path).equals(file.sha256())) {
@@ -138,16 +140,68 @@ public final class ColdFiles {
         return path;
     }
 
-    /** Deletes a file that no committed row names any more. */
+    /** The cached copy of a file that has moved to the bucket. */
+    private Path fetch(ColdFile file, Path missing) throws IOException {
+        Path root = folder.getParent();
+        ColdBucket bucket = ColdBucket.savedIn(root)
+                .orElseThrow(() -> new IOException(missing + " is missing; copy it from a backup"));
+        Path cached = Files.createDirectories(root.resolve(ColdBucket.CACHE)).resolve(file.sha256());
+        if (cached.toFile().setLastModified(System.currentTimeMillis())
+                && (verified.contains(file) || sha256(cached).equals(file.sha256()))) {
+            verified.add(file);
+            return cached;
+        }
+        String name = root.relativize(missing).toString();
+        Path draft = draft();
+        try {
+            try (OutputStream out = Files.newOutputStream(draft)) {
+                bucket.fetch(name, file.bytes(), out);
+            } catch (IOException e) {
+                throw new IOException(bucket.address(name) + " cannot be read: " + e.getMessage(), e);
+            }
+            if (!sha256(draft).equals(file.sha256())) {
+                throw new IOException(bucket.address(name) + " is damaged; replace it from a backup");
+            }
+            trim(cached.getParent());
+            verified.add(file);
+            return Files.move(draft, cached, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** Deletes the copies that have been unused for longest. */
+    private static void trim(Path cache) throws IOException {
+        List<Map.Entry<Long, File>> copies;
+        try (Stream<Path> entries = Files.list(cache)) {
+            copies = entries.map(Path::toFile)
+                    .map(copy -> Map.entry(-copy.lastModified(), copy))
+                    .sorted(Map.Entry.comparingByKey())
+                    .toList();
+        }
+        long bytes = 0;
+        for (Map.Entry<Long, File> copy : copies) {
+            bytes += copy.getValue().length();
+            if (bytes > MAX_CACHE_BYTES) {
+                Files.deleteIfExists(copy.getValue().toPath());
+            }
+        }
+    }
+
+    /** Deletes a file that no committed row names any more. A bucket keeps its object. */
     public void delete(ColdFile file) throws IOException {
         verified.remove(file);
         Files.deleteIfExists(folder.resolve(file.path()));
     }
 
-    private static String sha256(Path path) throws IOException {
-        try (InputStream in = Files.newInputStream(path)) {
+    static String sha256(Path path) throws IOException {
+        return sha256(out -> Files.copy(path, out));
+    }
+
+    static String sha256(Content content) throws IOException {
+        try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+            content.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
             return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);

@@ -1,0 +1,2 @@
+/** What a venue's commands share with its nodes. Not a supported API. */
+package org.calx.cluster.internal;

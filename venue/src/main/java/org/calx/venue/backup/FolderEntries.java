@@ -1,0 +1,78 @@
+package org.calx.venue.backup;
+
+import java.io.IOException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.calx.support.internal.cold.ColdFiles;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.Inventory;
+
+/** Adds the plain files of a venue's folder to a backup, always in the same order. It follows links, so keys on another volume are included. */
+final class FolderEntries {
+    private final Path root;
+    private final Inventory inventory;
+    private final Set<Path> storeFiles;
+    private final Entries entries;
+    private final Set<Path> ancestors = new HashSet<>();
+
+    /** @param storeFiles are left out */
+    FolderEntries(VenueFolder folder, Set<Path> storeFiles, Entries entries) {
+        this.storeFiles = storeFiles;
+        this.entries = entries;
+        root = folder.path();
+        inventory = Inventory.read(folder);
+    }
+
+    void addAll() throws IOException {
+        addContent(root);
+    }
+
+    private void addContent(Path folder) throws IOException {
+        Path real = folder.toRealPath();
+        if (!ancestors.add(real)) {
+            throw new FileSystemLoopException(folder.toString());
+        }
+        List<Path> children = new ArrayList<>();
+        try (Stream<Path> listed = Files.list(folder)) {
+            listed.filter(this::isBackedUp).sorted().forEach(children::add);
+        }
+        for (Path child : children) {
+            try {
+                add(child);
+            } catch (NoSuchFileException e) {
+                // A temporary file that its writer has renamed, or a cold one that has moved to its bucket.
+                if (Files.exists(child)) {
+                    throw e;
+                }
+            }
+        }
+        ancestors.remove(real);
+    }
+
+    private void add(Path path) throws IOException {
+        String name = Manifest.FILES + root.relativize(path);
+        BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+        if (attributes.isDirectory()) {
+            entries.addFolder(name + "/");
+            addContent(path);
+        } else if (attributes.isRegularFile() && path.startsWith(root.resolve(ColdFiles.KEY))) {
+            entries.addCold(name, path);
+        } else if (attributes.isRegularFile()) {
+            entries.add(name, path);
+        }
+    }
+
+    private boolean isBackedUp(Path path) {
+        return !path.getFileName().toString().startsWith(Scratch.PREFIX)
+                && !storeFiles.contains(path)
+                && inventory.isBackedUp(path);
+    }
+}

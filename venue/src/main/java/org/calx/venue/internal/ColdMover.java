@@ -1,0 +1,95 @@
+package org.calx.venue.internal;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.agrona.IoUtil;
+import org.calx.app.UserError;
+import org.calx.support.internal.cold.ColdBucket;
+import org.calx.support.internal.cold.ColdFiles;
+import org.calx.venue.JsonFile;
+import org.calx.venue.VenueFolder;
+
+/** Moves old cold files to the bucket of {@code venue.conf} while {@code calx up} runs. A copy of the venue only reads the bucket. */
+public final class ColdMover {
+    private static final Duration INTERVAL = Duration.ofMinutes(10);
+
+    /** What {@code calx status} reads while the last attempt has failed. */
+    record Failure(String error) {}
+
+    private ColdMover() {}
+
+    /** Makes the bucket known to the services, if there is one. It must precede their start. */
+    public static void announce(VenueFolder folder) {
+        try {
+            Optional<ColdBucket> bucket = Upkeep.bucket(folder);
+            if (bucket.isPresent()) {
+                bucket.get().saveIn(root(folder));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Starts moving.
+     *
+     * @return what stops it
+     */
+    public static Runnable start(VenueFolder folder, Consumer<String> notices) {
+        IoUtil.deleteIfExists(failureFile(folder).toFile());
+        Optional<ColdBucket> bucket = Upkeep.bucket(folder);
+        if (bucket.isEmpty()) {
+            return () -> {};
+        }
+        return Thread.ofPlatform().daemon().name("cold-files").start(() -> {
+            try {
+                while (true) {
+                    move(folder, bucket.get(), notices);
+                    Thread.sleep(INTERVAL);
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        })::interrupt;
+    }
+
+    private static void move(VenueFolder folder, ColdBucket bucket, Consumer<String> notices) {
+        try {
+            if (!LiveMark.isCopy(folder)) {
+                bucket.moveOld(root(folder), Instant.now());
+            }
+            IoUtil.deleteIfExists(failureFile(folder).toFile());
+        } catch (IOException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                report(folder, "old history stays in " + root(folder) + ": " + e.getMessage(), notices);
+            }
+        }
+    }
+
+    private static void report(VenueFolder folder, String error, Consumer<String> notices) {
+        notices.accept(error);
+        try {
+            JsonFile.write(failureFile(folder), new Failure(error));
+        } catch (UserError e) {
+            notices.accept(e.getMessage());
+        }
+    }
+
+    /** Why the last attempt has failed; empty if it has not. */
+    public static Optional<String> problem(VenueFolder folder) {
+        return JsonFile.read(failureFile(folder), Failure.class).map(Failure::error);
+    }
+
+    private static Path root(VenueFolder folder) {
+        return folder.path().resolve(ColdFiles.KEY);
+    }
+
+    private static Path failureFile(VenueFolder folder) {
+        return folder.run().resolve("cold.json");
+    }
+}
