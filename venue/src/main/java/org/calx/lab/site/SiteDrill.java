@@ -316,7 +316,10 @@ public final class SiteDrill implements AutoCloseable {
         check(listed.containsAll(lost), "an acknowledged order is neither at the promoted site nor listed as lost");
         check(Collections.disjoint(listed, kept), "an order is listed as lost, but the promoted site has it");
         try (Store records = Store.sqlite(west.folder().path().resolve("services/records.db"))) {
-            long stored = records.transact(transaction -> transaction.number("SELECT COUNT(*) FROM trades"));
+            // With tiers, trades are in runs of source 2, and then in segments.
+            long stored = records.transact(transaction -> transaction.number("SELECT COUNT(*) FROM trades")
+                    + transaction.number("SELECT SUM(row_count) FROM runs WHERE source = 2")
+                    + transaction.number("SELECT SUM(trade_count) FROM segments"));
             check(
                     stored == trades[0] && stored > 0,
                     "the records have " + stored + " trades, and the log has " + trades[0]);

@@ -124,6 +124,19 @@ class CutTest {
     }
 
     @Test
+    void aNewColdFileComesWithTheVeryNextCutAndAnOldOneStays() throws IOException {
+        write("cold/records/2027-01/old.rows", "old");
+        follow();
+        Files.setLastModifiedTime(east.path().resolve("cold/records/2027-01/old.rows"), FileTime.fromMillis(0));
+        write("cold/records/2027-01/new.rows", "new");
+
+        Cut cut = copies.receive(new ByteArrayInputStream(stream(false)));
+        copies.commit(new CutStore.Applied(cut, 0, 0, false));
+
+        assertThat(west.path().resolve("cold/records/2027-01").toFile().list()).containsOnly("old.rows", "new.rows");
+    }
+
+    @Test
     void filesFollowButABrokenConfigurationDoesNot() throws IOException {
         write("statements/1.txt", "first");
         write("statements/2.txt", "second");
@@ -257,11 +270,15 @@ class CutTest {
     }
 
     private byte[] stream() throws IOException {
+        return stream(true);
+    }
+
+    private byte[] stream(boolean hasAllFiles) throws IOException {
         Map<String, ChangeLog.Position> positions =
                 copies.applied().map(applied -> applied.cut().stores()).orElse(Map.of());
-        var files = new FolderFiles(west, Sites.require(west)).list(true);
+        var files = new FolderFiles(west, Sites.require(west)).list(hasAllFiles);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        source.write(new Cut.Request(0, positions, files, true, false, 0, 0), 1, null, false, out);
+        source.write(new Cut.Request(0, positions, files, hasAllFiles, false, 0, 0), 1, null, false, out);
         return out.toByteArray();
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -92,7 +93,7 @@ final class ParquetTable implements TableWriter {
 
     private static byte[] packed(byte[] plain) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
+        try (GZIPOutputStream gzip = new QuickGzip(bytes)) {
             gzip.write(plain);
         }
         return bytes.toByteArray();
@@ -155,11 +156,20 @@ final class ParquetTable implements TableWriter {
         return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** The default level takes several times as long for files that are a little smaller. */
+    private static final class QuickGzip extends GZIPOutputStream {
+        QuickGzip(OutputStream out) throws IOException {
+            super(out, 1 << 16);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
+
     /** The values of one column in the row group at hand. */
     private static final class Chunk {
         private final Column column;
         private final ByteArrayOutputStream values = new ByteArrayOutputStream();
         private final ByteArrayOutputStream levels = new ByteArrayOutputStream();
+        private final ByteBuffer number = littleEndian(Long.BYTES);
         private boolean present;
         private int run;
 
@@ -179,15 +189,13 @@ final class ParquetTable implements TableWriter {
             switch (column.type()) {
                 case TEXT -> {
                     byte[] text = ((String) cell).getBytes(StandardCharsets.UTF_8);
-                    values.writeBytes(
-                            littleEndian(Integer.BYTES).putInt(text.length).array());
+                    addInt(text.length);
                     values.writeBytes(text);
                 }
                 case DATE -> addInt((int) ((LocalDate) cell).toEpochDay());
                 case INTEGER -> addInt((Integer) cell);
                 case MICROS, LONG, TIMESTAMP ->
-                    values.writeBytes(
-                            littleEndian(Long.BYTES).putLong((Long) cell).array());
+                    values.writeBytes(number.putLong(0, (Long) cell).array());
                 case DOUBLE ->
                     values.writeBytes(
                             littleEndian(Double.BYTES).putDouble((Double) cell).array());
@@ -195,7 +203,7 @@ final class ParquetTable implements TableWriter {
         }
 
         private void addInt(int value) {
-            values.writeBytes(littleEndian(Integer.BYTES).putInt(value).array());
+            values.write(number.putInt(0, value).array(), 0, Integer.BYTES);
         }
 
         /** Levels of definition are runs: a count doubled, as a variable-length integer, and 1 where a value is there. */
