@@ -1,6 +1,8 @@
 package org.calx.app.records;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -8,6 +10,7 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
 import org.calx.app.CsvText;
 import org.calx.app.ExitCode;
 import org.calx.app.StoppedNodes;
@@ -97,7 +100,12 @@ public final class StatementCommand implements Callable<Integer> {
         }
         Path file = file(venue);
         try {
-            return Files.readString(file);
+            if (Files.exists(file) || !Files.exists(gzip(file))) {
+                return Files.readString(file);
+            }
+            try (InputStream in = new GZIPInputStream(Files.newInputStream(gzip(file)))) {
+                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            }
         } catch (IOException e) {
             throw new UserError(
                     ExitCode.NOT_FOUND,
@@ -107,7 +115,14 @@ public final class StatementCommand implements Callable<Integer> {
     }
 
     private boolean isWritten(VenueFolder venue) {
-        return !form.json && account.matches("\\d{1,9}") && Files.exists(file(venue));
+        return !form.json
+                && account.matches("\\d{1,9}")
+                && (Files.exists(file(venue)) || Files.exists(gzip(file(venue))));
+    }
+
+    /** What the records leave of a large final statement. */
+    private static Path gzip(Path file) {
+        return Path.of(file + ".gz");
     }
 
     private Path file(VenueFolder venue) {

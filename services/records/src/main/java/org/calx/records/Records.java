@@ -70,7 +70,7 @@ final class Records implements Service {
         this.packs = packs;
         export = exportFolder.map(folder -> new Export(folder, this::read, tiers, payments));
         this.runtime = runtime;
-        statements = new Statements(statementFolder);
+        statements = new Statements(statementFolder, packs);
         new RecordsApi(runtime, cursor, tiers).declare(api);
         new FeeInvoices(runtime, tiers, vat, () -> storedVenueMs).declare(api);
     }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.calx.service.store.Transaction;
+import org.calx.support.AtomicFile;
 
 /**
  * Copies the day runner's statements, {@code DATE/ACCOUNT.txt} and {@code .csv}, into the store. The day runner replaces a file by renaming,
@@ -31,12 +32,21 @@ final class Statements {
     /** A folder that changed more recently may change again within the same tick of the file system's clock. */
     private static final long SETTLED_MS = 2_000;
 
+    /** Statements of some two thousand trades. Smaller ones stay as people expect them. */
+    private static final long MAX_PLAIN_BYTES = 256 << 10;
+
+    private static final String NAME = "\\d{1,9}\\.(txt|csv|zh\\.txt)";
+    private static final String GZIP = ".gz";
+
     private record Day(String date, long modifiedMs, Deque<Path> files) {}
 
     private final Path folder;
+    private final boolean compresses;
     private final Deque<Day> due = new ArrayDeque<>();
 
-    Statements(Path folder) {
+    /** @param compresses whether large final statements are replaced by their gzip files */
+    Statements(Path folder, boolean compresses) {
+        this.compresses = compresses;
         this.folder = folder;
     }
 
@@ -54,15 +64,35 @@ final class Statements {
                 String date = day.getFileName().toString();
                 long modifiedMs = Files.getLastModifiedTime(day).toMillis();
                 if (!known.contains(date + modifiedMs)) {
+                    // In reverse order, a plain file has the last word over its gzip file.
                     boolean isSettled = Math.abs(System.currentTimeMillis() - modifiedMs) > SETTLED_MS;
                     due.add(new Day(
                             date,
                             isSettled ? modifiedMs : 0,
-                            new ArrayDeque<>(list(day, "\\d{1,9}\\.(txt|csv|zh\\.txt)"))));
+                            new ArrayDeque<>(list(day, NAME + "(\\.gz)?").reversed())));
+                } else if (compresses && Files.exists(folder.resolve("totals").resolve(date + ".totals"))) {
+                    compress(transaction, day, modifiedMs);
                 }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The store has this date's files, and the day runner, having written its totals, does not write them again. */
+    private static void compress(Transaction transaction, Path day, long modifiedMs) throws IOException {
+        String date = day.getFileName().toString();
+        for (Path file : list(day, NAME)) {
+            if (Files.size(file) > MAX_PLAIN_BYTES
+                    && Files.getLastModifiedTime(file).toMillis() <= modifiedMs) {
+                String[] name = file.getFileName().toString().split("\\.");
+                Optional<byte[]> content = packed(transaction, Integer.parseInt(name[0]), date, name[1]);
+                if (content.isPresent()) {
+                    AtomicFile.writePrivate(Path.of(file + GZIP), content.get(), AtomicFile.Sync.FULL);
+                    Files.setPosixFilePermissions(Path.of(file + GZIP), Files.getPosixFilePermissions(file));
+                    Files.delete(file);
+                }
+            }
         }
     }
 
@@ -100,14 +130,16 @@ final class Statements {
     }
 
     static Optional<String> read(Transaction transaction, int account, LocalDate date, String format) {
-        return transaction
-                .first(
-                        "SELECT content FROM statements WHERE account_id = ? AND business_date = ? AND format = ?",
-                        row -> row.getBytes(1),
-                        account,
-                        date.toString(),
-                        format)
-                .map(Statements::unpacked);
+        return packed(transaction, account, date.toString(), format).map(Statements::unpacked);
+    }
+
+    private static Optional<byte[]> packed(Transaction transaction, int account, String date, String format) {
+        return transaction.first(
+                "SELECT content FROM statements WHERE account_id = ? AND business_date = ? AND format = ?",
+                row -> row.getBytes(1),
+                account,
+                date,
+                format);
     }
 
     private static List<Path> list(Path parent, String pattern) throws IOException {
@@ -123,7 +155,7 @@ final class Statements {
 
     private static byte[] packed(Path file) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream gzip = new GZIPOutputStream(bytes)) {
+        try (OutputStream gzip = file.toString().endsWith(GZIP) ? bytes : new GZIPOutputStream(bytes)) {
             Files.copy(file, gzip);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -107,6 +109,41 @@ class TiersTest {
                         .hasMessageContaining(file + " is damaged");
                 assertThat(tiers.problem().orElseThrow().text()).contains(file.toString());
             }
+        }
+    }
+
+    @Test
+    void aLargeStatementIsCompressedOnceItIsFinalAndANewStoreStillGetsIt() throws IOException {
+        Path day = Files.createDirectories(folder.resolve("statements/2027-01-15"));
+        String large = "a trade\n".repeat(50_000);
+        for (Path path : List.of(
+                Files.writeString(day.resolve("1.zh.txt"), large),
+                Files.writeString(day.resolve("2.txt"), "small"),
+                day)) {
+            Files.setLastModifiedTime(path, FileTime.fromMillis(1_000));
+        }
+        collect("first.db");
+        collect("first.db");
+        assertThat(day.toFile().list()).containsOnly("1.zh.txt", "2.txt");
+        Files.writeString(Files.createDirectory(day.resolveSibling("totals")).resolve("2027-01-15.totals"), "");
+
+        assertThat(collect("first.db")).isEqualTo(large);
+        assertThat(day.toFile().list()).containsOnly("1.zh.txt.gz", "2.txt");
+        assertThat(collect("second.db")).isEqualTo(large);
+    }
+
+    /** Lets a store look at the statements once. @return the Chinese one of account 1 */
+    private String collect(String file) {
+        Statements statements = new Statements(folder.resolve("statements"), true);
+        try (Store store = Store.sqlite(folder.resolve(file))) {
+            store.migrate("records", Schema.MIGRATIONS);
+            return store.transact(sql -> {
+                statements.look(sql);
+                while (statements.hasDue()) {
+                    statements.copy(sql);
+                }
+                return Statements.read(sql, 1, LocalDate.of(2027, 1, 15), "zh").orElseThrow();
+            });
         }
     }
 
