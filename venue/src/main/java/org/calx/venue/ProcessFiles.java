@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.calx.app.config.HostPort;
 import org.calx.cluster.IdleMode;
 import org.calx.venue.Deployment.Admin;
+import org.calx.venue.internal.BackupSchedule;
 import org.calx.venue.internal.ColdMover;
 import org.calx.venue.internal.Isolation;
 import org.calx.venue.internal.LiveMark;
@@ -136,6 +137,7 @@ public final class ProcessFiles {
         processes.clear();
         Upkeep upkeep = Upkeep.read(folder);
         ColdMover.announce(folder);
+        BackupSchedule.prepare(folder, upkeep);
         // Nodes include it, so a change restarts none and takes effect at their next start.
         VenueFolder.write(folder.runConfig("pruning"), HEADER + upkeep.nodeText());
         IntStream.range(0, deployment.nodes().size()).forEach(this::node);

@@ -81,6 +81,14 @@ public final class BackupSchedule implements AutoCloseable {
                 .filter(_ -> Deployment.inForce(folder).localNodes(folder).contains(0));
     }
 
+    /** Keeps the nodes from pruning before the schedule has started. It must precede their start. */
+    public static void prepare(VenueFolder folder, Upkeep upkeep) {
+        if (upkeep.backups().isPresent() && Files.exists(folder.nodeData(0)) && !LiveMark.isCopy(folder)) {
+            // The schedule reports a failure when it starts.
+            holdLog(folder, true, _ -> {});
+        }
+    }
+
     /** Keeps the nodes from pruning what no backup has, or lets them. */
     private static void holdLog(VenueFolder folder, boolean holds, Consumer<String> notices) {
         for (Path node : folder.allNodeData()) {
