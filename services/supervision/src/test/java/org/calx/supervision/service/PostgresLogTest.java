@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Segments, cold files and saved states on a real PostgreSQL server. */
 @Tag("long")
-class PostgresTest {
+class PostgresLogTest {
     private static EmbeddedPostgres server;
 
     @BeforeAll
