@@ -17,7 +17,9 @@ def describe(job: grid.JobView | grid.JobRun) -> str:
 
 
 def terms(plan: grid.BatchPlan, currency: str) -> str:
-    """What the buyer of jobs that wait agrees to."""
+    """What the buyer of jobs that wait agrees to; nothing on a lease."""
+    if "demand" not in plan or "max_total" not in plan:
+        return ""
     demand, count, each = plan["demand"], plan["jobs"], plan.get("budget", plan["max_total"])
     limit = "renewed by the hour" if "budget" in plan else f"for at most {demand['hours']} hours"
     return (

@@ -70,7 +70,7 @@ class Jobs:
         given = {"lease_id": lease_id, "hours": hours, "env": dict(env or {}), "secrets": dict(secrets or {})}
         task: dict[str, Any] = {name: value for name, value in given.items() if value is not None}
         task["file"] = _text(path)
-        extras = {"array": list(array) or None, "may_wait": wait or None, "max_price": max_price}
+        extras: dict[str, Any] = {"array": list(array) or None, "may_wait": wait or None, "max_price": max_price}
         batch = task | {name: value for name, value in extras.items() if value is not None}
         plan, is_older_venue = self._plan(batch, task, budget)
         chosen, home = _local_files(path, plan)
@@ -82,9 +82,9 @@ class Jobs:
                 plan.pop("budget", None)
             if not confirm_queue(plan):
                 raise CalxError("nothing was done")
-            limits = {name: value for name, value in plan.items() if name in ("max_total", "budget")}
+            limits: dict[str, Any] = {name: value for name, value in plan.items() if name in ("max_total", "budget")}
             batch |= limits | self._upload(plan, chosen, home)
-            if limits:
+            if "max_total" in plan:
                 allow(self._client, plan.get("budget", plan["max_total"]) * plan["jobs"])
             return self._client.send(grid.run_batch(request_id=tokens.token_hex(8), **batch))
         terms = self._renewal(task, budget) if is_renewed else None

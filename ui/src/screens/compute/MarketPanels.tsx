@@ -8,8 +8,11 @@ const EVENTS_SHOWN = 6;
 /** The price list. */
 export function OffersPanel({ offers, currency }: { offers: Answer<Offer[]>; currency: string }) {
   const { t, prices, whole, provider } = useGrid();
-  const price = prices(offers.value?.flatMap((row) => [row.price, row.spot_price, row.guaranteed_price, row.green_price]) ?? []);
-  const share = (offer: Offer) => [offer.cpus, offer.memory_gib, offer.disk_gib].map((amount) => amount ?? '–').join(' / ');
+  const price = prices(
+    offers.value?.flatMap((row) => [row.price, row.spot_price, row.guaranteed_price, row.green_price]) ?? [],
+  );
+  const share = (offer: Offer) =>
+    [offer.cpus, offer.memory_gib, offer.disk_gib].map((amount) => amount ?? '–').join(' / ');
   return (
     <List<Offer>
       title={t.offers}
