@@ -48,6 +48,10 @@ need_letters() {
 java_options='-Xmx768m -XX:+UseCompactObjectHeaders -XX:-UsePerfData --sun-misc-unsafe-memory-access=allow
   -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching'
 
+# For a venue in one process; JavaCommand has the same list, and the reasons.
+venue_options='-XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 -XX:MetaspaceSize=256m -XX:SweeperThreshold=50
+  -XX:MaxTenuringThreshold=1 -XX:+UnlockDiagnosticVMOptions -XX:Tier2ProfileDelayFactor=10 -Djdk.pollerMode=1'
+
 # Whether an ahead-of-time cache of the JDK is that of the jars beside it: `is_current CACHE`.
 # find complains about a working directory that it may not enter, as after sudo -u.
 is_current() {
@@ -86,12 +90,16 @@ run_exchange() {
     *-XX:+Use*GC* | gateway:* | node:* | maker:* | broker:*) collector= ;;
     *) collector=-XX:+UseSerialGC ;;
   esac
+  case $1 in
+    up | upgrade) tuning=$venue_options ;;
+    *) tuning= ;;
+  esac
   # A JVM loads all classes of its cache before it starts, so short commands have a small one.
   case $1 in
     up | upgrade | demo | init | status | node | gateway | publisher | service | backup | restore | site | cluster) cache=${app_jar%/*}/venue.aot ;;
     *) cache=${app_jar%/*}/command.aot ;;
   esac
-  set -- $java_options $collector $at_the_end_of_memory $vectors $progress "$place" "-Dcalx.ui=$page" -Dcalx.launcher=true \
+  set -- $java_options $collector $tuning $at_the_end_of_memory $vectors $progress "$place" "-Dcalx.ui=$page" -Dcalx.launcher=true \
     ${CALX_JAVA_OPTS:-} -jar "$app_jar" "$@"
   # A JVM that cannot use the cache starts without it. Child processes use the cache only if calx.cache names it.
   if [ -z "$vectors" ] && ! conflicts_with_cache && is_current "$cache"; then

@@ -23,6 +23,23 @@ public record JavaCommand(String mainClass, long heapBytes) {
             "--sun-misc-unsafe-memory-access=allow",
             "-Djava.net.preferIPv4Stack=true");
 
+    /** For a venue in one process. The launcher has the same list. */
+    private static final List<String> WHOLE_VENUE_OPTIONS = List.of(
+            // The compiler shares the cores with the orders, and with less inlining it is done in half the time.
+            "-XX:FreqInlineSize=120",
+            "-XX:InlineSmallCode=1000",
+            "-XX:MaxInlineLevel=9",
+            // With the AOT cache, a method would be optimised only after 250 times the usual number of calls.
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:Tier2ProfileDelayFactor=10",
+            // New classes and compiled code would cause full collections of up to half a second in the first minutes.
+            "-XX:MetaspaceSize=256m",
+            "-XX:SweeperThreshold=50",
+            // What survives one collection is mostly the gateway's history, which need not be copied fifteen times.
+            "-XX:MaxTenuringThreshold=1",
+            // A platform thread waits for the sockets, which saves a request one change of thread.
+            "-Djdk.pollerMode=1");
+
     /** The command line of a process. */
     public ProcessSpec of(VenueProcess process) {
         List<String> options = new ArrayList<>(List.of("-XX:+ExitOnOutOfMemoryError"));
@@ -38,7 +55,7 @@ public record JavaCommand(String mainClass, long heapBytes) {
 
     /** The command line of a venue in one process, where a service that runs out of memory ends alone. */
     public List<String> ofWholeVenue(List<String> arguments) {
-        return command(Deployment.Admin.NODE, List.of(), arguments);
+        return command(Deployment.Admin.NODE, WHOLE_VENUE_OPTIONS, arguments);
     }
 
     private List<String> command(Deployment.Admin kind, List<String> options, List<String> arguments) {

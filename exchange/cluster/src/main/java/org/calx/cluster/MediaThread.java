@@ -156,12 +156,24 @@ final class MediaThread implements AutoCloseable {
                 .errorHandler(errorHandler);
     }
 
+    private AgentInvoker invokerOf(MediaDriver driver) {
+        if (!nodeIdle.isHosted()) {
+            return driver.sharedAgentInvoker();
+        }
+        AgentInvoker paced = new AgentInvoker(
+                errorHandler,
+                null,
+                new PacedDriver(driver.sharedAgentInvoker(), nodeIdle.host().wakeups()));
+        paced.start();
+        return paced;
+    }
+
     private Archive.Context archiveContext(MediaDriver driver) {
         Archive.Context context = new Archive.Context()
                 .aeronDirectoryName(folder.driver().getPath())
                 .archiveDir(folder.archive())
                 .threadingMode(ArchiveThreadingMode.INVOKER)
-                .mediaDriverAgentInvoker(driver.sharedAgentInvoker())
+                .mediaDriverAgentInvoker(invokerOf(driver))
                 .epochClock(SteadyClock.INSTANCE)
                 .errorHandler(errorHandler)
                 .segmentFileLength(config.storage().segment())

@@ -14,6 +14,7 @@ import org.calx.api.client.internal.Wakeups;
 import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.wire.EventDecoder;
+import org.calx.model.Currency;
 import org.calx.model.RejectReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,6 +45,39 @@ class LiveEventsTest {
         assertThat(present.poll(reader, 2)).isOne();
         assertThat(present.hasJoined()).isTrue();
         assertThat(seen).containsExactly(6L, 7L, 8L);
+    }
+
+    /** More batches than are kept decoded, so that the oldest come from their bytes. */
+    @Test
+    void readersShareTheNewestEventsAndAllSeeWhatWasEncoded() {
+        LiveEvents large = new LiveEvents(new Wakeups(), 4 << 20);
+        LiveEvents.Reader slow = large.reader(new EventCursor(0));
+        LiveEvents.Reader prompt = large.reader(new EventCursor(0));
+        List<List<Object>> encoded = new ArrayList<>();
+        List<List<Object>> early = new ArrayList<>();
+        List<List<Object>> late = new ArrayList<>();
+        EventCursor plain = new EventCursor(0);
+        EventEncoder encoder = encoder((batch, length, _, _) -> {
+            plain.onBatch(batch, 0, length, into(encoded));
+            large.add(batch, length);
+            prompt.poll(into(early), 1);
+        });
+        emit(encoder, 20_000);
+        // A command of several batches.
+        encoder.begin(7);
+        for (int account = 0; account < 100; account++) {
+            encoder.requirementChanged(account, Currency.USD, account);
+        }
+        encoder.commandResult(1, 1, 1, RejectReason.NONE, 0, false);
+        slow.poll(into(late), Integer.MAX_VALUE);
+
+        assertThat(early).hasSize(20_101).isEqualTo(encoded).isEqualTo(late);
+        assertThat(late.getLast().getLast()).isSameAs(early.getLast().getLast());
+        assertThat(late.getFirst().getLast()).isNotSameAs(early.getFirst().getLast());
+    }
+
+    private static EventReader into(List<List<Object>> calls) {
+        return (sequence, timestampNs, isLast, event) -> calls.add(List.of(sequence, timestampNs, isLast, event));
     }
 
     /** The ring holds about fifty events, so the writer overtakes the reader again and again, also in the middle of a batch. */

@@ -1,7 +1,9 @@
 package org.calx.api.client;
 
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.calx.api.event.EventReader;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.api.wire.EventDecoder;
 
 /** A reader's place in the event stream. Events come once each and in order, from whatever member and position. */
@@ -25,11 +27,31 @@ public final class EventCursor {
      * @throws IllegalStateException if events before the batch are missing, or it is none
      */
     public void onBatch(DirectBuffer buffer, int offset, int length, EventReader reader) {
-        long first = decoder.firstSequence(buffer, offset, length);
+        requireNoGap(decoder.firstSequence(buffer, offset, length));
+        lastSequence = Math.max(lastSequence, decoder.decode(buffer, offset, length, lastSequence, reader));
+    }
+
+    /**
+     * The same for a batch that is decoded already.
+     *
+     * @param first number of the first event; the others follow without a gap
+     * @param endsCommand whether the last event is the last of its command
+     */
+    public void onEvents(
+            long first, long timestampNs, boolean endsCommand, List<ExchangeEvent> events, EventReader reader) {
+        requireNoGap(first);
+        long last = first + events.size() - 1;
+        for (long sequence = lastSequence + 1; sequence <= last; sequence++) {
+            reader.onEvent(
+                    sequence, timestampNs, endsCommand && sequence == last, events.get((int) (sequence - first)));
+        }
+        lastSequence = Math.max(lastSequence, last);
+    }
+
+    private void requireNoGap(long first) {
         if (first > lastSequence + 1) {
             throw new IllegalStateException(
                     "event stream: " + first + " follows " + lastSequence + ", events are missing");
         }
-        lastSequence = Math.max(lastSequence, decoder.decode(buffer, offset, length, lastSequence, reader));
     }
 }

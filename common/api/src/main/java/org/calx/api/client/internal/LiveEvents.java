@@ -1,6 +1,8 @@
 package org.calx.api.client.internal;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.broadcast.BroadcastBufferDescriptor;
@@ -19,14 +21,21 @@ public final class LiveEvents {
     /** About a second of events at the highest rate. */
     public static final int DEFAULT_BYTES = 16 << 20;
 
-    private static final int BATCH_TYPE = 1;
+    /** A record's type, which must be positive, is this plus its slot among the decoded batches. */
+    private static final int FIRST_TYPE = 1;
 
     private final Wakeups wakeups;
     private final UnsafeBuffer ring;
     private final BroadcastTransmitter transmitter;
     private final EventDecoder decoder = new EventDecoder();
-    private final EventReader classifier = this::classify;
+    private final DecodedBatches decoded = new DecodedBatches();
+    private final EventReader collector = this::collect;
+    private final List<ExchangeEvent> events = new ArrayList<>();
     private boolean isOrderFlow;
+
+    /** Readers could change an array, so each decodes its own. */
+    private boolean hasArray;
+
     private volatile long lastSequence;
 
     /** @param capacityBytes a power of two */
@@ -39,16 +48,30 @@ public final class LiveEvents {
     /** Adds a batch that begins at offset 0. Only the exchange's thread calls it. */
     public void add(DirectBuffer batch, int length) {
         isOrderFlow = true;
-        long sequence = decoder.decode(batch, 0, length, 0, classifier);
+        hasArray = false;
+        events.clear();
+        long first = decoder.firstSequence(batch, 0, length);
+        long sequence = decoder.decode(batch, 0, length, 0, collector);
+        int slot = DecodedBatches.NO_SLOT;
+        if (isOrderFlow && !hasArray && events.size() == sequence - first + 1) {
+            slot = decoded.add(new DecodedBatches.Batch(
+                    first,
+                    EventDecoder.timestampNs(batch, 0),
+                    decoder.endsCommand(),
+                    List.copyOf(events),
+                    System.nanoTime()));
+        }
         // Set first, so that it is never below an event that a reader has seen.
         if (decoder.endsCommand()) {
             lastSequence = sequence;
         }
-        transmitter.transmit(BATCH_TYPE, batch, 0, length);
+        transmitter.transmit(FIRST_TYPE + slot, batch, 0, length);
         wakeups.onEvents(isOrderFlow);
     }
 
-    private void classify(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+    private void collect(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        events.add(event);
+        hasArray |= event instanceof ExchangeEvent.RiskArraySet;
         isOrderFlow = isOrderFlow && OrderFlow.includes(event);
     }
 
@@ -72,6 +95,7 @@ public final class LiveEvents {
         /** Of the batch that has been copied and not yet delivered; 0 if there is none. */
         private int length;
 
+        private int slot;
         private boolean hasJoined;
 
         private Reader(EventCursor cursor) {
@@ -87,11 +111,17 @@ public final class LiveEvents {
             int taken = 0;
             while (taken < limit && (length > 0 || copyNext())) {
                 long before = cursor.lastSequence();
-                hasJoined = batches.firstSequence(batch, 0, length) <= before + 1;
+                long first = batches.firstSequence(batch, 0, length);
+                hasJoined = first <= before + 1;
                 if (!hasJoined) {
                     break;
                 }
-                cursor.onBatch(batch, 0, length, reader);
+                DecodedBatches.Batch shared = decoded.find(slot, first);
+                if (shared == null) {
+                    cursor.onBatch(batch, 0, length, reader);
+                } else {
+                    cursor.onEvents(first, shared.timestampNs(), shared.endsCommand(), shared.events(), reader);
+                }
                 length = 0;
                 taken += cursor.lastSequence() > before ? 1 : 0;
             }
@@ -114,6 +144,7 @@ public final class LiveEvents {
                 int stated = receiver.length();
                 if (stated > 0 && stated <= Math.min(batch.capacity(), ring.capacity() - receiver.offset())) {
                     batch.putBytes(0, ring, receiver.offset(), stated);
+                    slot = receiver.typeId() - FIRST_TYPE;
                     if (receiver.validate()) {
                         length = stated;
                         return true;

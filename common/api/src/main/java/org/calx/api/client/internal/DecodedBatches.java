@@ -1,0 +1,48 @@
+package org.calx.api.client.internal;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.calx.api.event.ExchangeEvent;
+
+/**
+ * The newest batches of {@link OrderFlow} as objects, which all readers share instead of decoding their own. They are kept only as long as a service
+ * collects orders, since the garbage collector copies whatever is kept. One thread adds, and any may look.
+ */
+final class DecodedBatches {
+    static final long KEEP_NS = TimeUnit.MILLISECONDS.toNanos(400);
+
+    private static final int SLOTS = 1 << 14;
+
+    /** Stands for a batch that was not added; nothing is found there. */
+    static final int NO_SLOT = SLOTS;
+
+    /** Events with consecutive numbers, all of one command. */
+    record Batch(long firstSequence, long timestampNs, boolean endsCommand, List<ExchangeEvent> events, long addedNs) {}
+
+    private final AtomicReferenceArray<Batch> slots = new AtomicReferenceArray<>(SLOTS);
+    private long oldest;
+    private long next;
+
+    /** Adds a batch, and drops those that have expired. @return its slot, from 0 */
+    int add(Batch batch) {
+        while (oldest < next
+                && (next - oldest == SLOTS
+                        || batch.addedNs() - slots.getPlain(slotOf(oldest)).addedNs() > KEEP_NS)) {
+            slots.setRelease(slotOf(oldest++), null);
+        }
+        int slot = slotOf(next++);
+        slots.setRelease(slot, batch);
+        return slot;
+    }
+
+    /** @return null if the batch that was added there has been dropped */
+    Batch find(int slot, long firstSequence) {
+        Batch batch = slot == NO_SLOT ? null : slots.getAcquire(slot);
+        return batch != null && batch.firstSequence() == firstSequence ? batch : null;
+    }
+
+    private static int slotOf(long count) {
+        return (int) (count & (SLOTS - 1));
+    }
+}
