@@ -50,7 +50,7 @@ java_options='-Xmx768m -XX:+UseCompactObjectHeaders -XX:-UsePerfData --sun-misc-
 
 # For a venue in one process; JavaCommand has the same list, and the reasons.
 venue_options='-XX:FreqInlineSize=120 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 -XX:MetaspaceSize=256m -XX:SweeperThreshold=50
-  -XX:MaxTenuringThreshold=1 -XX:+UnlockDiagnosticVMOptions -XX:Tier2ProfileDelayFactor=10 -Djdk.pollerMode=1'
+  -XX:MaxTenuringThreshold=1 -Djdk.pollerMode=1'
 
 # Whether an ahead-of-time cache of the JDK is that of the jars beside it: `is_current CACHE`.
 # find complains about a working directory that it may not enter, as after sudo -u.
@@ -98,6 +98,10 @@ run_exchange() {
   case $1 in
     up | upgrade | demo | init | status | node | gateway | publisher | service | backup | restore | site | cluster) cache=${app_jar%/*}/venue.aot ;;
     *) cache=${app_jar%/*}/command.aot ;;
+  esac
+  # The cache is trained with the first compiler only, and a JVM that replays that never optimises the methods that were hot there.
+  case $1 in
+    up | upgrade | demo | node | gateway | publisher | service | maker | broker | market | site) tuning="$tuning -XX:-AOTReplayTraining" ;;
   esac
   set -- $java_options $collector $tuning $at_the_end_of_memory $vectors $progress "$place" "-Dcalx.ui=$page" -Dcalx.launcher=true \
     ${CALX_JAVA_OPTS:-} -jar "$app_jar" "$@"

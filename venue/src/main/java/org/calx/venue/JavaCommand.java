@@ -29,9 +29,6 @@ public record JavaCommand(String mainClass, long heapBytes) {
             "-XX:FreqInlineSize=120",
             "-XX:InlineSmallCode=1000",
             "-XX:MaxInlineLevel=9",
-            // With the AOT cache, a method would be optimised only after 250 times the usual number of calls.
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:Tier2ProfileDelayFactor=10",
             // New classes and compiled code would cause full collections of up to half a second in the first minutes.
             "-XX:MetaspaceSize=256m",
             "-XX:SweeperThreshold=50",
@@ -84,6 +81,8 @@ public record JavaCommand(String mainClass, long heapBytes) {
         } else {
             // A calx up that is started this way, as in an upgrade, passes the cache on to its processes.
             command.add("-Dcalx.cache=" + cache);
+            // The cache is trained with the first compiler only, and its replay would keep the hottest methods there.
+            command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining"));
             command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot=off,cds=off", "-jar", classPath));
         }
         command.addAll(arguments);
