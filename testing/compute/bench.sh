@@ -46,6 +46,8 @@ calx compute delete box --yes >run.log 2>&1
 # The job waits behind one that never ends, so that the agent fetches nothing meanwhile.
 await is_free
 lease=$(calx compute rent --model CPU --cores 1 --hours 1 --yes --json 2>run.log | jq .lease_id)
+# shellcheck source=testing/compute/bench-relay.sh
+. "$root/testing/compute/bench-relay.sh"
 printf 'command: echo up; sleep 3600\noutputs: [none]\n' >block.yaml
 printf 'folder: src\ncommand: "true"\n' >upload.yaml
 calx compute run block.yaml --lease "$lease" --detach >/dev/null

@@ -59,7 +59,7 @@ open_account() {
 
 start_venue() {
   calx init venue --with compute --hours always --http "$port" --port $((port + 10)) >init.log
-  sed -i 's/dispute-window = 6h/dispute-window = 0s, payment-interval = 1s/' venue/venue.conf
+  [ -n "${is_unedited:-}" ] || sed -i 's/dispute-window = 6h/dispute-window = 0s, payment-interval = 1s/' venue/venue.conf
   start venue "$root/calx" up venue
   await curl -f "$CALX_URL/api/v2/public/grid.get_info"
   open_account seller

@@ -158,8 +158,8 @@ def _call(client: Client, options: argparse.Namespace) -> int:
             _outputs(jobs, options)
         case "tunnel":
             Ssh(options.url, options.lease, options.identity, options.job).connect(client)
-        case "forward" | "urls":
-            return serving.call(client, options, _say)
+        case "forward" | "urls" | "serve" | "services":
+            return serving.call(client, options, _say, lambda what: _confirm(options, what))
         case "bill":
             _bill(client, {"month": options.month} if options.month else {})
         case _:

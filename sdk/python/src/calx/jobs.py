@@ -69,11 +69,11 @@ class Jobs:
         path = Path(file)
         given = {"lease_id": lease_id, "hours": hours, "env": dict(env or {}), "secrets": dict(secrets or {})}
         task: dict[str, Any] = {name: value for name, value in given.items() if value is not None}
-        task["file"] = _text(path)
+        task["file"] = job_text(path)
         extras: dict[str, Any] = {"array": list(array) or None, "may_wait": wait or None, "max_price": max_price}
         batch = task | {name: value for name, value in extras.items() if value is not None}
         plan, is_older_venue = self._plan(batch, task, budget)
-        chosen, home = _local_files(path, plan)
+        chosen, home = local_files(path, plan)
         for note in [*plan["notes"], *chosen.notes()]:
             say(note)
         quote, is_renewed = plan.get("quote"), renew is not None or budget is not None
@@ -83,14 +83,14 @@ class Jobs:
             if not confirm_queue(plan):
                 raise CalxError("nothing was done")
             limits: dict[str, Any] = {name: value for name, value in plan.items() if name in ("max_total", "budget")}
-            batch |= limits | self._upload(plan, chosen, home)
+            batch |= limits | self.upload(plan, chosen, home)
             if "max_total" in plan:
                 allow(self._client, plan.get("budget", plan["max_total"]) * plan["jobs"])
             return self._client.send(grid.run_batch(request_id=tokens.token_hex(8), **batch))
         terms = self._renewal(task, budget) if is_renewed else None
         if (terms and renew and not renew(terms)) or (quote and not confirm(quote)):
             raise CalxError("nothing was done")
-        batch |= self._upload(plan, chosen, home)
+        batch |= self.upload(plan, chosen, home)
         method: Callable[..., Request[grid.JobView]] = grid.run_job if is_older_venue else grid.run_batch
         if not quote:
             return self._client.send(method(request_id=tokens.token_hex(8), **batch))
@@ -228,7 +228,8 @@ class Jobs:
                 return job
             time.sleep(random.uniform(0, 5 * _POLL_S))
 
-    def _upload(self, plan: grid.BatchPlan, chosen: FolderFiles, home: Path) -> dict[str, Any]:
+    def upload(self, plan: grid.BatchPlan, chosen: FolderFiles, home: Path) -> dict[str, Any]:
+        """Uploads what `local_files` has chosen, and returns the parameter that names it."""
         if "folder" not in plan and not plan["uploads"]:
             return {}
         if not plan["takes_tar"]:
@@ -250,7 +251,7 @@ class Jobs:
         return {"folder_sha256": sha256}
 
 
-def _local_files(job_file: Path, plan: grid.BatchPlan) -> tuple[FolderFiles, Path]:
+def local_files(job_file: Path, plan: grid.BatchPlan) -> tuple[FolderFiles, Path]:
     """A job's folder and its other sources, and the path that identifies the project."""
     base = job_file.parent if plan["is_beside_file"] else Path()
     chosen, home = FolderFiles(takes_git=plan["takes_tar"] and not plan["is_beside_file"]), job_file
@@ -275,7 +276,7 @@ def _is_uploading(status: grid.JobStatus) -> bool:
     return status["is_delivering"] and not status["is_provider_away"] and "note" not in status
 
 
-def _text(file: Path) -> str:
+def job_text(file: Path) -> str:
     """Windows PowerShell saves UTF-16."""
     content = file.read_bytes()
     try:

@@ -32,6 +32,8 @@ import picocli.CommandLine.Spec;
             RunningCommands.SshConfigCommand.class,
             RunningCommands.ForwardCommand.class,
             ServingCommands.UrlsCommand.class,
+            ServingCommands.ServeCommand.class,
+            ServingCommands.ServicesCommand.class,
             RunningCommands.CopyCommand.class,
             RunningCommands.TunnelCommand.class,
             RunningCommands.VolumesCommand.class,

@@ -15,6 +15,7 @@ import org.calx.grid.cli.InstanceCommands;
 import org.calx.grid.cli.JobCommands;
 import org.calx.grid.cli.Keeper;
 import org.calx.grid.cli.Seller;
+import org.calx.grid.cli.ServiceCommands;
 import org.calx.grid.cli.SshCommands;
 import org.calx.grid.cli.Terminal;
 import org.calx.grid.client.BuyerClient;
@@ -125,6 +126,10 @@ abstract class GridCall implements Callable<Integer> {
 
     JobCommands jobs() {
         return new JobCommands(rpc, data, PAUSE, terminal());
+    }
+
+    ServiceCommands services() {
+        return new ServiceCommands(rpc, data, PAUSE, terminal());
     }
 
     BookCommands book() {

@@ -29,6 +29,9 @@ record Departure(Grid grid) {
         grid.instances.open().stream()
                 .filter(instance -> instance.accountId == accountId && instance.isKept())
                 .forEach(instance -> found.add("the instance whose disk is lease " + instance.diskLeaseId));
+        grid.deployments.open().stream()
+                .filter(service -> service.accountId == accountId)
+                .forEach(service -> found.add("served model " + service.id));
         Account account = grid.accounts.get(accountId);
         if (account != null) {
             account.orders.forEach(order -> found.add("lease order " + order.id));
@@ -52,6 +55,7 @@ record Departure(Grid grid) {
         grid.sql().update("DELETE FROM join_token WHERE account = ?", accountId);
         if (grid.accounts.get(accountId) != null) {
             grid.changed(grid.account(accountId)).volumes.clear();
+            grid.account(accountId).tokenRotations.clear();
         }
         for (long id : ids("job", accountId)) {
             Job job = grid.changed(grid.jobs.find(id).orElseThrow());
@@ -61,6 +65,8 @@ record Departure(Grid grid) {
             job.env = Map.of();
             job.message = null;
             job.image = null;
+            job.endpoint = null;
+            job.ports = Map.of();
             job.archive = null;
             job.outputsTo = null;
             job.inputs = Map.of();
@@ -81,6 +87,9 @@ record Departure(Grid grid) {
             instance.name = "erased";
             instance.image = "";
             instance.message = null;
+        }
+        for (long id : ids("deployment", accountId)) {
+            grid.changed(grid.deployments.find(id).orElseThrow()).name = "erased";
         }
         for (long id : ids("cluster", accountId)) {
             grid.changed(grid.cluster(id)).name = "cluster-" + id;

@@ -13,10 +13,10 @@ import static org.calx.service.method.Access.PUBLIC;
 import static org.calx.service.method.Access.TRADE;
 
 import java.util.Optional;
-import org.calx.grid.api.Publishing.EndpointFilter;
-import org.calx.grid.api.Publishing.EndpointView;
-import org.calx.grid.api.Publishing.OpenPort;
-import org.calx.grid.api.Publishing.RelayInfo;
+import org.calx.grid.api.internal.Publishing.EndpointFilter;
+import org.calx.grid.api.internal.Publishing.EndpointView;
+import org.calx.grid.api.internal.Publishing.OpenPort;
+import org.calx.grid.api.internal.Publishing.RelayInfo;
 import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.protocol.internal.RelayProtocol.GetAccess;
 import org.calx.grid.protocol.internal.RelayProtocol.RelayAccess;

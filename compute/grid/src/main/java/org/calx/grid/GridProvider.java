@@ -132,6 +132,7 @@ public final class GridProvider implements ServiceProvider {
         new BuyerMethods(service, methods).declare();
         new TaskMethods(service, methods).declare();
         new EndpointMethods(service, methods).declare();
+        new ServingMethods(service.services, methods).declare();
         new BatchMethods(service, methods).declare();
         new InstanceMethods(service, methods).declare();
         new RenewalMethods(service, methods).declare();
@@ -168,6 +169,7 @@ public final class GridProvider implements ServiceProvider {
                         "delete_volume",
                         "cancel_job",
                         "rotate_endpoint_token",
+                        "delete_service",
                         "cancel_array",
                         "cancel_order",
                         "cancel_basis",

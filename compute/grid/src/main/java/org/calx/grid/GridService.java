@@ -18,6 +18,7 @@ import org.calx.grid.instance.InstanceWatch;
 import org.calx.grid.instance.Instances;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.serve.Endpoints;
+import org.calx.grid.internal.serve.Services;
 import org.calx.grid.job.FileStore;
 import org.calx.grid.job.Folders;
 import org.calx.grid.job.IdleLeases;
@@ -92,6 +93,7 @@ final class GridService implements Service, AutoCloseable {
     final Plans plans;
     final Tunnels tunnels;
     final Endpoints endpoints;
+    final Services services;
     final TaskRunner tasks;
     final JobFiles jobFiles;
     final BookTrades bookTrades;
@@ -153,6 +155,7 @@ final class GridService implements Service, AutoCloseable {
         conversions = new Conversions(grid, matcher, leases, escrow);
         hedgeRequests = new HedgeRequests(grid);
         renewals = new Renewals(grid, leases, pricing);
+        services = new Services(tasks, endpoints, renewals);
         InstanceRentals rentals = new InstanceRentals(grid, matcher, leases, settlement);
         instances = new Instances(grid, rentals, renewals, jobs, secrets);
         instanceWatch = new InstanceWatch(grid, instances, rentals);
@@ -254,6 +257,7 @@ final class GridService implements Service, AutoCloseable {
         registry.doWork();
         auctions.doWork();
         jobs.endOverdue();
+        services.doWork();
         tasks.queue().doWork();
         tunnels.doWork();
         endpoints.doWork();

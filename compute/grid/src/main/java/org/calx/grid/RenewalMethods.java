@@ -82,7 +82,8 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                         new NoParams(),
                         new RenewalAllowance(TOTAL)),
                 (caller, _) ->
-                        new RenewalAllowance(Amounts.decimal(service.instances.allowanceMicros(caller.accountId()))
+                        new RenewalAllowance(Amounts.decimal(service.instances.allowanceMicros(caller.accountId())
+                                        + service.services.allowanceMicros(caller.accountId()))
                                 .add(JobQueue.maxTotal(service.grid, caller.accountId()))));
         methods.stored(
                 query(

@@ -8,17 +8,24 @@ import static org.calx.grid.Market.BOB;
 
 import com.sun.net.httpserver.Headers;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.calx.grid.api.Publishing.EndpointFilter;
-import org.calx.grid.api.Publishing.EndpointView;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.internal.Publishing.EndpointFilter;
+import org.calx.grid.api.internal.Publishing.EndpointView;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.internal.RelayProtocol.JobPort;
 import org.calx.service.method.Caller;
+import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Which URL leads where, and who may use it. */
 class EndpointsTest extends RelayTestBase {
@@ -156,6 +163,47 @@ class EndpointsTest extends RelayTestBase {
         market.skip(1);
         assertThat(browse(old, "GET /", cookie)).startsWith("HTTP/1.1 401");
         assertThat(get(rotated, "/").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void anInstanceInWhichARequestIsOpenIsNotIdle() throws IOException, InterruptedException {
+        market.agents.sync(
+                new Syncing.Sync(SECRET, 0, List.of(), List.of(Syncing.PORTS, Syncing.IMAGE, Syncing.DISKS)));
+        Map<String, Object> box = Map.of(
+                "request_id",
+                "box",
+                "name",
+                "box",
+                "image",
+                "example/torch",
+                "model",
+                "H100",
+                "ports",
+                List.of(8888),
+                "idle_minutes",
+                1);
+        market.call(ALICE, "start_instance", box, JsonNode.class);
+        market.skip(1);
+        market.skip(1);
+        EndpointView endpoint = endpoints(ALICE, "box").getFirst();
+        long jobId = endpoint.jobId().orElseThrow();
+        report(jobId, 1, Work.JobState.RUNNING, Optional.empty());
+        listen(jobId, exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().flush();
+        });
+        startAgent();
+
+        try (InputStream _ = http.send(request(endpoint, "/").build(), BodyHandlers.ofInputStream())
+                .body()) {
+            market.skip(61);
+            market.skip(61);
+            assertThat(endpoints(ALICE, "box")).hasSize(1);
+        }
+        Poll.until("it has stopped", () -> {
+            market.skip(61);
+            return endpoints(ALICE, "box").isEmpty();
+        });
     }
 
     @Test

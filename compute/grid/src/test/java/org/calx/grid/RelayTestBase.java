@@ -24,11 +24,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.calx.grid.api.Publishing.EndpointFilter;
-import org.calx.grid.api.Publishing.EndpointView;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Tasks.RunTask;
 import org.calx.grid.api.Tasks.Task;
+import org.calx.grid.api.internal.Publishing.EndpointFilter;
+import org.calx.grid.api.internal.Publishing.EndpointView;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.internal.PortBridge;
@@ -168,12 +168,19 @@ abstract class RelayTestBase extends MarketTestBase {
         }
     }
 
-    private void serve(RelayStream spare, RelayAccess own) {
-        try (spare) {
-            Order order = ApiJson.MAPPER.readValue(spare.readMessage(), Order.class);
+    private Order await(RelayStream spare, RelayAccess own) throws IOException {
+        try {
+            return ApiJson.MAPPER.readValue(spare.readMessage(), Order.class);
+        } finally {
             if (own == access) {
                 addSpare(own);
             }
+        }
+    }
+
+    private void serve(RelayStream spare, RelayAccess own) {
+        try (spare) {
+            Order order = await(spare, own);
             order.port().ifPresent(ordered::add);
             InetSocketAddress server =
                     listening.get(order.port().map(JobPort::jobId).orElse(0L));

@@ -39,7 +39,7 @@ import tools.jackson.databind.JsonNode;
         name = "grid-start",
         mixinStandardHelpOptions = true,
         description =
-                "The time to a job's first output, an upload beside curl, and SSH beside direct SSH. Needs root and Podman.")
+                "The time to a job's first output, an upload beside curl, a URL, and SSH beside direct SSH. Needs root and Podman.")
 final class GridStartBench implements Callable<Integer> {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(2);
@@ -113,6 +113,7 @@ final class GridStartBench implements Callable<Integer> {
                                         .put("direct_mib_per_s", sshMib / all.get("direct_s")[0])
                                         .put("login_s", all.get("ssh_login_s")[0])
                                         .put("direct_login_s", all.get("direct_login_s")[0]))
+                        .put("url", url(all))
                         .put(
                                 "conditions",
                                 conditions
@@ -121,6 +122,19 @@ final class GridStartBench implements Callable<Integer> {
                                                 "setup",
                                                 "calx up, the agent and the buyer's commands as processes on loopback; times include each command's start")));
         return 0;
+    }
+
+    /** Requests through a URL beside direct ones, and orders with and without a download that saturates the relay. */
+    private static JsonLine url(Map<String, double[]> all) {
+        return new JsonLine()
+                .put("added_p50_ms", all.get("url_ms")[0] - all.get("direct_url_ms")[0])
+                .put("p50_and_p99_ms", all.get("url_ms"))
+                .put("direct_p50_and_p99_ms", all.get("direct_url_ms"))
+                .put("download_mib_per_s", all.get("download_bytes_per_s")[0] / (1 << 20))
+                .put("order_p50_ms", all.get("order_ms")[0])
+                .put("order_p99_ms", all.get("order_ms")[1])
+                .put("order_beside_p50_ms", all.get("order_beside_ms")[0])
+                .put("order_beside_p99_ms", all.get("order_beside_ms")[1]);
     }
 
     private int onSlurm(Conditions conditions) throws IOException, InterruptedException {

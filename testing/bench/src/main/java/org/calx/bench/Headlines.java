@@ -105,6 +105,13 @@ final class Headlines {
                     Figure.of(
                             "peak memory of client and venue in it",
                             "{upload.peak_kib/1024} and {upload.venue_peak_kib/1024} MiB"),
+                    Figure.of("what a URL adds to a request, p50", "{url.added_p50_ms} ms"),
+                    Figure.of(
+                            "an order beside a download through a URL, p50",
+                            "ms",
+                            "url.order_beside_p50_ms",
+                            "alone",
+                            "url.order_p50_ms"),
                     Figure.of("SSH throughput", "MiB/s", "ssh.mib_per_s", "direct", "ssh.direct_mib_per_s"),
                     Figure.of("SSH login", "s", "ssh.login_s", "direct", "ssh.direct_login_s")),
             new Run(

@@ -148,7 +148,7 @@ public final class JobCommands {
                                         volume.isInUse() ? "yes" : "no")));
     }
 
-    private static Task task(Path file, Options options) {
+    static Task task(Path file, Options options) {
         Map<String, String> env = new TreeMap<>();
         Map<String, String> secrets = new TreeMap<>();
         for (String variable : options.env()) {
@@ -163,7 +163,7 @@ public final class JobCommands {
         return new Task(JobFile.text(file), options.leaseId(), options.hours(), Optional.of(env), Optional.of(secrets));
     }
 
-    private String upload(JobUpload files) {
+    String upload(JobUpload files) {
         return files.upload(archives(
                 () -> client.call("get_upload_ticket", new NoParams(), Ticket.class)
                         .ticket(),

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
-import org.calx.grid.api.Publishing.EndpointFilter;
-import org.calx.grid.api.Publishing.EndpointView;
+import org.calx.grid.api.internal.Publishing.EndpointFilter;
+import org.calx.grid.api.internal.Publishing.EndpointView;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.state.Texts;
 

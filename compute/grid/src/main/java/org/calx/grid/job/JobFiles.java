@@ -1,6 +1,7 @@
 package org.calx.grid.job;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -254,7 +255,10 @@ public record JobFiles(Grid grid, FileStore files) {
         Set<Integer> busy = grid.jobs.open().stream()
                 .filter(job -> job.archive != null)
                 .map(job -> job.accountId)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        grid.deployments.open().stream()
+                .filter(service -> service.archive != null)
+                .forEach(service -> busy.add(service.accountId));
         Set<String> open = grid.jobs.open().stream()
                 .map(job -> FileStore.outputsOf(job.id))
                 .collect(Collectors.toSet());

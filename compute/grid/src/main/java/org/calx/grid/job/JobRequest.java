@@ -146,6 +146,9 @@ record JobRequest(
         if (!file.hasCommand()) {
             notes.add("it has no run, so it ends after its setup; an instance keeps a machine to work on");
         }
+        if (file.hasService()) {
+            notes.add(ServiceSection.UNUSED);
+        }
         return notes;
     }
 

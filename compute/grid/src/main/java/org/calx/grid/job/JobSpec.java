@@ -66,6 +66,7 @@ public record JobSpec(
             "time_limit",
             "network",
             "ports",
+            "service",
             "num_nodes",
             "workdir",
             "run",
@@ -95,8 +96,7 @@ public record JobSpec(
             "ports",
             "image_id");
     static final Map<String, String> UNSUPPORTED = unsupported(
-            "service pool config experimental event_callback managed_secrets volume_mounts api_server_access",
-            "remove it");
+            "pool config experimental event_callback managed_secrets volume_mounts api_server_access", "remove it");
 
     static final Map<String, String> UNSUPPORTED_RESOURCES = unsupported(
             "cloud infra zone instance_type",

@@ -109,6 +109,10 @@ final class TaskFile {
         return wish;
     }
 
+    boolean hasService() {
+        return fields.containsKey("service");
+    }
+
     boolean hasArray() {
         return fields.containsKey("array");
     }

@@ -56,6 +56,7 @@ public final class Grid {
     public final Table<Node> nodes = new Table<>(this, "node", Node.class);
     public final Table<Lease> leases = new Table<>(this, "lease", Lease.class);
     public final Table<Job> jobs = new Table<>(this, "job", Job.class);
+    public final Table<Deployment> deployments = new Table<>(this, "deployment", Deployment.class);
     public final Table<Auction> auctions = new Table<>(this, "auction", Auction.class);
 
     public final Table<Order> orders = new Table<>(this, "lease_order", Order.class);
@@ -80,7 +81,18 @@ public final class Grid {
     public final List<Activity> activity = new ArrayList<>();
 
     private final List<Table<?>> tables = List.of(
-            accounts, clusters, nodes, leases, jobs, auctions, orders, quotes, conversions, hedgeRequests, instances);
+            accounts,
+            clusters,
+            nodes,
+            leases,
+            jobs,
+            deployments,
+            auctions,
+            orders,
+            quotes,
+            conversions,
+            hedgeRequests,
+            instances);
     private final List<Runnable> loaders = new ArrayList<>();
     private final Set<Document> changed = new LinkedHashSet<>();
     private final GridClock clock;

@@ -126,7 +126,8 @@ public final class Schema {
             RENTALS,
             DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "hedge_request"),
             "CREATE TABLE gpu_identity (uuid TEXT PRIMARY KEY, device TEXT NOT NULL UNIQUE);",
-            DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "instance"));
+            DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "instance"),
+            DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "deployment"));
 
     private Schema() {}
 }

@@ -6,8 +6,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Picks the job that takes a request, and keeps connections to jobs open between requests. Thread-safe. */
@@ -21,6 +23,7 @@ final class Balancer {
     private final int maxIdle;
     private final Map<Place, Deque<Upstream>> idle = new HashMap<>();
     private final Map<Long, Integer> openRequests = new HashMap<>();
+    private final Set<Long> usedJobs = new HashSet<>();
     private int idleCount;
 
     private record Place(Target target, int port) {}
@@ -89,12 +92,21 @@ final class Balancer {
         }
     }
 
-    private synchronized void count(Target target, int change) {
+    /** Notes that requests or forwarded connections to a job have begun, or with a negative change ended. */
+    synchronized void count(Target target, int change) {
+        usedJobs.add(target.jobId());
         openRequests.merge(target.jobId(), change, (count, more) -> count + more == 0 ? null : count + more);
     }
 
     synchronized int openRequests(long jobId) {
         return openRequests.getOrDefault(jobId, 0);
+    }
+
+    /** The jobs that have had a request open since the last call. */
+    synchronized Set<Long> takeUsed() {
+        Set<Long> used = Set.copyOf(usedJobs);
+        usedJobs.retainAll(openRequests.keySet());
+        return used;
     }
 
     /** Closes the connections that have been idle for too long by this time. */

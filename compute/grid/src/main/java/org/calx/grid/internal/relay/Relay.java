@@ -55,7 +55,7 @@ public final class Relay implements AutoCloseable {
         balancer = new Balancer(agents, settings.maxStreams());
         shares = new Shares(settings.maxStreams(), settings.bytesPerS());
         logins = new Logins(passes, settings.isSecure());
-        streams = new Streams(() -> directory, passes, claims, agents, shares, threads);
+        streams = new Streams(() -> directory, passes, claims, agents, balancer, shares, threads);
     }
 
     /** Replaces the directory, and starts to listen if it does not. Call it every second. */
@@ -163,6 +163,11 @@ public final class Relay implements AutoCloseable {
     /** How many requests a job is answering. */
     public int openRequests(long jobId) {
         return balancer.openRequests(jobId);
+    }
+
+    /** The jobs that have had a request or a forwarded connection open since the last call. Health checks do not count. */
+    public Set<Long> takeUsedJobs() {
+        return balancer.takeUsed();
     }
 
     /** Starts a health check. */

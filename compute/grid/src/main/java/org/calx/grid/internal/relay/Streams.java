@@ -24,6 +24,7 @@ final class Streams {
     private final Passes passes;
     private final SshClaims claims;
     private final Agents agents;
+    private final Balancer balancer;
     private final Shares shares;
     private final Executor threads;
 
@@ -32,12 +33,14 @@ final class Streams {
             Passes passes,
             SshClaims claims,
             Agents agents,
+            Balancer balancer,
             Shares shares,
             Executor threads) {
         this.directory = directory;
         this.passes = passes;
         this.claims = claims;
         this.agents = agents;
+        this.balancer = balancer;
         this.shares = shares;
         this.threads = threads;
     }
@@ -55,13 +58,18 @@ final class Streams {
             if (target == null) {
                 throw Refusal.unavailable("job " + port.group(2) + " is not running");
             }
-            join(
-                    client,
-                    target.accountId(),
-                    target.clusterId(),
-                    target.order(Integer.parseInt(port.group(3))),
-                    () -> directory.get().isRunning(target)
-                            && passes.isKeyValid().test(keyId));
+            balancer.count(target, 1);
+            try {
+                join(
+                        client,
+                        target.accountId(),
+                        target.clusterId(),
+                        target.order(Integer.parseInt(port.group(3))),
+                        () -> directory.get().isRunning(target)
+                                && passes.isKeyValid().test(keyId));
+            } finally {
+                balancer.count(target, -1);
+            }
             return;
         }
         SshClaims.Claim claim = claims.claim(ticket).orElseThrow(Streams::expired);

@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.calx.grid.api.GridErrors;
-import org.calx.grid.api.Publishing.EndpointFilter;
-import org.calx.grid.api.Publishing.EndpointView;
-import org.calx.grid.api.Publishing.OpenPort;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.internal.Publishing.EndpointFilter;
+import org.calx.grid.api.internal.Publishing.EndpointView;
+import org.calx.grid.api.internal.Publishing.OpenPort;
 import org.calx.grid.internal.relay.Directory;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.relay.Route;
@@ -90,6 +90,11 @@ public final class Endpoints {
             });
         }
         routes = next;
+        // An instance in which someone works through a URL is not idle.
+        relay.takeUsedJobs().stream()
+                .map(running::get)
+                .filter(Objects::nonNull)
+                .forEach(target -> grid.leases.get(target.leaseId()).usedS = grid.nowS());
         markUsed();
         agents.values().removeIf(clusterId -> !hasLeases(grid.clusters.get(clusterId)));
         relay.publish(new Directory(next, running, Map.copyOf(agents)));

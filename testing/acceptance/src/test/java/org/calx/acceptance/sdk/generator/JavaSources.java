@@ -30,7 +30,7 @@ final class JavaSources {
             "\\w+/grid\\.(plan_job|run_job|get_job|get_features|open_ssh|open_job_ssh|delete_outputs|get_upload_ticket|agent_(sync|get_ticket|report_outputs))");
 
     private static final Pattern SERVING_METHODS = Pattern.compile(
-            "\\w+/grid\\.(get_endpoints|rotate_endpoint_token|open_port|get_relay|agent_open_relay|\\w+_services?)");
+            "\\w+/grid\\.(get_endpoints|rotate_endpoint_token|open_port|get_relay|agent_open_relay|\\w+_service(s|_budget)?)");
 
     /** A released record gains no components, so Java programs read these fields from the JSON. */
     private static final Set<String> LATER_FIELDS = Set.of(

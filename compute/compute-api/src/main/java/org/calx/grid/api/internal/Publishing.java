@@ -1,4 +1,4 @@
-package org.calx.grid.api;
+package org.calx.grid.api.internal;
 
 import java.util.Optional;
 import org.calx.service.method.Field;

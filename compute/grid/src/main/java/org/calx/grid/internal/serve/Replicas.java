@@ -1,0 +1,311 @@
+package org.calx.grid.internal.serve;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Tasks.Task;
+import org.calx.grid.api.internal.Batching.Batch;
+import org.calx.grid.api.internal.Batching.RunBatch;
+import org.calx.grid.api.internal.Serving.ReplicaState;
+import org.calx.grid.api.internal.Serving.ReplicaView;
+import org.calx.grid.job.Batches;
+import org.calx.grid.job.TaskRunner;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Deployment;
+import org.calx.grid.state.Deployment.Replica;
+import org.calx.grid.state.Digests;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.service.method.ApiException;
+
+/** Keeps each service's replicas running: it checks them, replaces those that fail, and rolls out updates. */
+final class Replicas {
+    /** A service halts after this many failures for each wanted replica. */
+    static final int MAX_TRIES = 3;
+
+    private static final long PAUSE_S = 10;
+    private static final long REFUSAL_PAUSE_S = 60;
+    private static final long MAX_DRAIN_S = 300;
+
+    private final Grid grid;
+    private final TaskRunner tasks;
+    private final Endpoints endpoints;
+    private final ServiceBudgets budgets;
+    private final Map<Long, ReplicaHealth> healthByJob = new HashMap<>();
+    private final Map<Long, Autoscaler> scalers = new HashMap<>();
+
+    Replicas(TaskRunner tasks, Endpoints endpoints, ServiceBudgets budgets) {
+        grid = tasks.grid();
+        this.tasks = tasks;
+        this.endpoints = endpoints;
+        this.budgets = budgets;
+    }
+
+    void doWork() {
+        for (long id : grid.deployments.open().stream().map(each -> each.id).toList()) {
+            // A rejected start reads all documents anew.
+            Deployment service = grid.deployments.get(id);
+            List.copyOf(service.replicas).forEach(replica -> watch(service, replica));
+            if (budgets.isDue(service)) {
+                change(service, () -> budgets.update(service));
+            }
+            scale(service);
+            drain(service);
+            if (isMissing(service) && halt(service).isEmpty() && grid.realS() >= service.retryS) {
+                tryStart(service);
+            }
+        }
+        healthByJob.keySet().removeIf(jobId -> grid.jobs.get(jobId) == null);
+        scalers.keySet().removeIf(id -> grid.deployments.get(id) == null);
+    }
+
+    private void change(Deployment service, Runnable work) {
+        grid.transact(() -> {
+            grid.changed(service);
+            work.run();
+            return null;
+        });
+    }
+
+    private void watch(Deployment service, Replica replica) {
+        Job job = grid.jobs.get(replica.jobId);
+        if (job == null) {
+            change(service, () -> onEnded(service, replica));
+            return;
+        }
+        if (job.leaseId != replica.leaseId) {
+            change(service, () -> replica.leaseId = job.leaseId);
+        }
+        Lease lease = grid.leases.get(job.leaseId);
+        if (lease != null && lease.preemptedS > 0) {
+            change(service, () -> retire(service, replica, "it was preempted"));
+            return;
+        }
+        long nowS = grid.realS();
+        endpoints.target(job).ifPresent(target -> {
+            ReplicaHealth health = healthByJob.compute(
+                    job.id,
+                    (_, old) -> old != null && old.attempt == job.attempt ? old : new ReplicaHealth(job.attempt, nowS));
+            boolean isProven = health.poll(replica.check, nowS, () -> {
+                Map<String, String> variables = new HashMap<>(job.env);
+                tasks.secrets().open(job).ifPresent(variables::putAll);
+                return endpoints
+                        .relay()
+                        .probe(ReplicaHealth.probe(replica.check, variables), target, replica.check.port());
+            });
+            if (isProven && replica.version == service.version && service.failures > 0 && !hasFailed(service)) {
+                change(service, () -> service.failures = 0);
+            }
+            health.failure(replica.check, nowS)
+                    .ifPresent(reason -> change(service, () -> fail(service, replica, reason)));
+        });
+    }
+
+    private void onEnded(Deployment service, Replica replica) {
+        Job job = grid.jobs.find(replica.jobId).orElseThrow();
+        if (job.state == JobState.CANCELLED) {
+            retire(service, replica, Objects.requireNonNullElse(job.message, "it was cancelled"));
+            service.retryS = grid.realS() + PAUSE_S;
+        } else {
+            fail(
+                    service,
+                    replica,
+                    job.exitCode != null ? "it exited with code " + job.exitCode : String.valueOf(job.message));
+        }
+    }
+
+    private void fail(Deployment service, Replica replica, String reason) {
+        boolean wasStable = health(replica).filter(ReplicaHealth::isStable).isPresent();
+        if (!wasStable && replica.version == service.version && replica.drainingS == 0) {
+            service.failures++;
+            service.retryS = grid.realS() + PAUSE_S * Math.ceilDiv(service.failures, Math.max(1, wanted(service)));
+        }
+        retire(service, replica, reason);
+    }
+
+    /** Ends a replica's job, and with it the lease. */
+    void retire(Deployment service, Replica replica, String reason) {
+        Job job = grid.jobs.find(replica.jobId).orElseThrow();
+        if (job.isOpen()) {
+            tasks.jobs().cancel(job);
+            job.message = "ended by its service: " + reason;
+        }
+        grid.changed(service).replicas.remove(replica);
+        if (job.leaseId != 0) {
+            service.unsettled.add(job.leaseId);
+        }
+        if (replica.drainingS == 0) {
+            service.lastJobId = job.id;
+            service.message = "job " + job.id + " has ended: " + reason;
+        }
+    }
+
+    private void scale(Deployment service) {
+        int wanted = scalers.computeIfAbsent(service.id, _ -> new Autoscaler())
+                .wanted(
+                        service.spec.scaling(),
+                        service.wanted,
+                        endpoints.requests(service.accountId, service.endpoint()),
+                        grid.realS());
+        if (wanted != service.wanted) {
+            change(service, () -> service.wanted = wanted);
+        }
+    }
+
+    static int wanted(Deployment service) {
+        return service.wanted + service.spec.scaling().spare();
+    }
+
+    private static List<Replica> active(Deployment service, boolean isCurrent) {
+        return service.replicas.stream()
+                .filter(replica -> replica.drainingS == 0 && replica.version == service.version == isCurrent)
+                .toList();
+    }
+
+    /** Drains what is too much: an old replica for each new one that is ready, and those that a lower load has freed. */
+    private void drain(Deployment service) {
+        List<Replica> current = active(service, true);
+        long ready = current.stream().filter(this::isReady).count();
+        Set<Replica> surplus = Stream.concat(
+                        beyond(current, wanted(service)).stream(),
+                        beyond(active(service, false), wanted(service) - ready).stream())
+                .collect(Collectors.toSet());
+        long nowS = grid.realS();
+        for (Replica replica : List.copyOf(service.replicas)) {
+            if (surplus.contains(replica)) {
+                change(service, () -> replica.drainingS = nowS);
+            } else if (replica.drainingS != 0
+                    && (endpoints.relay().openRequests(replica.jobId) == 0
+                            || nowS - replica.drainingS >= MAX_DRAIN_S)) {
+                change(service, () -> retire(service, replica, "it is no longer needed"));
+            }
+        }
+    }
+
+    /** All but so many, of which ready ones are kept first. */
+    private List<Replica> beyond(List<Replica> replicas, long kept) {
+        return replicas.stream()
+                .sorted(Comparator.comparing(replica -> !isReady(replica)))
+                .skip(Math.max(0, kept))
+                .toList();
+    }
+
+    private static boolean isMissing(Deployment service) {
+        return active(service, true).size() < wanted(service);
+    }
+
+    private static boolean hasFailed(Deployment service) {
+        return service.failures >= MAX_TRIES * Math.max(1, wanted(service));
+    }
+
+    /** Why a missing replica is not started until the buyer acts. */
+    Optional<String> halt(Deployment service) {
+        if (!isMissing(service)) {
+            return Optional.empty();
+        }
+        if (hasFailed(service)) {
+            return Optional.of(service.failures
+                    + " replicas have failed, so no more start until you serve the file again; " + service.message);
+        }
+        return Optional.of("its budget of "
+                        + Amounts.decimal(service.budgetMicros).toPlainString() + " does not cover another replica")
+                .filter(_ -> budgets.freeMicros(service) < service.firstMicros);
+    }
+
+    private void tryStart(Deployment service) {
+        try {
+            change(service, () -> {
+                grid.actor.set(service.accountId, service.userId);
+                startMissing(service);
+            });
+        } catch (ApiException e) {
+            Deployment stored = grid.deployments.get(service.id);
+            change(stored, () -> {
+                stored.message = "no replica can start: " + e.reason();
+                stored.failures +=
+                        GridErrors.LIMIT_REACHED.equals(e.error()) || GridErrors.OVER_BUDGET.equals(e.error()) ? 0 : 1;
+                stored.retryS = grid.realS() + REFUSAL_PAUSE_S;
+            });
+        }
+    }
+
+    /** Queues jobs, which get their leases once there are machines and money. */
+    void startMissing(Deployment service) {
+        Map<String, String> secrets = service.sealedSecrets == null
+                ? Map.of()
+                : tasks.secrets()
+                        .open(Services.purpose(service), service.sealedSecrets)
+                        .orElseThrow(() -> GridErrors.WRONG_STATE.because("the venue has lost the key to its secrets"));
+        Batch batch = new Batch(
+                new Task(
+                        service.file,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(service.env),
+                        Optional.of(secrets)),
+                Optional.empty(),
+                true,
+                Optional.of(Amounts.decimal(service.maxPriceMicros)),
+                Optional.empty());
+        while (isMissing(service) && halt(service).isEmpty()) {
+            // Longer than any id of a caller's.
+            String requestId = Digests.hex("service " + service.id) + "." + ++service.starts;
+            Job job = new Batches(tasks)
+                    .run(
+                            service.accountId,
+                            new RunBatch(
+                                    requestId,
+                                    batch,
+                                    Optional.of(Amounts.decimal(service.firstMicros)),
+                                    Optional.ofNullable(service.archive),
+                                    Optional.empty()));
+            job.name = service.name;
+            job.endpoint = null;
+            Replica replica = new Replica();
+            replica.jobId = job.id;
+            replica.version = service.version;
+            replica.check = service.spec.check();
+            service.replicas.add(replica);
+        }
+    }
+
+    private Optional<ReplicaHealth> health(Replica replica) {
+        return Optional.ofNullable(healthByJob.get(replica.jobId));
+    }
+
+    /** Whether it may take requests. */
+    boolean isReady(Replica replica) {
+        Job job = grid.jobs.get(replica.jobId);
+        return job != null
+                && replica.drainingS == 0
+                && health(replica)
+                        .filter(health -> health.attempt == job.attempt && health.isReady())
+                        .isPresent();
+    }
+
+    ReplicaView view(Replica replica) {
+        Job job = grid.jobs.find(replica.jobId).orElseThrow();
+        ReplicaState state = replica.drainingS != 0
+                ? ReplicaState.DRAINING
+                : isReady(replica)
+                        ? ReplicaState.READY
+                        : health(replica).filter(ReplicaHealth::wasReady).isPresent()
+                                ? ReplicaState.UNHEALTHY
+                                : job.leaseId == 0 ? ReplicaState.WAITING : ReplicaState.STARTING;
+        return new ReplicaView(
+                job.id,
+                replica.version,
+                state,
+                health(replica).flatMap(ReplicaHealth::reason).or(() -> job.view()
+                        .message()));
+    }
+}

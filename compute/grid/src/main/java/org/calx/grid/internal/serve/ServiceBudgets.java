@@ -1,0 +1,99 @@
+package org.calx.grid.internal.serve;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.calx.grid.market.Renewals;
+import org.calx.grid.money.Accruals;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Deployment;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Renewal;
+
+/** Keeps all leases of a service within its one budget, by giving each the money for one renewal at a time. */
+record ServiceBudgets(Grid grid, Renewals renewals) {
+    /** Longer than the time before its end at which a lease renews. */
+    private static final long LEAD_S = Renewals.STEP_S * 3 / 4;
+
+    private static final long MIN_STEP_S = 60;
+
+    private Stream<Lease> leases(Deployment service) {
+        return Stream.concat(service.replicas.stream().map(replica -> replica.leaseId), service.unsettled.stream())
+                .map(grid.leases::get)
+                .filter(Objects::nonNull);
+    }
+
+    /** What is left after all that is billed, held or promised to a renewal, and the first hold of each waiting replica. */
+    long freeMicros(Deployment service) {
+        long waiting = service.replicas.stream()
+                .filter(replica -> replica.leaseId == 0)
+                .count();
+        return service.budgetMicros
+                - service.settledMicros
+                - waiting * service.firstMicros
+                - leases(service)
+                        .mapToLong(lease -> valueMicros(lease) + Renewals.leftMicros(lease))
+                        .sum();
+    }
+
+    /** The holds that it may still ask the exchange for. */
+    long allowanceMicros(Deployment service) {
+        return Math.max(
+                0,
+                service.budgetMicros
+                        - service.settledMicros
+                        - leases(service).mapToLong(ServiceBudgets::valueMicros).sum());
+    }
+
+    long costMicros(Deployment service) {
+        return service.settledMicros
+                + leases(service)
+                        .mapToLong(lease -> lease.billedMicros + Accruals.micros(lease))
+                        .sum();
+    }
+
+    private static long valueMicros(Lease lease) {
+        return lease.valueMicros(lease.startS, lease.endS);
+    }
+
+    /** Whether {@link #update} has something to do. It needs no transaction. */
+    boolean isDue(Deployment service) {
+        return service.unsettled.stream().anyMatch(id -> grid.leases.get(id) == null)
+                || leases(service)
+                        .anyMatch(lease -> lease.isLive() && lease.renewal == null || isShort(service, lease));
+    }
+
+    private boolean isShort(Deployment service, Lease lease) {
+        return lease.isLive()
+                && lease.renewal != null
+                && lease.endS - grid.nowS() <= LEAD_S
+                && Renewals.leftS(lease) == 0
+                && freeMicros(service) >= Amounts.valueMicros(lease.renewal.priceMicros, lease.units, MIN_STEP_S);
+    }
+
+    void update(Deployment service) {
+        for (long id : List.copyOf(service.unsettled)) {
+            if (grid.leases.get(id) == null) {
+                grid.changed(service).settledMicros += grid.leases.find(id).orElseThrow().billedMicros;
+                service.unsettled.remove(Long.valueOf(id));
+            }
+        }
+        for (Lease lease : leases(service).toList()) {
+            if (lease.isLive() && lease.renewal == null) {
+                grid.changed(lease).renewal = new Renewal();
+                lease.renewal.budgetMicros = valueMicros(lease);
+                lease.renewal.priceMicros = Math.min(
+                        service.maxPriceMicros,
+                        renewals.priceMicros(
+                                grid.cluster(lease.clusterId), lease.model, lease.tier, lease.priceMicros()));
+                lease.renewal.priceMicros = Math.max(lease.renewal.priceMicros, lease.priceMicros());
+            }
+            if (isShort(service, lease)) {
+                long stepMicros = Amounts.valueMicros(lease.renewal.priceMicros, lease.units, Renewals.STEP_S);
+                long grantedMicros = Math.min(stepMicros, freeMicros(service));
+                grid.changed(lease).renewal.budgetMicros = valueMicros(lease) + grantedMicros;
+            }
+        }
+    }
+}
