@@ -9,20 +9,6 @@ final class Headlines {
     private static final String OURS = "ours.median";
     private static final String PEER = "peerValue.median";
 
-    private static final Run FOOTPRINT = new Run(
-            "footprint",
-            Figure.of("first `calx up` until it takes orders", "{firstStartSeconds} s"),
-            Figure.of("idle CPU", "{idleCpuPercent} % of a core"),
-            Figure.of("memory, idle and after load", "{memoryMiB} and {memoryAfterLoadMiB} MiB"),
-            Figure.of("`operate deposit`; `price` on a small file", "{depositSeconds} s; {fileCommandSeconds} s"),
-            Figure.of(
-                    "synced orders at 1,000 a second, p50 and p99",
-                    "{orderP50Micros/1000} and {orderP99Micros/1000} ms"),
-            Figure.of("an order after a quiet minute", "{orderAfterQuietMicros/1000} ms"),
-            Figure.of(
-                    "2,000 orders a second right after a start",
-                    "{coldRejected} of {coldOrders} rejected; p99 {coldP99Micros/1000} ms"));
-
     private static final List<Run> EXCHANGE = List.of(
             new Run(
                     "core --case mixed --warmups 4 --iterations 5 --commands 500000",
@@ -135,7 +121,7 @@ final class Headlines {
 
     /** In the table's order. @param workload the order stream of {@code bench matching}, or null to leave that out */
     static List<Run> runs(Path workload) {
-        List<Run> runs = new ArrayList<>(List.of(FOOTPRINT));
+        List<Run> runs = new ArrayList<>();
         if (workload != null) {
             runs.add(new Run(
                     List.of("matching", "--workload=" + workload, "--peer=exchange-core", "--forks=1"),

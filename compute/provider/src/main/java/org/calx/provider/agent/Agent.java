@@ -190,7 +190,7 @@ final class Agent implements AutoCloseable {
                         .filter(lease -> lease.startS() <= nowS && nowS < lease.endS())
                         .collect(Collectors.toMap(Assignment::leaseId, lease -> lease));
         List<Run> runs = engine.runs().stream().map(journal.clock()::venue).toList();
-        meter(runs);
+        deliveries.meter(runs, nodes, nowS);
         Set<JobKey> ordered = (plan == null
                         ? runs.stream().map(Run::job)
                         : plan.jobs().stream().map(JobKey::of))
@@ -243,20 +243,6 @@ final class Agent implements AutoCloseable {
                 : plan.jobs().stream()
                         .filter(order -> keys.contains(JobKey.of(order)))
                         .toList();
-    }
-
-    private void meter(List<Run> runs) {
-        journal.leases().values().stream()
-                .filter(lease -> lease.metering() == Metering.RESERVATION)
-                .forEach(lease -> journal.meter()
-                        .reservation(lease, deliveries.delivered(lease.leaseId(), lease.slots()), nowS, nodes));
-        for (Run run : runs) {
-            Assignment lease = journal.leases().get(run.job().leaseId());
-            Journal.Attempt attempt = journal.attempts().get(run.job().name());
-            if (lease != null && attempt != null && lease.metering() == Metering.JOB) {
-                journal.meter().run(run, deliveries.delivered(lease.leaseId(), attempt.slots()), nowS, nodes);
-            }
-        }
     }
 
     /** Returns ended jobs' outputs, and deletes their archives. @return the leases whose working folders are still being packed */

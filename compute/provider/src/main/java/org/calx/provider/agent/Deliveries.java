@@ -140,4 +140,19 @@ record Deliveries(Engine engine, Journal journal) {
                 .map(entry -> new Syncing.Fault(entry.getKey(), Jobs.brief(entry.getValue().fault)))
                 .toList();
     }
+
+    /** Meters what each lease and run has been delivered until now. */
+    void meter(List<Run> runs, Nodes nodes, long nowS) {
+        journal.leases().values().stream()
+                .filter(lease -> lease.metering() == Metering.RESERVATION)
+                .forEach(lease ->
+                        journal.meter().reservation(lease, delivered(lease.leaseId(), lease.slots()), nowS, nodes));
+        for (Run run : runs) {
+            Assignment lease = journal.leases().get(run.job().leaseId());
+            Journal.Attempt attempt = journal.attempts().get(run.job().name());
+            if (lease != null && attempt != null && lease.metering() == Metering.JOB) {
+                journal.meter().run(run, delivered(lease.leaseId(), attempt.slots()), nowS, nodes);
+            }
+        }
+    }
 }

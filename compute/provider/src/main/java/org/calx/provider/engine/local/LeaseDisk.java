@@ -16,7 +16,7 @@ record LeaseDisk(Tools tools, Path folder) {
     }
 
     /** A sparse file beside the folder, which is formatted once and survives a restart of the machine. */
-    void mountDisk(long bytes) {
+    private void mountDisk(long bytes) {
         mount(bytes, "^has_journal", "");
     }
 
@@ -55,7 +55,7 @@ record LeaseDisk(Tools tools, Path folder) {
     }
 
     /** It counts against the lease's memory. */
-    void mountMemory(long bytes) {
+    private void mountMemory(long bytes) {
         tools.run(
                 "mount",
                 "-t",
@@ -64,6 +64,22 @@ record LeaseDisk(Tools tools, Path folder) {
                 "nosuid,nodev,mode=750,size=" + bytes,
                 "calx",
                 Disk.folder(folder, "rwx------").toString());
+    }
+
+    /**
+     * Mounts a lease's scratch space, unless it is mounted.
+     *
+     * @param diskBytes its size on disk; 0 to take {@code memoryBytes} of memory instead
+     */
+    void mountOnce(long diskBytes, long memoryBytes) {
+        if (isMounted()) {
+            return;
+        }
+        if (diskBytes > 0) {
+            mountDisk(diskBytes);
+        } else {
+            mountMemory(memoryBytes);
+        }
     }
 
     boolean isMounted() {

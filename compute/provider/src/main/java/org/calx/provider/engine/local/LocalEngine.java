@@ -153,16 +153,10 @@ public final class LocalEngine implements Engine {
             holding.cgroup().create(cores, memoryBytes, machine.maxProcesses() * cores.size());
         }
         Scratch scratch = scratch(lease.leaseId());
-        LeaseDisk disk = new LeaseDisk(tools, scratch.folder());
-        if (root && !disk.isMounted()) {
-            if (diskBytes > 0) {
-                disk.mountDisk(
-                        holding.units().isEmpty()
-                                ? Tenancy.ACCESS_BYTES
-                                : diskBytes / machine.units() * holding.units().size());
-            } else {
-                disk.mountMemory(memoryBytes / 2);
-            }
+        if (root) {
+            int units = holding.units().size();
+            long shareBytes = units == 0 ? Tenancy.ACCESS_BYTES : diskBytes / machine.units() * units;
+            new LeaseDisk(tools, scratch.folder()).mountOnce(diskBytes > 0 ? shareBytes : 0, memoryBytes / 2);
         }
         scratch.create();
         if (blocked != null) {
