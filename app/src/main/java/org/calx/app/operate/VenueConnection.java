@@ -89,9 +89,10 @@ public final class VenueConnection implements AutoCloseable {
         return operator;
     }
 
-    /** A feed of the recorded events after a number. */
+    /** A feed of the recorded events after a number, or of all that are left if pruning has gone further. */
     public EventFeed recording(long after) {
-        return AeronExchangeClient.feed(endpoint, after);
+        long beforeFirst = AeronExchangeClient.firstRecordedEvent(endpoint, PATIENCE) - 1;
+        return AeronExchangeClient.feed(endpoint, Math.max(after, beforeFirst));
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.calx.venue.backup.Manifest;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.internal.AgeKeys;
 import org.calx.venue.internal.BackupSource;
+import org.calx.venue.internal.ColdGaps;
 import org.calx.venue.internal.Inventory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -60,6 +61,7 @@ public final class BackupCommand implements Callable<Integer> {
         Manifest manifest = write(VenueFolder.of(path));
         System.out.println("wrote " + out + ": " + summary(manifest));
         warnOfFilesLeftOut(path);
+        ColdGaps.problem(VenueFolder.of(path)).ifPresent(text -> System.err.println("calx: " + text));
         return ExitCode.OK;
     }
 

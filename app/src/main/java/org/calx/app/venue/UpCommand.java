@@ -20,6 +20,7 @@ import org.calx.venue.SiteStart;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.BackupSchedule;
 import org.calx.venue.internal.ColdMover;
+import org.calx.venue.internal.IdleStores;
 import org.calx.venue.internal.Release;
 import org.calx.venue.internal.upgrade.Handover;
 import org.calx.venue.internal.upgrade.Launch;
@@ -143,7 +144,7 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    /** @return what stops the scheduled backups and the moving of cold files */
+    /** @return what stops the scheduled backups, the moving of cold files and the watch on idle stores */
     private Runnable announce(VenueFolder folder, LocalVenue venue) {
         Release.noteRunning(folder);
         if (isUpgrade) {
@@ -153,11 +154,13 @@ public final class UpCommand implements Callable<Integer> {
         }
         Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);
         Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
+        Runnable stopWatching = IdleStores.start(folder, UpCommand::notice);
         venue.urls().forEach(url -> System.out.println("listening " + url));
         if (noGateway) {
             System.out.println("running without a gateway; stop it and run calx up again to let customers in");
         }
         return () -> {
+            stopWatching.run();
             stopMoving.run();
             stopBackups.run();
         };

@@ -2,6 +2,8 @@ package org.calx.cluster;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +11,7 @@ import org.calx.api.client.EventRecording;
 import org.calx.api.client.EventStream;
 import org.calx.api.client.EventsMissingException;
 import org.calx.cluster.internal.BackupMark;
+import org.calx.cluster.internal.EventsHold;
 
 /**
  * Removes what a member no longer needs: old snapshots, the log before the oldest that stays, old events. The log stays as
@@ -107,6 +110,11 @@ final class Pruning {
         long position = minAge.firstRecent(recording, end - Math.min(end, retention.eventBytes()));
         position = Math.min(position, neededPosition(events, "a sender", retainedAfter, position));
         position = Math.min(position, neededPosition(events, "the next backup", backedUp.event(), position));
+        Path hold = EventsHold.file(minAge.nodeFolder());
+        if (Files.exists(hold)) {
+            kept.add("the events: the services in " + hold + " do not run, and their stores need them");
+            return 0;
+        }
         return purge("the events", recording, position);
     }
 

@@ -17,6 +17,7 @@ import org.calx.api.client.EventsMissingException;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.cluster.internal.BackupMark;
+import org.calx.cluster.internal.EventsHold;
 import org.calx.model.ProtocolVersion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,6 +103,9 @@ class PruningTest {
             assertThat(node.prune(tight)).extracting("logBytes", "eventBytes").containsOnly(0L);
             backedUp.write(folder);
             assertThat(node.prune(tight, Duration.ofDays(1)).eventBytes()).isZero();
+            EventsHold.set(folder, List.of("finance"));
+            assertThat(node.prune(tight).eventBytes()).isZero();
+            EventsHold.set(folder, List.of());
             assertThat(node.prune(tight).eventBytes()).isPositive();
             try (EventFeed feed = AeronExchangeClient.feed(node.endpoint(), backedUp.event())) {
                 new EventTape(backedUp.event()).readTo(feed, node.state().lastEventSequence());

@@ -109,6 +109,11 @@ public interface ServiceProvider {
         return Set.of();
     }
 
+    /** The table of its store whose column {@code file} names each of its cold files, which a backup then checks. */
+    default Optional<String> coldFileTable() {
+        return Optional.empty();
+    }
+
     /** Its keys that name a file, or a list of files, with a key or another secret. They stay at their site if the service is pinned. */
     default Set<String> secretFileKeys() {
         return Set.of(Vault.KEY_FILE);

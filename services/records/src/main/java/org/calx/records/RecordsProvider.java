@@ -49,6 +49,11 @@ public final class RecordsProvider implements ServiceProvider {
     }
 
     @Override
+    public Optional<String> coldFileTable() {
+        return Optional.of("segments");
+    }
+
+    @Override
     public Set<String> derivedFolders() {
         return Set.of("export");
     }

@@ -40,6 +40,7 @@ import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.AgeFile;
 import org.calx.venue.internal.BackupPieces;
+import org.calx.venue.internal.ColdGaps;
 import org.calx.venue.internal.Inventory;
 import org.calx.venue.internal.LostStores;
 import org.calx.venue.internal.Release;
@@ -121,6 +122,11 @@ public final class Backup {
             @Override
             void addCold(String name, Path file) {
                 // Left out.
+            }
+
+            @Override
+            boolean copiesCold() {
+                return false;
             }
         });
     }
@@ -216,8 +222,12 @@ public final class Backup {
             zip.setLevel(Deflater.BEST_SPEED);
             Entries entries = form.apply(zip);
             Map<String, Long> lengths = addNode(entries, extent);
-            Map<String, Long> cursors = addStores(entries, copies);
-            new FolderEntries(folder, storeFiles, entries).addAll();
+            ColdGaps gaps = new ColdGaps(folder);
+            Map<String, Long> cursors = addStores(entries, copies, gaps);
+            new FolderEntries(folder, storeFiles, gaps, entries).addAll();
+            if (entries.copiesCold()) {
+                gaps.save();
+            }
             return addManifest(entries, cursors, lengths);
         }
     }
@@ -304,7 +314,7 @@ public final class Backup {
         return lengths;
     }
 
-    private Map<String, Long> addStores(Entries entries, Path scratch) throws IOException {
+    private Map<String, Long> addStores(Entries entries, Path scratch, ColdGaps gaps) throws IOException {
         Map<String, Long> cursors = new TreeMap<>();
         for (String service : snapshots.keySet()) {
             try (Snapshot snapshot = snapshots.get(service)) {
@@ -316,6 +326,9 @@ public final class Backup {
                                     ServiceProvider.named(service).orElseThrow(), store));
                     cursors.put(service, snapshot.lastEvent());
                     entries.add(Manifest.STORES + service + ".db", copy);
+                    if (entries.copiesCold()) {
+                        gaps.check(service, copy);
+                    }
                     Files.delete(copy);
                 }
             }

@@ -56,6 +56,11 @@ class Entries {
         add(name, file);
     }
 
+    /** Whether the backup gets the content of cold files, and should therefore check it. */
+    boolean copiesCold() {
+        return true;
+    }
+
     /** Ends all but the manifest. @return the backup's format */
     int finish() throws IOException {
         return Manifest.FORMAT;

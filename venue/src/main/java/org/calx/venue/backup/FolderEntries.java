@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.support.internal.cold.ColdFiles;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.ColdGaps;
 import org.calx.venue.internal.Inventory;
 
 /** Adds the plain files of a venue's folder to a backup, always in the same order. It follows links, so keys on another volume are included. */
@@ -20,11 +21,16 @@ final class FolderEntries {
     private final Path root;
     private final Inventory inventory;
     private final Set<Path> storeFiles;
+    private final ColdGaps gaps;
     private final Entries entries;
     private final Set<Path> ancestors = new HashSet<>();
 
-    /** @param storeFiles are left out */
-    FolderEntries(VenueFolder folder, Set<Path> storeFiles, Entries entries) {
+    /**
+     * @param storeFiles are left out
+     * @param gaps are added as plain files, since their names do not stand for their content
+     */
+    FolderEntries(VenueFolder folder, Set<Path> storeFiles, ColdGaps gaps, Entries entries) {
+        this.gaps = gaps;
         this.storeFiles = storeFiles;
         this.entries = entries;
         root = folder.path();
@@ -63,7 +69,7 @@ final class FolderEntries {
         if (attributes.isDirectory()) {
             entries.addFolder(name + "/");
             addContent(path);
-        } else if (attributes.isRegularFile() && path.startsWith(root.resolve(ColdFiles.KEY))) {
+        } else if (attributes.isRegularFile() && path.startsWith(root.resolve(ColdFiles.KEY)) && !gaps.has(path)) {
             entries.addCold(name, path);
         } else if (attributes.isRegularFile()) {
             entries.add(name, path);

@@ -39,6 +39,11 @@ final class LinkedEntries extends Entries {
     }
 
     @Override
+    boolean copiesCold() {
+        return false;
+    }
+
+    @Override
     int finish() throws IOException {
         if (lines.isEmpty()) {
             return Manifest.FORMAT;

@@ -78,7 +78,7 @@ final class PieceEntries extends Entries {
         }
     }
 
-    /** A file that has its pieces already is not even read, so a backup takes no longer for an older venue. */
+    /** A file that has its pieces already is not read again. Their ids stand for its name, so it must not be damaged. */
     @Override
     void addCold(String name, Path file) throws IOException {
         endPiece();

@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
@@ -34,9 +35,13 @@ public final class BackupPieces {
     public static final String LIST_ENDING = ".pieces";
 
     private static final String ID = "[0-9a-f]{40}";
-    private static final String PARTIAL = ".partial";
+    private static final String PARTIAL = ".partial-";
 
     private final Path folder;
+
+    /** The backup of a killed {@code calx up} may still be writing while the next one runs, so each has a file of its own. */
+    private final String partialName = PARTIAL + UUID.randomUUID();
+
     private final Set<Path> changedFolders = new HashSet<>();
 
     public BackupPieces(Path folder) {
@@ -54,7 +59,7 @@ public final class BackupPieces {
 
     /** Stores a piece, which survives a power cut after {@link #sync}. */
     public void write(String id, byte[] content, List<String> recipients) throws IOException {
-        Path partial = PrivateFiles.createFolder(folder).resolve(PARTIAL);
+        Path partial = PrivateFiles.createFolder(folder).resolve(partialName);
         Files.deleteIfExists(partial);
         PrivateFiles.createFile(partial);
         try (Deflater deflater = new Deflater(Deflater.BEST_SPEED);
@@ -105,7 +110,7 @@ public final class BackupPieces {
     }
 
     /**
-     * Deletes the pieces that none of these backups has.
+     * Deletes the pieces that none of these backups has, and those that were left half written.
      *
      * @throws IOException if a backup's list is missing or incomplete; nothing is deleted then
      */
@@ -120,6 +125,9 @@ public final class BackupPieces {
             used.addAll(lines);
         }
         for (File group : children(folder.toFile())) {
+            if (group.getName().startsWith(PARTIAL)) {
+                Files.deleteIfExists(group.toPath());
+            }
             for (File piece : children(group)) {
                 if (piece.getName().matches(ID) && !used.contains(piece.getName())) {
                     Files.delete(piece.toPath());

@@ -123,7 +123,7 @@ public final class BackupSchedule implements AutoCloseable {
         Instant next =
                 shelf.newest(now).map(last -> last.plus(settings.every())).orElse(now);
         due = next.isBefore(now) ? now : next;
-        save("");
+        save(ColdGaps.problem(folder).orElse(""));
     }
 
     private void run() {
@@ -143,6 +143,7 @@ public final class BackupSchedule implements AutoCloseable {
             return;
         }
         try {
+            Optional<String> gap = Optional.empty();
             if (!LiveMark.isCopy(folder)) {
                 holdLog(folder, true, notices);
                 Optional<BackupMark> mark = folder.allNodeData().isEmpty() ? Optional.empty() : present();
@@ -150,12 +151,14 @@ public final class BackupSchedule implements AutoCloseable {
                 for (Path node : mark.isPresent() ? folder.allNodeData() : List.<Path>of()) {
                     mark.get().write(node);
                 }
-                shelf.keepNewest(settings.keep(), now);
+                gap = ColdGaps.problem(folder).map(text -> text + ", none of which is deleted meanwhile");
+                gap.ifPresent(notices);
+                shelf.keepNewest(gap.isEmpty() ? settings.keep() : Integer.MAX_VALUE, now);
                 due = now.plus(settings.every());
             } else {
                 due = now.plus(CHECK_INTERVAL);
             }
-            save("");
+            save(gap.orElse(""));
         } catch (IOException | UncheckedIOException | UserError e) {
             String error = "the scheduled backup of %s failed: %s"
                     .formatted(

@@ -69,7 +69,9 @@ final class ProcessState {
                 files("machines(/.*)?|machine\\.conf|live\\.json", BACKUP),
                 generated("deployment"),
                 output("log", NOWHERE),
-                files("run/(backups|cold|launch|processes|targets|time-confirmed|upgrade|version)\\.json", NOWHERE),
+                files(
+                        "run/(backups|cold|cold-gaps|launch|processes|targets|time-confirmed|upgrade|version)\\.json",
+                        NOWHERE),
                 files("run/([^/]+\\.(pid|lock|socket)|no-gateway|stores-before-upgrade/.*)", NOWHERE));
     }
 

@@ -62,7 +62,12 @@ public record Upkeep(
         return ColdBucket.of(ofOwnSite(folder));
     }
 
-    private static ConfigFile ofOwnSite(VenueFolder folder) {
+    /** Whether the nodes prune by themselves. */
+    boolean prunes() {
+        return nodeText.contains("keep-snapshots");
+    }
+
+    static ConfigFile ofOwnSite(VenueFolder folder) {
         ConfigFile file = ConfigFile.readWithAnyKeys(folder.config());
         return Sites.read(folder)
                 .map(sites -> file.overlaid("sites." + sites.self().name()))

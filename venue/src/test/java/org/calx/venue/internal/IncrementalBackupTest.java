@@ -14,10 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.calx.api.client.AeronExchangeClient;
+import org.calx.api.client.ExchangeClient;
 import org.calx.cluster.ClusterNode;
 import org.calx.cluster.ClusterNodeConfig;
 import org.calx.cluster.internal.BackupMark;
+import org.calx.service.ServiceHost;
+import org.calx.service.ServiceProvider;
+import org.calx.service.store.Store;
 import org.calx.support.internal.cold.ColdFile;
 import org.calx.support.internal.cold.ColdFiles;
 import org.calx.venue.FolderVenue;
@@ -26,8 +32,10 @@ import org.calx.venue.backup.Backup;
 import org.calx.venue.backup.Restore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Timeout(300)
 class IncrementalBackupTest {
     private static final Instant MONDAY = Instant.parse("2027-01-04T12:00:00Z");
     private static final int MIB = 1 << 20;
@@ -45,7 +53,15 @@ class IncrementalBackupTest {
     @BeforeEach
     void create() throws IOException {
         folder = new FolderVenue(temp.resolve("venue")).folder;
-        ClusterNode.start(ClusterNodeConfig.single(folder.nodeData(0))).close();
+        try (ClusterNode node = ClusterNode.start(ClusterNodeConfig.single(folder.nodeData(0)));
+                ExchangeClient client = AeronExchangeClient.connect(node.endpoint(), 1, 1, 0)) {
+            // A store that is in use has an event of the log.
+            CompletableFuture<?> result = client.heartbeat();
+            while (!result.isDone()) {
+                client.poll();
+                Thread.yield();
+            }
+        }
         shelf = temp.resolve("shelf");
         key = temp.resolve("backup.key");
         write("statements/2027-01-03/1.txt", 100);
@@ -95,6 +111,38 @@ class IncrementalBackupTest {
         assertThat(notices).singleElement().asString().contains(BackupPieces.listOf(newest.file()) + " is missing or");
         assertThat(pieces()).containsAll(before);
         assertRestores(newest, files);
+    }
+
+    @Test
+    void noBackupGoesWhileHistoryIsDamagedOrMissing() throws Exception {
+        byte[] content = randomBytes(1_000);
+        ColdFile file = ColdFiles.in(folder.path().resolve("cold/records")).put("b", out -> out.write(content));
+        Path path = folder.path().resolve("cold/records").resolve(file.path());
+        try (Store store = Store.at(
+                Files.createDirectories(folder.path().resolve("services"))
+                        .resolve("records.db")
+                        .toString(),
+                "records")) {
+            ServiceHost.migrate(ServiceProvider.named("records").orElseThrow(), store);
+            store.transact(sql -> sql.update("UPDATE calx_cursor SET owner = 1, last_event = 1")
+                    + sql.update("INSERT INTO segments VALUES (1, 1, 0, 0, 0, 0, 0, 0, 0, 0, ?)", file.toString()));
+        }
+        BackupSchedule schedule = schedule();
+
+        Files.write(path, new byte[content.length]);
+        schedule.step(MONDAY);
+        assertThat(BackupSchedule.problem(folder, MONDAY).orElseThrow()).contains(path + " is damaged");
+
+        Files.write(path, content);
+        schedule.step(MONDAY.plus(Duration.ofDays(1)));
+        assertThat(BackupSchedule.problem(folder, MONDAY)).isEmpty();
+        BackupSource whole = new BackupSource(backups().getLast(), Optional.of(key));
+
+        Files.delete(path);
+        schedule.step(MONDAY.plus(Duration.ofDays(2)));
+        schedule.step(MONDAY.plus(Duration.ofDays(3)));
+        assertThat(BackupSchedule.problem(folder, MONDAY).orElseThrow()).contains(path + " is missing");
+        assertRestores(whole, Map.of("cold/records/" + file.path(), content));
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Privilege;
@@ -78,6 +79,11 @@ public final class SupervisionProvider implements ServiceProvider, PersonalData 
     @Override
     public Set<String> secretFileKeys() {
         return Set.of(Vault.KEY_FILE, "audit-key", "kyc-secret-file");
+    }
+
+    @Override
+    public Optional<String> coldFileTable() {
+        return Optional.of("audit_cold");
     }
 
     @Override

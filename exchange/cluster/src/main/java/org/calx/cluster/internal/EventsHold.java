@@ -1,0 +1,31 @@
+package org.calx.cluster.internal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A file in a node's folder that keeps pruning from all events. Unlike a sender's request, it does not expire. */
+public final class EventsHold {
+    private static final String FILE = "events-hold";
+
+    private EventsHold() {}
+
+    /**
+     * Sets or ends the hold.
+     *
+     * @param readers those that need the events, for a person who finds the file; none ends it
+     */
+    public static void set(Path nodeFolder, List<String> readers) throws IOException {
+        if (readers.isEmpty()) {
+            Files.deleteIfExists(file(nodeFolder));
+        } else {
+            Files.write(file(nodeFolder), readers);
+        }
+    }
+
+    /** The file, which holds the events while it exists. */
+    public static Path file(Path nodeFolder) {
+        return nodeFolder.resolve(FILE);
+    }
+}

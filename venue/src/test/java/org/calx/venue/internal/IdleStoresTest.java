@@ -1,0 +1,39 @@
+package org.calx.venue.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.calx.cluster.internal.EventsHold;
+import org.calx.service.internal.StoreMark;
+import org.calx.venue.FolderVenue;
+import org.calx.venue.VenueFolder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class IdleStoresTest {
+    @Test
+    void theEventsStayUntilTheStoreOfASwitchedOffServiceIsGivenUp(@TempDir Path temp) throws IOException {
+        VenueFolder folder = new FolderVenue(temp.resolve("venue")).folder;
+        Path hold = EventsHold.file(Files.createDirectories(folder.nodeData(0)));
+        List<String> notices = new ArrayList<>();
+        IdleStores stores = new IdleStores(folder, _ -> true, notices::add);
+        stores.check();
+        assertThat(hold).doesNotExist();
+
+        Path store = Files.createFile(
+                Files.createDirectories(folder.path().resolve("services")).resolve("records.db"));
+        StoreMark.inVenue(folder.path(), "records").write(true);
+        stores.check();
+        stores.check();
+        assertThat(hold).hasContent("records");
+        assertThat(notices).singleElement().asString().contains("records", "move its store away");
+
+        Files.delete(store);
+        stores.check();
+        assertThat(hold).doesNotExist();
+    }
+}
