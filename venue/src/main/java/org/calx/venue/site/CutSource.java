@@ -15,6 +15,8 @@ import org.calx.app.UserError;
 import org.calx.service.store.ChangeLog;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
+import org.calx.support.internal.cold.ColdBucket;
+import org.calx.support.internal.cold.ColdFiles;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFile;
@@ -97,8 +99,11 @@ final class CutSource implements AutoCloseable {
         }
         Map<String, FolderFiles.Stamp> ours = now.files().list(request.hasAllFiles());
         Map<String, FolderFiles.Stamp> theirs = new TreeMap<>(request.files());
-        // A short listing lacks a cold file that is no longer recent, which must not pass for a removed one.
-        theirs.keySet().removeIf(name -> !request.hasAllFiles() && FolderFiles.isCold(name) && !ours.containsKey(name));
+        // A short listing lacks older cold files. One that is gone without a bucket to go to is lost, and the standby's
+        // copy must stay.
+        boolean removesCold = request.hasAllFiles()
+                && Files.exists(folder.path().resolve(ColdFiles.KEY).resolve(ColdBucket.ADDRESS_FILE));
+        theirs.keySet().removeIf(name -> !removesCold && FolderFiles.isCold(name) && !ours.containsKey(name));
         writer.addFiles(
                 ours, theirs, name -> now.files().isWithheld(name) || skipsConfig && VenueFolder.CONFIG.equals(name));
         writer.finish(cut);

@@ -137,6 +137,20 @@ class CutTest {
     }
 
     @Test
+    void aColdFileThatThePrimaryLosesStaysUnlessItCanHaveMovedToABucket() throws IOException {
+        String name = "cold/records/2027-01/old.rows";
+        write(name, "old");
+        follow();
+        Files.delete(east.path().resolve(name));
+        follow();
+        assertThat(west.path().resolve(name)).hasContent("old");
+
+        write("cold/.bucket.conf", "cold.url = \"s3://bucket\"");
+        follow();
+        assertThat(west.path().resolve(name)).doesNotExist();
+    }
+
+    @Test
     void filesFollowButABrokenConfigurationDoesNot() throws IOException {
         write("statements/1.txt", "first");
         write("statements/2.txt", "second");
