@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.grid.api.Selling.NodeView;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Health.Heartbeat;
 import org.calx.grid.protocol.Health.NodeHealth;
@@ -87,6 +88,12 @@ final class InstanceHost {
     void report(JobOrder job, JobState state, Optional<Integer> exitCode) {
         market.agents.reportJob(
                 new ReportJob(secret, job.jobId(), job.attempt(), state, exitCode, Optional.empty(), 0, ""));
+    }
+
+    void reportDisk(String node, long mibPerGpu) {
+        Sizing.ReportShares shares =
+                new Sizing.ReportShares(secret, List.of(new Sizing.NodeShare(node, 1, 1, mibPerGpu)));
+        market.as(Caller.ANONYMOUS).call("public/grid.agent_report_shares", shares, JsonNode.class);
     }
 
     private void heartbeat() {

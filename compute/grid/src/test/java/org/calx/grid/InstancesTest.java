@@ -9,13 +9,10 @@ import static org.calx.grid.Market.SELLER;
 import static org.calx.grid.Market.h100;
 
 import java.math.BigDecimal;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import org.assertj.core.data.Offset;
-import org.calx.grid.api.Instancing.InstanceName;
 import org.calx.grid.api.Instancing.InstanceQuote;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Instancing.InstanceView;
@@ -28,50 +25,11 @@ import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.JobState;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** What an instance costs, and what becomes of its disk. A GB costs 0.001 an hour here, so the 10 GB of a box cost 0.24 a day. */
-class InstancesTest extends MarketTestBase {
-    private static final long DAY = 24 * HOUR;
-    private static final InstanceName BOX = new InstanceName("box");
-
-    private InstanceHost host;
-
-    @Override
-    String config() {
-        return "storage-price = 0.73\n";
-    }
-
-    @BeforeEach
-    void join() {
-        host = new InstanceHost(market, 1);
-    }
-
-    private InstanceView create(Object... more) {
-        Map<String, Object> params = new HashMap<>(Map.of("image", "example/torch", "model", "H100", "disk_gb", 10));
-        params.putAll(pairs(more));
-        return start(params);
-    }
-
-    private static Map<String, Object> pairs(Object... keysAndValues) {
-        Map<String, Object> params = new HashMap<>();
-        for (int at = 0; at < keysAndValues.length; at += 2) {
-            params.put((String) keysAndValues[at], keysAndValues[at + 1]);
-        }
-        return params;
-    }
-
-    private InstanceView start(Map<String, Object> given) {
-        Map<String, Object> params =
-                pairs("name", "box", "request_id", UUID.randomUUID().toString());
-        params.putAll(given);
-        market.call(ALICE, "start_instance", params, InstanceView.class);
-        host.tick();
-        return box();
-    }
-
+/** What an instance costs, and what becomes of its disk. */
+class InstancesTest extends InstanceTestBase {
     @Test
     void aStoppedInstancesDiskCountsInMaintenanceAndOutlastsUnlisting() {
         create("keep_days", 2);
@@ -100,26 +58,6 @@ class InstancesTest extends MarketTestBase {
                 "announce_maintenance",
                 Map.of("cluster_id", 1, "downtime", downtime, "max_credit", 1),
                 JsonNode.class);
-    }
-
-    private InstanceView box() {
-        return market.call(ALICE, "get_instance", BOX, InstanceView.class);
-    }
-
-    private InstanceView stop() {
-        host.tick();
-        return market.call(ALICE, "stop_instance", BOX, InstanceView.class);
-    }
-
-    private void assertSettledAt(String total) {
-        host.tick();
-        for (int hours = 0; hours < 4; hours++) {
-            host.jump(HOUR);
-        }
-        assertThat(market.billed(ALICE)).as("the bill").isEqualByComparingTo(total);
-        assertThat(market.gain(ALICE).negate()).as("the ledger").isEqualByComparingTo(total);
-        assertThat(market.gain(SELLER)).isEqualByComparingTo(total);
-        assertThat(market.held(ALICE)).isZero();
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.internal.DiskGrace;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Escrow;
@@ -107,7 +108,8 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     }
 
     private Optional<Runnable> warning(Instance instance, Lease disk) {
-        boolean isNear = disk.endS - grid.nowS() <= Math.min(WARNING_S, instance.keepS() / 2);
+        boolean isNear = disk.endS - grid.nowS() <= Math.min(WARNING_S, instance.keepS() / 2)
+                && !new DiskGrace(grid).isProtecting(instance);
         return when(isNear && disk.pendingEndS == 0 && instance.warnedEndS != disk.endS, () -> {
             grid.changed(instance).warnedEndS = disk.endS;
             notify(instance, "disk_expiring", disk.endS);

@@ -256,6 +256,7 @@ public final class Instances {
         instance.leaseId = lease.id;
         instance.jobId = job.id;
         instance.diskRetryS = 0;
+        instance.freeDiskS = 0;
         for (long id : List.copyOf(instance.leaseIds)) {
             if (grid.leases.get(id) == null) {
                 instance.settledMicros += grid.leases.find(id).orElseThrow().billedMicros;

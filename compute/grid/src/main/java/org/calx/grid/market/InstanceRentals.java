@@ -34,6 +34,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
     private static final int MAX_FILES_ONLY_PER_NODE = 2;
 
     private static final long MONTH_HOURS = 730;
+    private static final double GB_PER_MIB = (1 << 20) / 1e9;
 
     /**
      * Where an instance would run for its first hour.
@@ -60,14 +61,31 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 && cluster.features.containsAll(needs)
                 && disksAt(cluster) < Storing.MAX_DISKS
                 && cluster.pool(want.model()).nodes.stream().anyMatch(node -> node.spec.units() >= want.units());
-        return matcher.cheapest(want, suits.and(cluster -> cluster.features.contains(Syncing.NETWORK)))
-                .or(() -> matcher.cheapest(want, suits))
-                .filter(match -> match.placements().size() == 1)
+        Predicate<Cluster> fits = suits.and(
+                cluster -> cluster.pool(want.model()).nodes.stream().anyMatch(node -> freeGb(node) >= instance.diskGb));
+        return matcher.cheapest(want, fits.and(cluster -> cluster.features.contains(Syncing.NETWORK)))
+                .or(() -> matcher.cheapest(want, fits))
+                .filter(match -> match.placements().size() == 1
+                        && freeGb(match.placements().getFirst().node) >= instance.diskGb)
                 .map(match -> new Place(
                         match.placements().getFirst().node, match.quote(), match.priceMicros(), Optional.empty()))
-                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
-                        "no provider that runs instances has " + want.units() + " " + want.model()
-                                + " free on one node; its agent must support " + String.join(", ", needs)));
+                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(matcher.cheapest(want, suits)
+                        .map(match -> freeGb(match.placements().getFirst().node))
+                        .filter(freeGb -> freeGb < instance.diskGb)
+                        .map(freeGb -> "no free node has room for a disk of " + instance.diskGb
+                                + " GB; the cheapest has " + freeGb + " GB left, so pass a smaller --disk")
+                        .orElse("no provider that runs instances has " + want.units() + " " + want.model()
+                                + " free on one node; its agent must support " + String.join(", ", needs))));
+    }
+
+    /** A node's disks, running or stopped, get as much space as its jobs. One that states none is left to refuse for itself. */
+    private long freeGb(Node node) {
+        long spaceMib = node.share().diskMib() * node.spec.units();
+        long soldGb = grid.instances.open().stream()
+                .filter(each -> each.isKept() && each.nodeId == node.id)
+                .mapToLong(each -> each.diskGb)
+                .sum();
+        return spaceMib == 0 ? Long.MAX_VALUE : Math.max(0, (long) (spaceMib * GB_PER_MIB) - soldGb);
     }
 
     private long disksAt(Cluster cluster) {
@@ -120,6 +138,11 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
             return "its provider's agent does not run instances at present";
         }
         if (instance.isFilesOnly) {
+            // They are free, so one buyer could otherwise keep all others from their files.
+            if (node.bookings.stream()
+                    .anyMatch(booking -> booking.units == 0 && booking.lease.accountId == instance.accountId)) {
+                return "another of your instances has access to its files on that node; stop it first";
+            }
             return node.bookings.stream().filter(booking -> booking.units == 0).count() < MAX_FILES_ONLY_PER_NODE
                     ? null
                     : "its node gives " + MAX_FILES_ONLY_PER_NODE + " other instances access to their files at present";
@@ -201,9 +224,14 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         if (disk.state == LeaseState.PENDING || disk.pendingMicros > 0 || disk.pendingEndS > 0) {
             throw GridErrors.WRONG_STATE.because("the exchange has yet to hold the disk's rent; try again");
         }
-        long micros = Amounts.valueMicros(disk.priceMicros(), disk.units, endS - disk.endS);
+        // Its latest days may have been free.
+        long priceMicros = disk.pricesMicros.firstEntry().getValue();
+        long micros = Amounts.valueMicros(priceMicros, disk.units, endS - disk.endS);
         leases.checkBudget(disk.accountId, micros);
         leases.hold(disk, micros);
+        if (priceMicros != disk.priceMicros()) {
+            disk.pricesMicros.put(disk.endS, priceMicros);
+        }
         disk.pendingEndS = endS;
         disk.placements.getFirst().toS = endS;
     }

@@ -3,6 +3,7 @@ package org.calx.grid.market;
 import java.util.List;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.internal.DiskGrace;
 import org.calx.grid.internal.LeaseStates;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
@@ -76,6 +77,9 @@ public final class Lifecycle {
         if (lease.state == LeaseState.PENDING || lease.origin == Lease.Origin.AUCTION) {
             return Long.MAX_VALUE;
         }
+        if (lease.isLive() && lease.origin == Lease.Origin.DISK) {
+            new DiskGrace(grid).extend(lease);
+        }
         if (lease.isLive() && nowS >= lease.endS) {
             leases.end(lease, "ended");
         }
@@ -89,7 +93,7 @@ public final class Lifecycle {
             if (lease.state == LeaseState.RESERVED) {
                 new LeaseStates(grid).move(lease, LeaseState.RUNNING);
             }
-            return Math.min(lease.endS, settlement.advance(lease));
+            return Math.min(new DiskGrace(grid).wakeS(lease), settlement.advance(lease));
         }
         if (lease.preemptedS > 0) {
             repairs.resume(lease, leases);

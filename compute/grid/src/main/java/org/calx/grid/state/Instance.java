@@ -66,6 +66,9 @@ public final class Instance extends Document {
     /** The end of the disk of which its buyer has been warned. */
     public long warnedEndS;
 
+    /** The free time that its disk has been given since its latest start, for being out of reach. */
+    public long freeDiskS;
+
     /** When its disk was given up; 0 while it has one. */
     public long goneS;
 

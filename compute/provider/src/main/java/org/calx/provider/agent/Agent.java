@@ -159,7 +159,7 @@ final class Agent implements AutoCloseable {
         Work.Update update = synced.update();
         journal.clock().observe(before, update.nowS(), clock.instant());
         if (features.contains(Syncing.DISKS)) {
-            disks.sync(update.plan().isPresent(), update.nowS());
+            steps.attempt("sync disks", () -> disks.sync(update.plan().isPresent(), update.nowS()));
         }
         revision = update.revision();
         if (update.plan()

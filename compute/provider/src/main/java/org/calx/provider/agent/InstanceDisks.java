@@ -26,6 +26,7 @@ final class InstanceDisks {
     private final Link link;
     private final Meter meter;
     private List<KeptDisk> kept = List.of();
+    private boolean isStale;
     private long syncedS;
     private long meteredS;
 
@@ -41,9 +42,10 @@ final class InstanceDisks {
      * @param hasNewPlan whether there may be a new job, which must not start before its disk is known
      */
     void sync(boolean hasNewPlan, long nowS) {
-        if (!hasNewPlan && Math.abs(nowS - syncedS) < SYNC_EVERY_S) {
+        if (!hasNewPlan && !isStale && Math.abs(nowS - syncedS) < SYNC_EVERY_S) {
             return;
         }
+        isStale = true;
         Set<Long> present =
                 engine.disks().stream().map(Engine.StoredDisk::diskId).collect(Collectors.toSet());
         DiskPlan plan;
@@ -61,6 +63,7 @@ final class InstanceDisks {
             plan = new DiskPlan(List.of(), List.of());
         }
         kept = plan.kept();
+        isStale = false;
         syncedS = nowS;
         boolean isDue = Math.abs(nowS - meteredS) >= METER_EVERY_S;
         meteredS = isDue ? nowS : meteredS;
@@ -75,6 +78,11 @@ final class InstanceDisks {
         plan.deleted().stream()
                 .filter(disk -> engine.deleteDisk(disk.diskId()))
                 .forEach(disk -> meter.close(disk.leaseId(), nowS));
+    }
+
+    /** Whether the last {@link #sync} failed, so that a job with an image may have a disk that {@link #of} does not know. */
+    boolean isStale() {
+        return isStale;
     }
 
     /** The disk that a job runs on, if it has one. */

@@ -81,6 +81,10 @@ final class Jobs implements AutoCloseable {
             }
             Job job = new Job(order, folder, priority);
             Optional<String> image = Optional.ofNullable(details).flatMap(Syncing.Details::image);
+            if (image.isPresent() && disks.isStale()) {
+                explain(key, "its provider cannot list its disks at present");
+                return false;
+            }
             boolean isTaken = disks.of(order.jobId())
                     .map(disk -> disks.submit(lease, job, image.orElse(null), disk))
                     .orElseGet(() ->

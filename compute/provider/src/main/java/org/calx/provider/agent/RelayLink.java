@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import org.calx.grid.api.GridErrors;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.internal.PortBridge;
@@ -35,6 +36,7 @@ final class RelayLink implements AutoCloseable {
     private static final int SPARES = 8;
     private static final int MAX_STREAMS_PER_LEASE = 1_024;
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long UNWANTED_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_RETRY_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** A spare that the venue has not closed by then is lost on the way. */
@@ -107,7 +109,12 @@ final class RelayLink implements AutoCloseable {
                                 new RelayProtocol.GetAccess(link.secret()),
                                 RelayAccess.class);
             } catch (RpcException e) {
-                onFailure(null, e);
+                if (GridErrors.WRONG_STATE.message().equals(e.error())) {
+                    // The venue has ended the last lease before the agent has, or has no relay.
+                    retryNs = System.nanoTime() + UNWANTED_RETRY_NS;
+                } else {
+                    onFailure(null, e);
+                }
             }
         }
         return access;

@@ -175,6 +175,25 @@ class ContainerTest extends ContainerTestBase {
         assertThat(engine().disks()).isEmpty();
     }
 
+    @Test
+    void aStoppedDiskKeepsItsSpaceUntilItsFileIsGone() {
+        diskBytes = 64 << 20;
+        Assignment first = hold("ada");
+        long sizeBytes = Disk.freeBytes(folder) / 5 * 3;
+        Job job = job(first, "true", Map.of());
+        assertThat(engine().submit(first, job, null, new DiskOrder(1, sizeBytes, false)))
+                .isTrue();
+        awaitEnd(job);
+        release(first.leaseId());
+
+        Assignment second = hold("eve");
+        assertThatThrownBy(() -> engine().submit(
+                                second, job(second, "true", Map.of()), null, new DiskOrder(2, sizeBytes, false)))
+                .hasMessageContaining("does not fit");
+        Disk.delete(folder.resolve("agent/disks/1/disk.img"));
+        assertThat(engine().disks()).isEmpty();
+    }
+
     private String fetch(Job job, int port) throws IOException {
         try (SocketChannel channel = engine().connect(job.key(), port)) {
             channel.socket().getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(UTF_8));

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine.DiskOrder;
 import org.calx.provider.engine.Engine.StoredDisk;
@@ -37,6 +38,15 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
         return Disk.load(home(diskId).resolve("label.json"), Label.class);
     }
 
+    /** A disk with a damaged label counts as missing, so that it holds up no other disk or lease. */
+    private Optional<Label> readableLabel(long diskId) {
+        try {
+            return label(diskId);
+        } catch (ToolException damaged) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * Whether a job may have a disk now.
      *
@@ -59,13 +69,12 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
      *
      * @param wanted of an existing disk, only the job counts
      * @param promisedBytes what other leases may write to their own disks
-     * @throws InvalidJobException if a new disk could take the space of running ones
+     * @throws InvalidJobException if a new disk could take the space of leases or of other disks, running or stopped
      */
     void attach(long diskId, Label wanted, long promisedBytes) {
         Optional<Label> before = label(diskId);
         if (before.isEmpty()) {
             long growthBytes = list().stream()
-                    .filter(StoredDisk::isAttached)
                     .mapToLong(disk -> Math.max(0, disk.sizeBytes() - disk.usedBytes()))
                     .sum();
             long roomBytes = Math.max(0, Disk.freeBytes(folder()) - promisedBytes - growthBytes);
@@ -104,15 +113,17 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
     /** Unmounts the disks that a lease's jobs had last. */
     void release(long leaseId) {
         ids().stream()
-                .filter(id -> label(id)
+                .filter(id -> readableLabel(id)
                         .filter(label -> label.job().leaseId() == leaseId)
                         .isPresent())
                 .forEach(id -> volume(id).unmount());
     }
 
+    /** A label whose file system is gone is no disk, and must not be billed as one. */
     List<StoredDisk> list() {
         return ids().stream()
-                .flatMap(id -> label(id).stream()
+                .filter(id -> Files.exists(volume(id).image()))
+                .flatMap(id -> readableLabel(id).stream()
                         .map(label -> new StoredDisk(
                                 id,
                                 label.tenant(),
