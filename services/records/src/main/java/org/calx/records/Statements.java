@@ -29,6 +29,9 @@ import org.calx.support.AtomicFile;
 final class Statements {
     private static final int FILES_PER_STEP = 200;
 
+    /** A step's compressed files are in the heap together, and the service follows no events while it compresses. */
+    private static final long BYTES_PER_STEP = 1 << 20;
+
     /** A folder that changed more recently may change again within the same tick of the file system's clock. */
     private static final long SETTLED_MS = 2_000;
 
@@ -100,10 +103,13 @@ final class Statements {
     void copy(Transaction transaction) {
         Day day = due.remove();
         List<Object[]> rows = new ArrayList<>();
-        while (!day.files.isEmpty() && rows.size() < FILES_PER_STEP) {
+        long bytes = 0;
+        while (!day.files.isEmpty() && rows.size() < FILES_PER_STEP && bytes < BYTES_PER_STEP) {
             Path file = day.files.remove();
             String[] name = file.getFileName().toString().split("\\.");
-            rows.add(new Object[] {Long.valueOf(name[0]), day.date, name[1], packed(file)});
+            byte[] content = packed(file);
+            bytes += content.length;
+            rows.add(new Object[] {Long.valueOf(name[0]), day.date, name[1], content});
         }
         transaction.batch(
                 "INSERT INTO statements VALUES (?, ?, ?, ?) ON CONFLICT (account_id, business_date, format)"

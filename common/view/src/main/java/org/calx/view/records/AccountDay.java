@@ -16,6 +16,7 @@ import org.calx.view.MarketView;
 import org.calx.view.PositionView;
 import org.calx.view.ProductView;
 import org.calx.view.Transaction;
+import org.calx.view.TransactionRows;
 import org.calx.view.margin.AccountMargin;
 
 /** What is collected for one account's statement while the events pass. */
@@ -23,7 +24,9 @@ final class AccountDay {
     private final AccountView account;
     private final int day;
     private final BusinessDays days;
-    private final List<Transaction> ofDay = new ArrayList<>();
+    private final Spill spill;
+    private final TransactionRows codec;
+    private final SpilledRows ofDay;
     private final Map<Currency, Long> laterMicros = new EnumMap<>(Currency.class);
     private final Map<Currency, Long> laterFundMicros = new EnumMap<>(Currency.class);
     private final Map<ProductView, Result> dayResults = new HashMap<>();
@@ -36,12 +39,15 @@ final class AccountDay {
             new HashMap<>(),
             new HashSet<>());
 
-    AccountDay(AccountView account, int day, BusinessDays days, Listings listings) {
+    AccountDay(AccountView account, int day, BusinessDays days, Listings listings, Spill spill, TransactionRows codec) {
         days.carriedSums(account.accountId)
-                .forEach((id, sums) -> monthResults.put(listings.product(id), Result.of(sums)));
+                .forEach((id, sums) -> monthResults.put(listings.product(id), Result.of(sums, spill)));
         this.account = account;
         this.day = day;
         this.days = days;
+        this.spill = spill;
+        this.codec = codec;
+        ofDay = new SpilledRows(spill);
     }
 
     void add(Transaction transaction) {
@@ -55,7 +61,7 @@ final class AccountDay {
                 throw new StatementException(
                         "the account has more than " + StatementReader.MAX_TRANSACTIONS + " transactions that day");
             }
-            ofDay.add(transaction);
+            ofDay.add(codec.row(transaction));
             if (ClosedLots.changesPosition(transaction)) {
                 details.previousPriceMicros()
                         .putIfAbsent(transaction.instrument, transaction.instrument.settlementMicros());
@@ -79,9 +85,9 @@ final class AccountDay {
         return sums;
     }
 
-    private static void addTo(Map<ProductView, Result> results, Transaction transaction) {
+    private void addTo(Map<ProductView, Result> results, Transaction transaction) {
         if (transaction.instrument != null) {
-            results.computeIfAbsent(transaction.instrument.product, unused -> new Result())
+            results.computeIfAbsent(transaction.instrument.product, unused -> new Result(spill))
                     .add(transaction);
         }
     }
@@ -103,21 +109,23 @@ final class AccountDay {
 
     /** @param indexMicros each product's last fixing at the end of the date */
     Statement statement(boolean hasEnded, Map<ProductView, Long> indexMicros) {
+        List<Transaction> transactions = new ArrayList<>();
+        ofDay.forEach(row -> transactions.add(codec.transaction(account, row)));
         return new Statement(
                 account,
                 day,
                 days.monthFrom(),
                 hasEnded,
-                cash(),
-                defaultFund(),
+                cash(transactions),
+                defaultFund(transactions),
                 List.copyOf(positions.values()),
                 results(indexMicros));
     }
 
-    private List<CashStatement> cash() {
+    private List<CashStatement> cash(List<Transaction> transactions) {
         List<CashStatement> cash = new ArrayList<>();
         for (Currency currency : Currency.values()) {
-            List<Transaction> lines = ofDay.stream()
+            List<Transaction> lines = transactions.stream()
                     .filter(transaction -> transaction.currency == currency)
                     .toList();
             long closing = Math.subtractExact(account.balanceMicros(currency), laterMicros.getOrDefault(currency, 0L));
@@ -128,10 +136,10 @@ final class AccountDay {
         return cash;
     }
 
-    private List<CashStatement> defaultFund() {
+    private List<CashStatement> defaultFund(List<Transaction> transactions) {
         List<CashStatement> parts = new ArrayList<>();
         for (Currency currency : Currency.values()) {
-            List<Transaction> lines = ofDay.stream()
+            List<Transaction> lines = transactions.stream()
                     .filter(transaction -> transaction.currency == currency && transaction.fundJournalId() != 0)
                     .toList();
             long later = laterFundMicros.getOrDefault(currency, 0L);

@@ -1,9 +1,7 @@
 package org.calx.view.records;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.PrimitiveIterator;
 import java.util.stream.LongStream;
 import org.calx.model.Decimals;
@@ -21,16 +19,34 @@ public final class Result {
     private long variationMicros;
     private long premiumMicros;
     private long feeMicros;
-    private final Map<Long, List<Transaction>> byTradeId = new HashMap<>();
+
+    /** By trade id, since a trade of any age can be corrected. A trade's row has its terms, and a correction's only the id. */
+    private final SpilledRows trades;
+
+    /** What a correction needs of a trade. @param lots above zero if bought */
+    private record Terms(long lots, long unitsPerLot, long priceMicros) {
+        static Terms of(Transaction trade) {
+            return new Terms(trade.lots(), trade.instrument.spec.unitsPerLot(), trade.priceMicros());
+        }
+    }
+
+    /** A result of nothing. */
+    public Result() {
+        this(new Spill());
+    }
+
+    Result(Spill spill) {
+        trades = new SpilledRows(spill);
+    }
 
     /** Its sums, for {@link #of}. */
     long[] sums() {
         return new long[] {boughtUnits, boughtMicros, soldUnits, soldMicros, variationMicros, premiumMicros, feeMicros};
     }
 
-    static Result of(long[] sums) {
+    static Result of(long[] sums, Spill spill) {
         PrimitiveIterator.OfLong each = LongStream.of(sums).iterator();
-        Result result = new Result();
+        Result result = new Result(spill);
         result.boughtUnits = each.nextLong();
         result.boughtMicros = each.nextLong();
         result.soldUnits = each.nextLong();
@@ -45,11 +61,10 @@ public final class Result {
     void remember(Transaction transaction) {
         if (transaction.kind == Kind.TRADE
                 && !transaction.instrument.spec.kind().isPremiumStyle()) {
-            byTradeId
-                    .computeIfAbsent(transaction.trade().tradeId(), _ -> new ArrayList<>(1))
-                    .add(transaction);
+            Terms terms = Terms.of(transaction);
+            trades.add(transaction.tradeId(), terms.lots, terms.unitsPerLot, terms.priceMicros);
         } else if (transaction.kind == Kind.CORRECTION) {
-            byTradeId.remove(transaction.tradeId());
+            trades.add(transaction.tradeId());
         }
     }
 
@@ -60,7 +75,7 @@ public final class Result {
         if (isTrade || transaction.kind == Kind.CORRECTION && isPremium) {
             premiumMicros = Math.addExact(premiumMicros, transaction.cashMicros());
             if (!isPremium) {
-                count(transaction, transaction.priceMicros(), 1);
+                count(Terms.of(transaction), transaction.priceMicros(), 1);
             }
         } else {
             variationMicros = Math.addExact(variationMicros, transaction.cashMicros());
@@ -74,7 +89,15 @@ public final class Result {
 
     /** A trade of these days counts no longer, or at its new price. */
     private void correct(Transaction correction) {
-        for (Transaction trade : byTradeId.getOrDefault(correction.tradeId(), List.of())) {
+        List<Terms> uncorrected = new ArrayList<>();
+        trades.forEachBetween(correction.tradeId(), correction.tradeId(), row -> {
+            if (row.length == 1) {
+                uncorrected.clear();
+            } else {
+                uncorrected.add(new Terms(row[1], row[2], row[3]));
+            }
+        });
+        for (Terms trade : uncorrected) {
             count(trade, trade.priceMicros(), -1);
             if (correction.lots() == 0) {
                 count(trade, correction.priceMicros(), 1);
@@ -83,11 +106,10 @@ public final class Result {
     }
 
     /** @param sign 1 to count its lots, −1 to take them out again */
-    private void count(Transaction transaction, long priceMicros, int sign) {
-        long units =
-                sign * Math.multiplyExact(Math.absExact(transaction.lots()), transaction.instrument.spec.unitsPerLot());
+    private void count(Terms trade, long priceMicros, int sign) {
+        long units = sign * Math.multiplyExact(Math.absExact(trade.lots), trade.unitsPerLot);
         long micros = Math.multiplyExact(units, priceMicros);
-        if (transaction.lots() > 0) {
+        if (trade.lots > 0) {
             boughtUnits = Math.addExact(boughtUnits, units);
             boughtMicros = Math.addExact(boughtMicros, micros);
         } else {

@@ -1,11 +1,14 @@
 package org.calx.view.records;
 
+import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
@@ -16,6 +19,7 @@ import org.calx.view.Detail;
 import org.calx.view.MarketView;
 import org.calx.view.ProductView;
 import org.calx.view.Transaction;
+import org.calx.view.TransactionRows;
 import org.calx.view.VenueMirror;
 
 /**
@@ -24,7 +28,7 @@ import org.calx.view.VenueMirror;
  * <p>A transaction belongs to the business date that it counts for, so a market that closes later than others puts nothing into
  * their next day. The balance before the date is the last one less all that came from the date on.
  */
-public final class StatementReader implements EventReader {
+public final class StatementReader implements EventReader, AutoCloseable {
     /** Most transactions of a date. */
     public static final int MAX_TRANSACTIONS = 2_000_000;
 
@@ -38,6 +42,8 @@ public final class StatementReader implements EventReader {
     private final BusinessDays days;
     private final Map<ProductView, Long> indexMicros = new HashMap<>();
     private final Map<Integer, AccountDay> accounts = new HashMap<>();
+    private final Spill spill = new Spill();
+    private final TransactionRows codec = new TransactionRows();
     private long lastSequence;
     private long imageAfter;
     private long monthAfter;
@@ -77,6 +83,22 @@ public final class StatementReader implements EventReader {
             reader.days.carry(reader.earlier);
         }
         return Optional.of(reader).filter(_ -> reader.earlier.lastEvent() <= lastEvent);
+    }
+
+    /**
+     * Keeps transactions in a temporary file instead of the heap, until {@link #close}. Reading and finishing then throw
+     * {@link java.io.UncheckedIOException} if the file fails.
+     *
+     * @param folder is made when it is needed
+     */
+    public void spillTo(Path folder) {
+        spill.useFolder(folder);
+    }
+
+    /** Frees the file of {@link #spillTo}, after which no more events can be read and no more statements made. */
+    @Override
+    public void close() {
+        spill.close();
     }
 
     /** The event after which it must read; 0 unless it is {@link #continuing}. */
@@ -172,12 +194,24 @@ public final class StatementReader implements EventReader {
      * @throws StatementException if the date was no business date or is not whole
      */
     public List<Statement> finishAll() {
+        List<Statement> statements = new ArrayList<>();
+        finishEach(statements::add);
+        return List.copyOf(statements);
+    }
+
+    /**
+     * Like {@link #finishAll}, but holds only one statement at a time.
+     *
+     * @throws StatementException if the date was no business date or is not whole
+     */
+    public void finishEach(Consumer<Statement> action) {
         days.check();
         boolean hasEnded = endOpenDays();
-        return venue.accounts().all().stream()
-                .filter(this::isWanted)
-                .map(account -> of(account).statement(hasEnded, indexMicros))
-                .toList();
+        for (AccountView account : venue.accounts().all()) {
+            if (isWanted(account)) {
+                action.accept(of(account).statement(hasEnded, indexMicros));
+            }
+        }
     }
 
     /** What belongs to a statement that {@link #finish} or {@link #finishAll} has returned. */
@@ -211,7 +245,8 @@ public final class StatementReader implements EventReader {
     }
 
     private AccountDay of(AccountView account) {
-        return accounts.computeIfAbsent(account.accountId, _ -> new AccountDay(account, day, days, venue.listings()));
+        return accounts.computeIfAbsent(
+                account.accountId, _ -> new AccountDay(account, day, days, venue.listings(), spill, codec));
     }
 
     private AccountView account() {

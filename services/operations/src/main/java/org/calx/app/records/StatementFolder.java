@@ -3,11 +3,8 @@ package org.calx.app.records;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.support.AtomicFile;
@@ -37,16 +34,13 @@ public final class StatementFolder implements Consumer<Statement> {
     }
 
     private void write(Statement statement, String ending, BiConsumer<Statement, Consumer<String>> form) {
-        List<String> lines = new ArrayList<>();
-        form.accept(statement, lines::add);
+        StringBuilder text = new StringBuilder();
+        form.accept(statement, line -> text.append(line).append('\n'));
         Path file = folder.resolve(LocalDate.ofEpochDay(statement.day()).toString())
                 .resolve(statement.account().accountId + ending);
         try {
             // The log records the step as done, so a power cut must not leave an empty file.
-            AtomicFile.write(
-                    file,
-                    lines.stream().map(line -> line + "\n").collect(Collectors.joining()),
-                    AtomicFile.Sync.CONTENT);
+            AtomicFile.write(file, text.toString(), AtomicFile.Sync.CONTENT);
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, file + " cannot be written: " + e.getMessage(), e);
         }

@@ -41,6 +41,8 @@ public final class DayStatements implements DayStep.Gate {
     /** Null if each statement reads its whole month. */
     private TotalsFolder totals;
 
+    private Path spillFolder = Path.of(System.getProperty("java.io.tmpdir"));
+
     /**
      * @param recording feeds of the recorded events after a number
      * @param executor reads them, which may take long
@@ -79,6 +81,8 @@ public final class DayStatements implements DayStep.Gate {
     /** Keeps each month's running totals in a folder, so that statements need only the events of their last dates. @return this */
     public DayStatements keepingTotalsIn(Path folder) {
         totals = new TotalsFolder(folder);
+        // The system's temporary folder may be in memory.
+        spillFolder = folder;
         neededAfter = neededForTotals(venue.lastSequence());
         return this;
     }
@@ -97,15 +101,16 @@ public final class DayStatements implements DayStep.Gate {
     }
 
     private StatementReader keep(int day, long last) {
-        StatementReader reader = readFromTotals(day, last).orElseGet(() -> read(day, last));
-        for (Statement statement : reader.finishAll()) {
-            if (!statement.cash().isEmpty()
-                    || !statement.defaultFund().isEmpty()
-                    || !statement.positions().isEmpty()) {
-                keeper.accept(statement, reader.details(statement));
-            }
+        try (StatementReader reader = readFromTotals(day, last).orElseGet(() -> read(day, last))) {
+            reader.finishEach(statement -> {
+                if (!statement.cash().isEmpty()
+                        || !statement.defaultFund().isEmpty()
+                        || !statement.positions().isEmpty()) {
+                    keeper.accept(statement, reader.details(statement));
+                }
+            });
+            return reader;
         }
-        return reader;
     }
 
     private void keepAgain(int day, long last) {
@@ -136,7 +141,11 @@ public final class DayStatements implements DayStep.Gate {
             return reader;
         }
         try (EventFeed feed = recording.apply(reader.get().neededAfter())) {
-            return Optional.of(read(reader.get(), feed, last)).filter(StatementReader::knowsMonth);
+            if (read(reader.get(), feed, last).knowsMonth()) {
+                return reader;
+            }
+            reader.get().close();
+            return Optional.empty();
         } catch (EventsMissingException _) {
             return Optional.empty();
         }
@@ -149,7 +158,11 @@ public final class DayStatements implements DayStep.Gate {
         for (long length = FIRST_LOOK; reader == null || after > 0 && !reader.knowsMonth(); length *= 4) {
             after = Math.max(0, last - length);
             try (EventFeed feed = recording.apply(after)) {
+                StatementReader shorter = reader;
                 reader = read(new StatementReader(null, day), feed, last);
+                if (shorter != null) {
+                    shorter.close();
+                }
             } catch (EventsMissingException e) {
                 if (reader == null) {
                     throw e;
@@ -160,7 +173,19 @@ public final class DayStatements implements DayStep.Gate {
         return reader;
     }
 
-    private static StatementReader read(StatementReader reader, EventFeed feed, long last) {
+    /** Returns the reader, or closes it if reading fails. */
+    private StatementReader read(StatementReader reader, EventFeed feed, long last) {
+        reader.spillTo(spillFolder);
+        try {
+            poll(reader, feed, last);
+            return reader;
+        } catch (RuntimeException e) {
+            reader.close();
+            throw e;
+        }
+    }
+
+    private static void poll(StatementReader reader, EventFeed feed, long last) {
         long heardNs = System.nanoTime();
         while (reader.lastSequence() < last) {
             if (feed.poll(reader, EVENTS_AT_ONCE) > 0) {
@@ -173,6 +198,5 @@ public final class DayStatements implements DayStep.Gate {
                 LockSupport.parkNanos(IDLE_NS);
             }
         }
-        return reader;
     }
 }
