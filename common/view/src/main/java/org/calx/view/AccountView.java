@@ -61,8 +61,7 @@ public final class AccountView {
     private DeferredCash deferred;
     private Map<Integer, QuoteGroupView> quoteGroups = Collections.emptyMap();
     private long forgottenSequence;
-    private final int closedKept;
-    private final int tradesKept;
+    private final HistoryBudget budget;
     private final UnpaidGains unpaidGains;
     private final boolean keepsHistory;
 
@@ -75,13 +74,12 @@ public final class AccountView {
         return quoteWindows != null ? quoteWindows : (quoteWindows = new QuoteWindows());
     }
 
-    AccountView(int accountId, String name, Detail detail, UnpaidGains unpaidGains) {
+    AccountView(int accountId, String name, Detail detail, UnpaidGains unpaidGains, HistoryBudget budget) {
+        this.budget = budget;
         this.unpaidGains = unpaidGains;
         this.accountId = accountId;
         this.name = name;
         keepsHistory = detail.has(Detail.HISTORY);
-        closedKept = keepsHistory ? MAX_CLOSED_ORDERS : 0;
-        tradesKept = keepsHistory ? MAX_TRADES : 0;
     }
 
     void setRisk(AccountRisk newRisk) {
@@ -129,7 +127,7 @@ public final class AccountView {
     OrderView close(OrderView order) {
         open.remove(order.orderId);
         closed = Lazy.push(closed, order, Integer.MAX_VALUE);
-        if (closed.size() <= closedKept) {
+        if (keepsHistory && budget.take(accountId, closed, MAX_CLOSED_ORDERS, OrderView::updatedNs)) {
             return null;
         }
         OrderView forgotten = closed.removeFirst();
@@ -139,10 +137,17 @@ public final class AccountView {
 
     void addTrade(UserTrade trade) {
         trades = Lazy.push(trades, trade, Integer.MAX_VALUE);
-        if (trades.size() > tradesKept) {
+        if (!keepsHistory
+                || !budget.take(
+                        accountId, trades, MAX_TRADES, own -> own.trade().timestampNs())) {
             forgottenSequence =
                     Math.max(forgottenSequence, trades.removeFirst().trade().eventSequence());
         }
+    }
+
+    /** The size from which its closed orders, trades or transactions may lack rows: their max, or less if the heap was short. */
+    public int historyCapacity(int maxRows) {
+        return budget.capacity(accountId, maxRows);
     }
 
     /** Replaces its sides of a trade, or removes them for null. An order whose fill is busted stays filled. */
@@ -166,7 +171,10 @@ public final class AccountView {
             fundings = Lazy.put(fundings, transaction.instrument.spec.instrumentId(), transaction);
         }
         if (keepsHistory) {
-            transactions = Lazy.push(transactions, transaction, MAX_TRANSACTIONS);
+            transactions = Lazy.push(transactions, transaction, Integer.MAX_VALUE);
+            if (!budget.take(accountId, transactions, MAX_TRANSACTIONS, row -> row.timestampNs)) {
+                transactions.removeFirst();
+            }
             if (transaction.kind == Transaction.Kind.SETTLEMENT || transaction.kind == Transaction.Kind.EXPIRY) {
                 settlements = Lazy.push(settlements, transaction, MAX_SETTLEMENTS);
             }

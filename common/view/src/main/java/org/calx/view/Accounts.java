@@ -22,6 +22,7 @@ public final class Accounts {
     private final AccountTable byId = new AccountTable();
     private final Map<Integer, Long> disconnectGraceNs = new ConcurrentHashMap<>();
     private final UnpaidGains unpaidGains = new UnpaidGains(this);
+    private final HistoryBudget historyBudget = HistoryBudget.ofHeap();
     private final Changes changes;
     private final Detail detail;
     private boolean imageRuns;
@@ -96,7 +97,7 @@ public final class Accounts {
     /** A state image repeats the opening. */
     private void open(ExchangeEvent.AccountOpened event) {
         if (byId.get(event.accountId()) == null) {
-            byId.put(new AccountView(event.accountId(), event.name(), detail, unpaidGains));
+            byId.put(new AccountView(event.accountId(), event.name(), detail, unpaidGains, historyBudget));
         }
     }
 

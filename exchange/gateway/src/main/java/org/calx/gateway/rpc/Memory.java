@@ -39,9 +39,13 @@ final class Memory {
 
     private static long ofAccount(VenueMirror venue, AccountView account, String subject) {
         return switch (subject) {
-            case "orders" -> dropped(account.closedNewestFirst(), AccountView.MAX_CLOSED_ORDERS, OrderView::updatedNs);
+            case "orders" ->
+                dropped(
+                        account.closedNewestFirst(),
+                        account.historyCapacity(AccountView.MAX_CLOSED_ORDERS),
+                        OrderView::updatedNs);
             case "trades" ->
-                dropped(account.tradesNewestFirst(), AccountView.MAX_TRADES, own -> own.trade()
+                dropped(account.tradesNewestFirst(), account.historyCapacity(AccountView.MAX_TRADES), own -> own.trade()
                         .timestampNs());
             case "settlements" ->
                 dropped(account.settlementsNewestFirst(), AccountView.MAX_SETTLEMENTS, row -> row.timestampNs);
@@ -50,7 +54,11 @@ final class Memory {
                         venue.payments().newestFirst(account.accountId).iterator(),
                         Payments.MAX_WITHDRAWALS,
                         WithdrawalView::changedNs);
-            default -> dropped(account.transactionsNewestFirst(), AccountView.MAX_TRANSACTIONS, row -> row.timestampNs);
+            default ->
+                dropped(
+                        account.transactionsNewestFirst(),
+                        account.historyCapacity(AccountView.MAX_TRANSACTIONS),
+                        row -> row.timestampNs);
         };
     }
 
