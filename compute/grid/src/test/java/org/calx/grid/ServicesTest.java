@@ -28,6 +28,7 @@ import org.calx.grid.api.internal.Serving.ServiceName;
 import org.calx.grid.api.internal.Serving.ServiceState;
 import org.calx.grid.api.internal.Serving.ServiceView;
 import org.calx.grid.api.internal.Serving.StartService;
+import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.service.method.ApiJson;
@@ -197,8 +198,11 @@ class ServicesTest extends RelayTestBase {
         serve(FILE + PROBE, Optional.of(budget));
         long job = ready(until("it is ready", service -> service.state() == ServiceState.READY))
                 .getFirst();
+        // The simulated cluster would end the replica's job, so it only meters.
+        market.clusters.forEach(SimulatedCluster::meter);
         for (int quarters = 0; quarters < 16; quarters++) {
-            market.pass(900);
+            market.skip(900);
+            market.clusters.forEach(SimulatedCluster::meter);
         }
         market.settle();
 

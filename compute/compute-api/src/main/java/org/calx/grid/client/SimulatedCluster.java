@@ -131,6 +131,12 @@ public final class SimulatedCluster {
 
     /** Reports the time since the last call and the nodes' health, and takes the new plan. */
     public void tick() {
+        meter();
+        plan.jobs().forEach(job -> run(job, reportedS));
+    }
+
+    /** The same, but leaves the jobs to the caller. */
+    public void meter() {
         Update update = api.getWork(new GetWork(secret, revision));
         reportUsage(update.nowS());
         long elapsedS = reportedS == 0 ? 0 : update.nowS() - reportedS;
@@ -139,7 +145,6 @@ public final class SimulatedCluster {
         revision = update.revision();
         plan = update.plan().orElse(plan);
         heartbeat();
-        plan.jobs().forEach(job -> run(job, update.nowS()));
     }
 
     /** Reports the nodes' health alone. */

@@ -30,7 +30,8 @@ class OutsideHostsTest {
         }
 
         assertThat(naming)
-                .as("the price collectors' sources, a citation, and the link that the chart library's licence asks for")
-                .containsExactlyInAnyOrder("Source.java", "DutyProfiles.java", "Footer.tsx");
+                .as(
+                        "the price collectors' sources, a citation, the link that the chart library's licence asks for, and the key of a login in Docker's file")
+                .containsExactlyInAnyOrder("Source.java", "DutyProfiles.java", "Footer.tsx", "Docker.java");
     }
 }
