@@ -12,6 +12,7 @@ import org.calx.grid.api.Instancing.InstanceName;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Instancing.InstanceView;
 import org.calx.grid.api.Instancing.StopInstance;
+import org.calx.model.AccountStatus;
 import org.junit.jupiter.api.Test;
 
 /** What keeps a buyer's disk, and the way to it, from being lost. */
@@ -57,6 +58,18 @@ class InstanceDisksTest extends InstanceTestBase {
     void aDiskWhoseEndPassedWhileTheVenueWasDownIsKept() {
         stoppedForADay();
         host.jump(3 * DAY);
+        assertThat(start(Map.of()).state()).isEqualTo(InstanceState.RUNNING);
+    }
+
+    @Test
+    void theDiskOfAFrozenAccountIsThereAfterTheFreeze() {
+        stoppedForADay();
+        market.venue.done(market.venue.operator.setAccountStatus(ALICE, AccountStatus.FROZEN));
+        for (int days = 0; days < 3; days++) {
+            host.jump(DAY);
+        }
+        market.venue.done(market.venue.operator.setAccountStatus(ALICE, AccountStatus.ACTIVE));
+        host.tick();
         assertThat(start(Map.of()).state()).isEqualTo(InstanceState.RUNNING);
     }
 

@@ -22,13 +22,14 @@ public record DiskGrace(Grid grid) {
 
     private static final long CHECK_S = 60;
 
-    /** Whether the disk is out of reach, and would be kept longer if its last day came. */
+    /** Whether the disk is out of reach, as it is for a restricted account too, and would be kept longer if its last day came. */
     public boolean isProtecting(Instance instance) {
         Node node = grid.nodes.get(instance.nodeId);
         return isEligible(instance)
                 && node != null
                 && (node.isDown()
                         || instance.isDiskMissing
+                        || !grid.isActive(instance.accountId)
                         || !node.cluster.features.containsAll(Set.of(Syncing.IMAGE, Syncing.DISKS)));
     }
 

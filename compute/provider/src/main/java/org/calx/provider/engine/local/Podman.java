@@ -83,7 +83,11 @@ record Podman(Tools tools, Path store) implements Containers {
             long memoryBytes,
             int maxProcesses,
             GpuAccess gpus,
-            Optional<Path> network) {
+            Optional<Path> network,
+            boolean isYielding) {
+        /** Of the usual 1,024. Free access to files gets little of a core that a paying tenant is using, yet enough to copy them. */
+        static final int YIELDING_CPU_SHARES = 256;
+
         /**
          * Starts a runtime in the lease's outbound network, which the container then shares with it. Given the namespace's file instead, runc
          * before 1.2 could not enter the container again: it joins the user namespace first, and then has no right to the network's.
@@ -161,6 +165,9 @@ record Podman(Tools tools, Path store) implements Containers {
                 Integer.toString(limits.maxProcesses()),
                 "--pidfile",
                 run.pidFile().toString()));
+        if (limits.isYielding()) {
+            with(command, "--cpu-shares", Integer.toString(Limits.YIELDING_CPU_SHARES));
+        }
         limits.gpus().devices().forEach((inside, host) -> {
             with(command, "--device", host.toString());
             // In a user namespace, the runtime looks for a device at the container's path on the host too.

@@ -90,9 +90,12 @@ record RuncBundle(Path folder, String cgroup, Image image, Podman.Limits limits,
     }
 
     private void resources(ObjectNode resources) {
-        resources
+        ObjectNode cpu = resources
                 .putObject("cpu")
                 .put("cpus", limits.cores().stream().map(String::valueOf).collect(Collectors.joining(",")));
+        if (limits.isYielding()) {
+            cpu.put("shares", Podman.Limits.YIELDING_CPU_SHARES);
+        }
         ObjectNode memory = resources.putObject("memory").put("limit", limits.memoryBytes());
         if (Cgroup.limitsSwap()) {
             memory.put("swap", limits.memoryBytes());

@@ -78,7 +78,8 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
                 memoryBytes(units),
                 machine.maxProcesses() * cores.size(),
                 gpus,
-                new Outbound(tools, home).namespace());
+                new Outbound(tools, home).namespace(),
+                units.isEmpty());
         Image image = containers.inspect(imageId);
         if (run.diskId().isEmpty()) {
             containers.pin(run.job().name(), imageId);
