@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -69,12 +70,18 @@ public record S3Access(
      * @param payload its SHA-256, or {@code UNSIGNED-PAYLOAD}
      */
     public Map<String, String> sign(String verb, URI uri, String payload, Instant now) {
+        return sign(verb, uri, payload, Map.of(), now);
+    }
+
+    /** The same with further headers, whose names are in lower case. They are returned for anonymous requests too. */
+    Map<String, String> sign(String verb, URI uri, String payload, Map<String, String> further, Instant now) {
         if (keyId.isEmpty()) {
-            return Map.of();
+            return further;
         }
         String time = TIME.format(now);
         Map<String, String> headers = new TreeMap<>(
                 Map.of("host", uri.getRawAuthority(), "x-amz-content-sha256", payload, "x-amz-date", time));
+        headers.putAll(further);
         if (!token.isEmpty()) {
             headers.put("x-amz-security-token", token);
         }
@@ -109,6 +116,16 @@ public record S3Access(
                 .replace("+", "%20")
                 .replace("*", "%2A")
                 .replace("%7E", "~");
+    }
+
+    /** The value of {@code Content-MD5}. */
+    static String md5(byte[] content) {
+        try {
+            return Base64.getEncoder()
+                    .encodeToString(MessageDigest.getInstance("MD5").digest(content));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK has no MD5", e);
+        }
     }
 
     private static String sha256(String text) {

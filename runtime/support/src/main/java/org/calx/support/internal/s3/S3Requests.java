@@ -119,7 +119,11 @@ final class S3Requests {
                         request.body() == null
                                 ? HttpRequest.BodyPublishers.noBody()
                                 : HttpRequest.BodyPublishers.ofByteArray(request.body()));
-        used.sign(request.verb(), uri, "UNSIGNED-PAYLOAD", Instant.now()).forEach(builder::header);
+        // The signature does not cover the content, and a bucket with Object Lock takes none without a checksum.
+        Map<String, String> checksum =
+                "PUT".equals(request.verb()) ? Map.of("content-md5", S3Access.md5(request.body())) : Map.of();
+        used.sign(request.verb(), uri, "UNSIGNED-PAYLOAD", checksum, Instant.now())
+                .forEach(builder::header);
         request.headers().forEach(builder::header);
         AtomicReference<HttpHeaders> headers = new AtomicReference<>();
         Http.Reply reply = http.send(builder, headers::set);

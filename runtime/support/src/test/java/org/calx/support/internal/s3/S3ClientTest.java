@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class S3ClientTest {
     private final List<String> urls = new CopyOnWriteArrayList<>();
     private final List<String> admitted = new CopyOnWriteArrayList<>();
+    private final List<String> checksums = new CopyOnWriteArrayList<>();
     private final HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     S3ClientTest() throws IOException {
@@ -28,6 +29,7 @@ class S3ClientTest {
             try (exchange) {
                 exchange.getRequestBody().readAllBytes();
                 urls.add(exchange.getRequestURI().toString());
+                checksums.addAll(exchange.getRequestHeaders().getOrDefault("Content-MD5", List.of()));
                 boolean isVirtual = exchange.getRequestURI().getHost().startsWith("bucket.");
                 byte[] body =
                         (isVirtual ? "ok" : "<Error><Code>SecondLevelDomainForbidden</Code></Error>").getBytes(UTF_8);
@@ -74,6 +76,16 @@ class S3ClientTest {
         }
 
         assertThat(urls).hasSize(1);
+    }
+
+    /** The digest is RFC 1321's for "abc". */
+    @Test
+    void anUploadHasTheChecksumThatObjectLockRequires() throws Exception {
+        try (S3Client client = client("virtual")) {
+            client.put("bucket", "a", "abc".getBytes(UTF_8));
+        }
+
+        assertThat(checksums).containsExactly("kAFQmDzST7DWlj99KOF/cg==");
     }
 
     /** The forms are those of each vendor's manual. */
