@@ -8,8 +8,8 @@
   <description>Trading DSL, acceptance tests, simulator, architecture and tidy tests.</description>
   <properties>
     <surefire.forks>2</surefire.forks>
-    <!-- The architecture test holds a model of every class. -->
-    <surefire.argLine>${jvm.exports} -Xms1500m -Xmx1500m -Djava.net.preferIPv4Stack=true</surefire.argLine>
+    <!-- The architecture test runs last, and holds a model of every class beside what earlier tests have left. -->
+    <surefire.argLine>${jvm.exports} -Xms1500m -Xmx3g -Djava.net.preferIPv4Stack=true</surefire.argLine>
     <!-- Simulators and processes take longest. -->
     <surefire.order>reversealphabetical</surefire.order>
   </properties>
