@@ -26,7 +26,7 @@ import tools.jackson.core.JacksonException;
 
 /** Reads a job file's {@code service} section, with SkyPilot's keys and defaults. */
 public final class ServiceSection {
-    /** What a buyer who runs such a file as a job is told. */
+    /** The note for a buyer who runs such a file as a job. */
     public static final String UNUSED = "it runs as one job; only calx compute serve reads its service section";
 
     private static final int MAX_REPLICAS = 100;

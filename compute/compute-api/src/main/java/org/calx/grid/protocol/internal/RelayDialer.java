@@ -18,7 +18,7 @@ import org.calx.service.method.DataHandler;
  * same host. The second is never tried for an HTTPS venue, since that port has no TLS. Thread-safe.
  */
 public final class RelayDialer {
-    /** Marks the relay's own refusals, so that they are told from a proxy's or a tenant's. */
+    /** Marks the relay's own refusals, which differ from a proxy's or a tenant's. */
     public static final String ERROR_HEADER = "Calx-Relay-Error";
 
     private static final int CONNECT_TIMEOUT_MS = 5_000;

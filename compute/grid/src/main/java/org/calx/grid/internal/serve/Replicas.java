@@ -52,7 +52,7 @@ final class Replicas {
 
     void doWork() {
         for (long id : grid.deployments.open().stream().map(each -> each.id).toList()) {
-            // A rejected start reads all documents anew.
+            // A rejected start reloads all documents.
             Deployment service = grid.deployments.get(id);
             List.copyOf(service.replicas).forEach(replica -> watch(service, replica));
             if (budgets.isDue(service)) {
