@@ -25,7 +25,7 @@ const becomes = (state) => box.getByText(state, { exact: true }).waitFor({ timeo
 async function logIn() {
   await page.goto(link);
   const code = authenticator(await page.locator('code').innerText());
-  await user.send('Accept the invitation', {
+  await user.send('Save and continue', {
     'New password, at least 12 characters': 'four quartz lab benches',
     'Six-digit code': await code(),
   });

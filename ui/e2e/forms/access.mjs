@@ -67,7 +67,7 @@ export async function newcomer(user, stage) {
 async function signUpWithPassword(user, stage, name) {
   const email = await signUp(user, stage, name);
   const code = authenticator(await user.page.locator('code').innerText());
-  await user.send('Accept the invitation', {
+  await user.send('Save and continue', {
     'New password, at least 12 characters': PASSWORD,
     'Six-digit code': await code(),
   });
@@ -112,7 +112,7 @@ export async function admin(user, stage) {
   const email = await signUp(user, stage, unique('firm'));
   await user.look('invitation');
   const code = authenticator(await user.page.locator('code').innerText());
-  await user.send('Accept the invitation', {
+  await user.send('Save and continue', {
     'New password, at least 12 characters': PASSWORD,
     'Six-digit code': await code(),
   });

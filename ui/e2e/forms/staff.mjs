@@ -14,6 +14,7 @@ export async function compliance(user, stage) {
   await user.send('Submit', {
     'Legal name': name,
     'Country code, such as DE': 'de',
+    'Postal address, in Latin letters': 'Musterstrasse 1, Berlin',
     'Date of birth': '1980-05-17',
     'Passport number': unique('C01'),
     'Own bank accounts': 'DE02120300000000202051',

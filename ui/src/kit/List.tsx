@@ -44,7 +44,11 @@ export function List<Item>({ title, answer, columns, rowKey, empty, actions, row
     <Panel title={title} actions={actions}>
       <Loaded answer={answer}>
         {(rows) =>
-          rows.length > 0 ? <Table label={title} columns={all} rows={rows} rowKey={rowKey} /> : <Empty>{empty}</Empty>
+          rows.length > 0 ? (
+            <Table wraps label={title} columns={all} rows={rows} rowKey={rowKey} />
+          ) : (
+            <Empty>{empty}</Empty>
+          )
         }
       </Loaded>
       {children}

@@ -87,7 +87,7 @@ export function SignInView() {
 
   if (enrolled) {
     return (
-      <Page narrow title={texts.accept} lead={invited?.username}>
+      <Page narrow title={texts.setUp} lead={invited?.username}>
         <BackupCodes codes={enrolled.backup_codes} onSaved={() => enter(enrolled.session)} />
       </Page>
     );
@@ -95,7 +95,7 @@ export function SignInView() {
   return (
     <Page
       narrow
-      title={invited ? texts.accept : texts.signIn}
+      title={invited ? texts.setUp : texts.signIn}
       lead={isClosed ? words.closed : invited?.username}
       actions={!invited && <SignUpLink />}
     >

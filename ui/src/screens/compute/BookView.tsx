@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { Ask, Badge, Button, Columns, List, Meter, Stack, usePolled } from '../../kit';
 import { firstForm, formOf, windowOf, type WindowForm } from './bookForm';
 import type { BookTrade, BookWindow, Depth, LeaseOrder, Level, Side } from './bookTypes';
+import { regionCell } from './inRegion';
 import { OrderPanel } from './OrderPanel';
 import { CurveChart } from './PriceCharts';
 import type { Info } from './types';
@@ -59,7 +60,7 @@ function DepthPanel({ form }: { form: WindowForm }) {
           cell: ({ gpus }) => <Meter share={gpus / largest}>{whole(gpus)}</Meter>,
         },
         { key: 'grade', head: t.grade, start: true, cell: ({ grade }) => grade.toUpperCase() },
-        { key: 'region', head: t.region, start: true, cell: ({ region }) => region },
+        { key: 'region', head: t.region, start: true, cell: ({ region }) => regionCell(region) },
         { key: 'remarks', head: t.remarks, start: true, cell: remarks },
       ]}
     />
@@ -103,7 +104,12 @@ function TradesPanel() {
       empty={b.noTrades}
       columns={[
         { key: 'model', head: t.model, start: true, cell: (row) => `${row.gpus} × ${row.model}` },
-        { key: 'region', head: t.region, start: true, cell: (row) => provider({ ...row, provider: row.region }) },
+        {
+          key: 'region',
+          head: t.region,
+          start: true,
+          cell: (row) => provider({ ...row, provider: regionCell(row.region) }),
+        },
         { key: 'window', head: b.window, start: true, cell: span },
         { key: 'price', head: t.price, cell: (row) => price(row.price) },
       ]}

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { Ask, Button, List, Loaded, Meter, Money, Page, Stats, usePolled } from '../../kit';
 import { Disputes } from './Disputes';
+import { regionCell } from './inRegion';
 import { JoinGuide } from './JoinGuide';
 import { LeaseTable, StateBadge } from './LeaseTable';
 import { ClusterTerms } from './OfferTerms';
@@ -81,7 +82,7 @@ function Running({ fleet, currency }: { fleet: Fleet; currency: string }) {
         )}
         columns={[
           { key: 'name', head: t.cluster, start: true, cell: (row) => provider({ ...row, provider: row.name }) },
-          { key: 'region', head: t.region, start: true, cell: ({ region }) => region },
+          { key: 'region', head: t.region, start: true, cell: ({ region }) => regionCell(region) },
           { key: 'engine', head: t.engine, start: true, spare: true, cell: ({ engine }) => engine },
           { key: 'healthy', head: t.healthyNodes, cell: (row) => `${row.healthy_nodes} / ${row.nodes}` },
           { key: 'leased', head: t.leased, start: true, cell: leased },

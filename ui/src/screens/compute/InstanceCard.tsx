@@ -15,6 +15,7 @@ import {
   usePolled,
   type Tone,
 } from '../../kit';
+import { inRegion } from './inRegion';
 import { InstanceTerms } from './InstanceTerms';
 import { Share } from './Share';
 import { SLOW_MS, useGrid } from './useGrid';
@@ -52,7 +53,7 @@ export function InstanceCard({ instance, currency, isOwnPage }: Props & { isOwnP
       <Facts
         items={[
           [i.image, instance.image],
-          [t.provider, `${provider(instance)}, ${instance.region}`],
+          [t.provider, inRegion(provider(instance), instance.region)],
           [`${gpus} × ${model}`, hasDisk(instance) && machines],
           [i.budget, instance.lease_id !== undefined && !instance.files_only && amount(instance.budget)],
           [i.disk, hasDisk(instance) && i.diskCost(instance.disk_gb, amount(instance.disk_per_day))],

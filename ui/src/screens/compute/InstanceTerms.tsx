@@ -1,4 +1,5 @@
 import { Facts, Note, Time } from '../../kit';
+import { inRegion } from './inRegion';
 import { useInstances, type InstanceQuote } from './useInstances';
 
 /** What starting an instance costs, and what limits it. */
@@ -10,7 +11,7 @@ export function InstanceTerms({ quote, currency }: { quote: InstanceQuote; curre
     <>
       <Facts
         items={[
-          [t.provider, `${provider(quote)}, ${quote.region}`],
+          [t.provider, inRegion(provider(quote), quote.region)],
           [`${quote.gpus} × ${quote.model}`, hasMachines && i.machinesCost(amount(quote.price * quote.gpus)) + later],
           [i.limit, hasMachines && i.limitIs(amount(quote.budget), format.decimal(Math.floor(quote.hours), 0))],
           [i.disk, i.diskCost(quote.disk_gb, amount(quote.disk_per_day))],

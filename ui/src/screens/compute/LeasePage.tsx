@@ -18,6 +18,7 @@ import {
   usePolled,
 } from '../../kit';
 import css from './compute.module.css';
+import { inRegion } from './inRegion';
 import { Jobs } from './Jobs';
 import { StateBadge } from './LeaseTable';
 import type { Info, Lease, Quote } from './types';
@@ -58,7 +59,7 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
   );
   const actions = mayRent && <Actions lease={lease} nowS={now_s} currency={currency} />;
   return (
-    <Page title={title} lead={`${provider(lease)}, ${lease.region}`} back={back} actions={actions}>
+    <Page title={title} lead={inRegion(provider(lease), lease.region)} back={back} actions={actions}>
       <Stats
         items={[
           { label: l.costSoFar, value: <Money value={cost} currency={currency} />, note: costNote },

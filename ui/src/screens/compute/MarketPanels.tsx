@@ -1,5 +1,6 @@
 import { Body, Empty, List, Loaded, Panel, usePolled, type Answer } from '../../kit';
 import css from './compute.module.css';
+import { regionCell } from './inRegion';
 import type { Activity, Offer } from './types';
 import { useGrid } from './useGrid';
 
@@ -26,7 +27,7 @@ export function OffersPanel({ offers, currency }: { offers: Answer<Offer[]>; cur
       }
       columns={[
         { key: 'provider', head: t.provider, start: true, cell: provider },
-        { key: 'region', head: t.region, start: true, cell: ({ region }) => region },
+        { key: 'region', head: t.region, start: true, cell: ({ region }) => regionCell(region) },
         { key: 'grade', head: t.grade, start: true, spare: true, cell: ({ grade }) => grade.toUpperCase() },
         { key: 'free', head: t.free, cell: ({ available }) => whole(available) },
         { key: 'share', head: t.unitShare, spare: true, cell: share },

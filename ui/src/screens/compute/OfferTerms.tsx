@@ -1,5 +1,6 @@
 import { Ask, Body, Facts, List, Note, Panel, usePolled } from '../../kit';
 import { useTranslated } from '../../sections/section';
+import { inRegion } from './inRegion';
 import { OFFER_TEXTS } from './offerTexts';
 import type { Cluster } from './types';
 import { SLOW_MS, useGrid } from './useGrid';
@@ -215,7 +216,7 @@ export function ListingsPanel({ model }: { model: string }) {
       rowKey={({ place }) => place}
       empty={t.noOffers}
       columns={[
-        { key: 'provider', head: t.cluster, start: true, cell: (row) => `${row.provider}, ${row.region}` },
+        { key: 'provider', head: t.cluster, start: true, cell: (row) => inRegion(row.provider, row.region) },
         { key: 'attested', head: o.attested, cell: (row) => `${row.attested_gpus} / ${row.units}` },
         { key: 'ends', head: o.ends, cell: ({ end_s }) => end_s !== undefined && dated(end_s) },
         { key: 'maintenance', head: o.maintenance, start: true, cell: (row) => row.maintenance.map(span).join(', ') },

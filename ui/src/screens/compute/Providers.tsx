@@ -1,6 +1,7 @@
 import { Ask, Body, List, Note, usePolled } from '../../kit';
 import { useTranslated } from '../../sections/section';
 import { useVisitor } from '../../sections/useVisitor';
+import { inRegion } from './inRegion';
 import { PROVIDER_TEXTS } from './providerTexts';
 import { SLOW_MS, useGrid } from './useGrid';
 
@@ -58,7 +59,7 @@ export function ProvidersPanel() {
       rowKey={(row) => row.provider_id}
       empty={p.none}
       columns={[
-        { key: 'name', head: p.provider, start: true, cell: (row) => `${provider(row)}, ${row.region}` },
+        { key: 'name', head: p.provider, start: true, cell: (row) => inRegion(provider(row), row.region) },
         { key: 'models', head: p.models, start: true, spare: true, cell: (row) => row.models.join(', ') },
         { key: 'admission', head: p.admission, start: true, cell: (row) => p.admissions[row.admission] },
         { key: 'delivered', head: p.delivered, cell: (row) => format.decimal(row.delivered_hours, 1) },

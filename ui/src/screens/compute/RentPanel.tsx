@@ -3,6 +3,7 @@ import { readDecimal, readWhole } from '../../format/readNumber';
 import { Facts, Form, Money, Note, Panel, requestId, Segmented, Time, usePolled } from '../../kit';
 import { askForKey } from '../header/loginStore';
 import { draft } from './draft';
+import { inRegion } from './inRegion';
 import type { Lease, Quote } from './types';
 import { useGrid } from './useGrid';
 
@@ -63,7 +64,7 @@ export function RentPanel({ models, model, currency }: { models: string[]; model
         {quote ? (
           <Facts
             items={[
-              [t.provider, `${provider(quote)}, ${quote.region}`],
+              [t.provider, inRegion(provider(quote), quote.region)],
               [t.eachHour, `${price(quote.price)} ${currency}`],
               [t.end, <Time key="end" s={quote.end_s} />],
               [t.total, <Money key="total" value={quote.total} currency={currency} />],

@@ -21,14 +21,16 @@ interface TableProps<Row> {
   rowKey: (row: Row, index: number) => string | number;
   /** Replaces a table without rows. */
   empty?: ReactNode;
+  /** Whether texts wrap on a phone, so that they do not run under the actions. */
+  wraps?: boolean;
 }
 
 /** A plain table of records. */
-export function Table<Row>({ label, columns, rows, rowKey, empty }: TableProps<Row>) {
+export function Table<Row>({ label, columns, rows, rowKey, empty, wraps }: TableProps<Row>) {
   if (empty && rows.length === 0) return <Empty>{empty}</Empty>;
   return (
     <div className={css.scroll} tabIndex={0} role="group" aria-label={label}>
-      <table className={css.table}>
+      <table className={css.table} data-wraps={wraps}>
         <thead>
           <tr>
             {columns.map(({ key, head, start, sticky, spare }) => (

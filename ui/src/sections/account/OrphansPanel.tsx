@@ -4,6 +4,7 @@ import { useTranslated } from '../section';
 import { useVisitor } from '../useVisitor';
 
 const PAUSE_MS = 5_000;
+const ORDERS = 'open_orders';
 
 const TEXTS = {
   en: {
@@ -26,7 +27,11 @@ const TEXTS = {
       service: 'Service',
       order: 'Lease order',
       bank_account: 'Bank account',
+      open_orders: 'Exchange orders',
     },
+    orders: 'Any that they placed',
+    askEndOrders:
+      'This cancels all of the account’s open orders and withdrawal requests, including colleagues’. Continue?',
   },
   zh: {
     title: '遗留事项',
@@ -47,7 +52,10 @@ const TEXTS = {
       service: '服务',
       order: '租约订单',
       bank_account: '银行账户',
+      open_orders: '交易所委托',
     },
+    orders: '其可能留下的委托',
+    askEndOrders: '这将撤销账户内全部未成交委托和出金申请，包括其他成员的。是否继续？',
   },
 };
 
@@ -58,6 +66,11 @@ interface Thing {
   user_id?: number;
   key_id?: string;
   waiting_since?: number;
+}
+
+interface Leaver {
+  user_id: number;
+  username: string;
 }
 
 type Orphan = Thing & { service: string };
@@ -73,20 +86,37 @@ export function OrphansPanel() {
   const texts = useTranslated(TEXTS);
   const { api } = useExchange();
   const orphans = [...useOrphans('identity'), ...useOrphans('grid')];
+  const leavers = usePolled<Leaver[]>('private/identity.get_leavers', orphans.length > 0 ? {} : null, PAUSE_MS).value;
   if (orphans.length === 0) return null;
 
+  const nameOf = ({ user_id }: Orphan) => leavers?.find((leaver) => leaver.user_id === user_id)?.username;
   const kinds: Record<string, string | undefined> = texts.kinds;
   const columns: Column<Orphan>[] = [
     { key: 'kind', head: texts.kind, start: true, cell: ({ kind }) => kinds[kind] ?? kind },
-    { key: 'name', head: texts.name, start: true, cell: ({ label, id }) => `${label} (${id})` },
-    { key: 'maker', head: texts.maker, start: true, cell: (each) => each.key_id ?? `${texts.user} ${each.user_id}` },
+    {
+      key: 'name',
+      head: texts.name,
+      start: true,
+      cell: ({ kind, label, id }) => (kind === ORDERS ? texts.orders : `${label} (${id})`),
+    },
+    {
+      key: 'maker',
+      head: texts.maker,
+      start: true,
+      cell: (each) => nameOf(each) ?? each.key_id ?? `${texts.user} ${each.user_id}`,
+    },
   ];
   const decide = ({ service, kind, id }: Orphan, keep: boolean) =>
     api.call(`private/${service}.decide_orphans`, { kind, id, keep });
   const actions = (orphan: Orphan) => (
     <>
       <Ask small label={texts.keep} description={texts.askKeep} onSubmit={() => decide(orphan, true)} />
-      <Ask small label={texts.end} description={texts.askEnd} onSubmit={() => decide(orphan, false)} />
+      <Ask
+        small
+        label={texts.end}
+        description={orphan.kind === ORDERS ? texts.askEndOrders : texts.askEnd}
+        onSubmit={() => decide(orphan, false)}
+      />
     </>
   );
   return (

@@ -44,7 +44,7 @@ export function PeoplePanel() {
   const words = useTexts();
   const format = useFormat();
   const { language } = useSettings();
-  const { api } = useExchange();
+  const { api, session } = useExchange();
   const { run, fault } = useAction();
   const hasGrid = useVisitor().services?.grid !== undefined;
   const { value: team, error } = usePolled<Team>('private/identity.get_team');
@@ -77,6 +77,15 @@ export function PeoplePanel() {
     );
   const remove = ({ user_id, username }: Person) =>
     user_id ? act('remove_colleague', { user_id }) : act('withdraw_invitation', { email: username });
+  const mayLeave = ({ user_id }: Person) =>
+    user_id === team?.user_id &&
+    !!team?.people.some(
+      (other) => other.user_id && other.user_id !== user_id && (!team.admin || other.roles.includes('admin')),
+    );
+  const leave = async () => {
+    await act('leave_team', {});
+    session.signOut();
+  };
   const spent = (budget?: Budget) => format.money(budget ? budget.billed + budget.held : null);
 
   const columns: Column<Person>[] = [
@@ -111,6 +120,7 @@ export function PeoplePanel() {
           }
         />
       )}
+      {mayLeave(person) && <Ask small label={texts.leave} description={texts.confirmLeave} onSubmit={leave} />}
       {isOther(person) && (
         <Ask small label={words.remove} description={texts.confirmRemove} onSubmit={() => remove(person)} />
       )}

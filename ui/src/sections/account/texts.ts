@@ -25,6 +25,9 @@ const TEXTS = {
     spent: 'Billed and held',
     setBudget: 'Set budget',
     askBudget: 'Monthly budget for leases; empty for no limit',
+    leave: 'Leave',
+    confirmLeave:
+      'You lose access to this account, and your API keys in it end. If it is your only one, your sign-in is erased. Continue?',
     confirmRemove: 'The user, their sessions and the API keys that they created end for good. Continue?',
     title: 'Pay in and people',
     done: 'done',
@@ -56,6 +59,9 @@ const TEXTS = {
     spent: '已计费及冻结',
     setBudget: '设置预算',
     askBudget: '租约的月度预算；留空表示不限',
+    leave: '退出团队',
+    confirmLeave:
+      '您将无法再访问此账户，您在其中的 API 密钥将失效。如果这是您唯一的账户，您的登录信息将被删除。是否继续？',
     confirmRemove: '该用户及其会话和所建 API 密钥将永久失效，是否继续？',
     title: '入金与成员',
     done: '已完成',

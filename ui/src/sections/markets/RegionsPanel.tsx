@@ -1,6 +1,7 @@
 import { useFormat } from '../../format/useFormat';
 import { List, Meter, usePolled, type Column } from '../../kit';
 import { useTranslated } from '../section';
+import { regionCell } from '../../screens/compute/inRegion';
 import { TEXTS } from './texts';
 
 interface Offer {
@@ -41,7 +42,7 @@ export function RegionsPanel() {
       key: 'region',
       head: texts.region,
       start: true,
-      cell: ({ region, simulated }) => (simulated ? `${region} (${texts.simulated})` : region),
+      cell: ({ region, simulated }) => (simulated ? `${regionCell(region)} (${texts.simulated})` : regionCell(region)),
     },
     { key: 'model', head: texts.model, start: true, cell: ({ model }) => model },
     { key: 'supply', head: texts.supply, cell: ({ capacity }) => format.lots(capacity) },

@@ -33,6 +33,7 @@ const TEXTS = {
     company: 'We are an organisation',
     name: 'Legal name',
     country: 'Country code, such as DE',
+    address: 'Postal address, in Latin letters',
     lei: 'LEI or unified social credit code',
     birth_date: 'Date of birth',
     identifier: 'Passport number',
@@ -62,6 +63,7 @@ const TEXTS = {
     company: '我们是机构',
     name: '法定名称',
     country: '国家或地区代码，如 CN',
+    address: '通讯地址（英文或拼音）',
     lei: '统一社会信用代码或全球法人识别编码 (LEI)',
     birth_date: '出生日期',
     identifier: '护照号码',
@@ -171,7 +173,7 @@ function ApplicationForm() {
     ...more,
   });
   const submit = async (typed: Record<string, string>) => {
-    await call('submit_application', { application: applicationOf(typed) });
+    await call('submit_application', { application: applicationOf(typed), address: typed.address });
     await call('complete_application');
   };
   return (
@@ -186,6 +188,7 @@ function ApplicationForm() {
         }),
         field('name', { wide: true }),
         field('country', { maxLength: 2 }),
+        field('address', { maxLength: 300, wide: true }),
         ...(isCompany
           ? [field('lei'), field('owners', { hint: texts.ownersHint, wide: true })]
           : [field('birth_date', { type: 'date' }), field('identifier')]),

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.calx.app.CsvTable;
 import org.calx.app.ExitCode;
 import org.calx.supervision.screening.NamePairs;
@@ -68,11 +69,22 @@ public final class ScreenCommand {
                             paramLabel = "NUMBER",
                             description = "A passport or registration number.")
                     String id,
+            @Option(
+                            names = "--address",
+                            defaultValue = "",
+                            paramLabel = "TEXT",
+                            description = "A postal address in Latin letters.")
+                    String address,
             @Option(names = "--json", description = "Print JSON.") boolean json)
             throws IOException {
         SanctionsLists lists = SanctionsLists.read(paths);
-        List<Screener.Hit> hits = Output.checked(
-                () -> new Screener(lists.entries()).screen(new Screener.Party(name, born, country, List.of(id))));
+        List<Screener.Hit> hits = Output.checked(() -> {
+            Screener screener = new Screener(lists.entries());
+            return Stream.concat(
+                            screener.screen(new Screener.Party(name, born, country, List.of(id))).stream(),
+                            screener.screenAddress(address).stream())
+                    .toList();
+        });
         if (json) {
             Output.json(new TreeMap<>(Map.of(
                     "lists_sha256", lists.sha256(), "entries", lists.entries().size(), "hits", hits)));

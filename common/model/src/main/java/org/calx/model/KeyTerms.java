@@ -13,6 +13,9 @@ import java.util.List;
  */
 public record KeyTerms(
         KeyKind kind, PublicKey verifier, long expiresMs, int personId, String allowedIps, String createdBy) {
+    /** Starts the id of a session that began during the hold after a recovery, by which every port knows it without asking. */
+    public static final String RECOVERED_SESSION_PREFIX = "ps-r";
+
     /** An HMAC key without restrictions, as every key was before protocol version 11. */
     public static final KeyTerms NONE = new KeyTerms(KeyKind.HMAC, PublicKey.NONE, 0, 0, "");
 

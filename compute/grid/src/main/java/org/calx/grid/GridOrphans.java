@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.calx.grid.api.Trading.OrderState;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Document;
 import org.calx.grid.state.Grid;
@@ -68,6 +69,12 @@ record GridOrphans<T extends Document>(Grid grid, Table<T> table, Function<T, St
     @Override
     public boolean hold(Transaction sql, Made thing) {
         Optional<T> found = find(thing);
+        // An order holds no work that ending it could lose. One whose money is not yet held ends before it enters the
+        // book.
+        if (found.orElse(null) instanceof Order order && grid.ownership.hasMakerLeft(order)) {
+            found.filter(_ -> order.state == OrderState.OPEN).ifPresent(ending);
+            return false;
+        }
         found.ifPresent(document -> grid.changed(document).orphanedS = grid.nowS());
         return found.isPresent();
     }

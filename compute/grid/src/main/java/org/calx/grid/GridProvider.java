@@ -229,6 +229,7 @@ public final class GridProvider implements ServiceProvider {
                 .filter(_ -> !config.has("supervision-config"))
                 .map(CountryRegister::new)
                 .ifPresent(grid.bars::follow);
+        FactClient.of(config, SharedFacts.SAME_FOUNDER).ifPresent(grid.cardCredit.linkedDebts::follow);
         SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
         SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
         SharedFacts.CAPACITY.serve(

@@ -12,9 +12,11 @@ import static org.calx.grid.Market.h100;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.Billing.Resolve;
 import org.calx.grid.api.Billing.SetGroup;
@@ -134,6 +136,35 @@ class AdmittedProvidersTest extends MarketTestBase {
         assertThat(rentAsColleague(ApiKey.RENT, OLD).price()).isEqualByComparingTo("2.00");
         choose(ALICE, List.of(STRANGER), List.of());
         assertThat(rentAsColleague(ApiKey.RENT, STRANGER).price()).isEqualByComparingTo("1.50");
+    }
+
+    @Test
+    void aJobFileNamesOrExcludesProvidersWithinTheAccountsChoice() {
+        assertThatThrownBy(() -> runJob("providers: 2", Map.of())).hasMessageContaining("2 is not admitted");
+        market.unlisted("admit_provider", new AdmitProvider(RIVAL, true));
+
+        assertThat(runJob("providers: [1, 2]", Map.of()).price()).isEqualByComparingTo("1.50");
+        assertThat(runJob("providers: [1]", Map.of()).price()).isEqualByComparingTo("2.00");
+        assertThat(runJob("exclude_providers: 2", Map.of()).price()).isEqualByComparingTo("2.00");
+        Map<String, Object> onStranger =
+                Map.of("lease_id", rentFrom(ALICE, STRANGER).leaseId());
+        assertThatThrownBy(() -> runJob("exclude_providers: 2", onStranger))
+                .hasMessageContaining("the file leaves out");
+        assertThatThrownBy(() -> runJob("providers: 9", Map.of())).hasMessageContaining("no provider 9");
+        assertThatThrownBy(() -> runJob("providers: acme", Map.of())).hasMessageContaining("numbers from");
+        assertThatThrownBy(() -> runJob("providers: 1, exclude_providers: 1", Map.of()))
+                .hasMessageContaining("in both");
+        market.restart();
+        assertThat(runJob("providers: 1", Map.of()).provider()).isEqualTo("cluster-1");
+    }
+
+    private LeaseView runJob(String providers, Map<String, Object> more) {
+        Map<String, Object> params = new HashMap<>(more);
+        params.put("request_id", UUID.randomUUID().toString());
+        params.put("file", "resources: {model: H100, gpus: 1, " + providers + "}\nnetwork: false\ncommand: train");
+        JsonNode job = market.call(ALICE, "run_job", params, JsonNode.class);
+        market.work();
+        return market.lease(ALICE, job.get("lease_id").asLong());
     }
 
     private LeaseView rentAsColleague(int scopes, long providerId) {

@@ -352,6 +352,8 @@ class CardPaymentsTest {
                 .as("it can be erased")
                 .isEmpty();
         cards.pass(Duration.ofDays(8).toSeconds());
+        assertThat(market.grid.runtime.problems()).hasSize(1);
+        market.unlisted("write_off_card_debt", Map.of("account_id", ALICE));
         assertThat(market.grid.runtime.problems())
                 .as("the card account need not cover that credit")
                 .isEmpty();

@@ -9,11 +9,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Selling.CreateAuction;
 import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.cli.TeamCommands;
 import org.calx.grid.cli.Terminal;
@@ -195,20 +198,36 @@ class ColleaguesTest extends RelayTestBase {
     }
 
     @Test
-    void aLeaversBidIsPutBeforeTheAdminWhoEndsIt() {
-        PlaceBuy bid = new PlaceBuy("b", "H100", Market.terms(8, 1, 2, "2.00"), GradeClass.C, Optional.empty(), false);
-        market.grid.call("private/grid.buy", TRADER, ApiJson.MAPPER.valueToTree(bid));
-        market.work();
+    void aLeaversBidsEndAndAKeysBidIsPutBeforeTheAdmin() {
+        market.cluster(Market.RIVAL, 1, "9.00", 0);
+        long clusterId =
+                grid().clusters.open().stream().mapToLong(each -> each.id).max().orElseThrow();
+        CreateAuction lot = new CreateAuction(
+                "a", clusterId, "H100", 1, market.nowS + 2 * HOUR, 1, BigDecimal.TWO, market.nowS + HOUR / 2);
+        market.call(Market.RIVAL, "create_auction", lot, JsonNode.class);
+        long auctionBid = call(TRADER, "bid", "'request_id': 'a', 'auction_id': 1, 'nodes': 1, 'price': 3")
+                .path("lease_id")
+                .asLong();
+        for (Caller caller : List.of(TRADER, Caller.account(ALICE, KEY.keyId()))) {
+            PlaceBuy bid = new PlaceBuy(
+                    caller.keyId(), "H100", Market.terms(8, 1, 2, "0.10"), GradeClass.C, Optional.empty(), false);
+            market.grid.call("private/grid.buy", caller, ApiJson.MAPPER.valueToTree(bid));
+            market.work();
+        }
         announce(8, 'l');
+        market.venue.done(market.venue.operator.registerApiKey(KEY.revoked()));
         market.work();
 
-        JsonNode waiting = call(ADMIN, "get_makers", "").path(0);
-        assertThat(waiting.path("label").asString()).startsWith("buy 8 H100 at 2");
-        assertThat(waiting.has("waiting_since")).isTrue();
         assertThat(call(ADMIN, "get_open_orders", "")).hasSize(1);
+        JsonNode waiting = call(ADMIN, "get_makers", "").path(0);
+        assertThat(waiting.path("label").asString()).startsWith("buy 8 H100 at 0.1");
+        assertThat(waiting.path("key_id").asString()).isEqualTo(KEY.keyId());
         call(ADMIN, "decide_orphans", "'kind': 'order', 'keep': false");
         assertThat(call(ADMIN, "get_open_orders", "")).isEmpty();
         assertThat(call(ADMIN, "get_makers", "")).isEmpty();
+        market.pass(HOUR / 2);
+        assertThat(market.lease(ALICE, auctionBid).state()).isEqualTo(LeaseState.REJECTED);
+        assertThat(market.held(ALICE)).isZero();
     }
 
     @Test

@@ -25,6 +25,10 @@ import org.calx.gateway.auth.Identity;
 import org.calx.gateway.auth.Signatures;
 import org.calx.gateway.rate.Rate;
 import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.KeyTerms;
+import org.calx.model.PublicKey;
+import org.calx.service.Secrets;
 import org.calx.testkit.process.ForeignProgram;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
@@ -112,6 +116,26 @@ class FixSessionTest {
                 FixClient client = venue.connect(FixVersion.FIX44, "TRADER")) {
             client.sendLogon(SmallVenue.KEY + Identity.UNITS_SUFFIX, SmallVenue.SECRET, "")
                     .expect("35=5|58=INVALID_PARAMETER: tag 553*");
+        }
+    }
+
+    @Test
+    void aSessionThatFollowsARecoveryCannotLogOnToTrade() {
+        String keyId = KeyTerms.RECOVERED_SESSION_PREFIX + "1";
+        try (FixVenue venue = new FixVenue(folder);
+                FixClient client = venue.connect(FixVersion.FIX44, "TRADER")) {
+            venue.done(venue.operator.createApiKey(
+                    SmallVenue.TRADER_ACCOUNT,
+                    ApiKey.READ | ApiKey.TRADE,
+                    KeyKind.SESSION,
+                    PublicKey.of(Secrets.sha256(SmallVenue.SECRET)),
+                    Long.MAX_VALUE,
+                    1,
+                    keyId,
+                    ""));
+            venue.awaitGateway();
+            client.sendLogon(keyId, SmallVenue.SECRET, "")
+                    .expect("35=5|58=FORBIDDEN: this sign-in follows a recovery*");
         }
     }
 

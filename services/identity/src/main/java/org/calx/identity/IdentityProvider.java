@@ -87,7 +87,8 @@ public final class IdentityProvider implements ServiceProvider {
                 Standings.MIGRATION,
                 MailQueue.MIGRATION,
                 UserNotices.MIGRATION,
-                Teams.MIGRATION);
+                Teams.MIGRATION,
+                Leavers.MIGRATION + Founders.MIGRATION);
     }
 
     @Override

@@ -64,12 +64,18 @@ final class IdentityService implements Service {
         new SignUps(context, enrolments, confirmations).declare(api);
         new Teams(access, customers, confirmations, enrolments).declare(api);
         new Colleagues(context, users, sessions, confirmations, budgets).declare(api);
+        new Leavers(context, users).declare(api, sessions);
+        SharedFacts.SAME_FOUNDER.serve(api, this::sameFounder);
         customers.declare(api);
         admin.declare(api);
         SharedFacts.CUSTOMER_NAMES.serveFromStore(
                 api, runtime, (sql, ids) -> ids.resolve(id -> customers.name(sql, id)));
         SharedFacts.BANK_ACCOUNTS.serveFromStore(
                 api, runtime, (sql, ids) -> ids.resolve(id -> bankAccounts.lookUp(sql, id)));
+    }
+
+    SharedFacts.Groups sameFounder(SharedFacts.Accounts accounts) {
+        return context.runtime.transact(transaction -> new Founders(context, users).sharing(transaction, accounts));
     }
 
     @Override
@@ -80,10 +86,14 @@ final class IdentityService implements Service {
 
     @Override
     public Erasure erase(int accountId) {
-        context.runtime.transact(transaction -> customers.erase(transaction, accountId));
+        boolean hasFounder = context.runtime.transact(transaction -> {
+            customers.erase(transaction, accountId);
+            new Leavers(context, users).erase(transaction, accountId);
+            return new Founders(context, users).has(transaction, accountId);
+        });
         return new Erasure(
                 List.of("name", "bank accounts", "users and their sign-ins", "e-mail addresses and accepted terms"),
-                List.of());
+                hasFounder ? List.of("a keyed digest of the first user's address, against card debts") : List.of());
     }
 
     /** Users whose name is an e-mail address, and who may manage the account. */
@@ -121,6 +131,7 @@ final class IdentityService implements Service {
         isSweepDue = true;
         return context.runtime.transact(transaction -> confirmations.prune(transaction)
                 + openings.prune(transaction)
+                + new Leavers(context, users).prune(transaction)
                 + CredentialTables.prune(transaction, prunedMs));
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.calx.model.ApiKey;
 import org.calx.model.KeyKind;
+import org.calx.model.KeyTerms;
 import org.calx.model.PublicKey;
 import org.calx.service.Secrets;
 import org.calx.service.method.Access;
@@ -162,9 +163,15 @@ final class Sessions {
 
     private Supplier<Credentials> begin(
             Transaction transaction, Users.User user, String address, long signedInMs, long expiresMs) {
-        String id = "ps-" + Secrets.randomHex(ID_BYTES);
+        boolean isHeld = transaction.number(
+                        "SELECT COUNT(*) FROM recovery WHERE person = ? AND expires_ms > ?",
+                        user.holderId(),
+                        context.nowMs())
+                > 0;
+        String id = (isHeld ? KeyTerms.RECOVERED_SESSION_PREFIX : "ps-") + Secrets.randomHex(ID_BYTES);
         String secret = Secrets.randomHex(SECRET_BYTES);
         new Standings(context, users).update(transaction, user.accountId());
+        new Founders(context, users).record(transaction, user);
         transaction.update("DELETE FROM sign_in WHERE expires_ms <= ?", context.nowMs());
         of(transaction, user.id()).stream().skip(MAX_PER_USER - 1L).forEach(old -> end(transaction, old.id()));
         transaction.update(

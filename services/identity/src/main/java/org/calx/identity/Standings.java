@@ -111,6 +111,11 @@ final class Standings {
         if (now.standing == Standing.LEFT || !Users.roles(now.roles).contains(Role.ADMIN)) {
             transaction.update("DELETE FROM confirmation WHERE account = ? AND invited_by = ?", accountId, personId);
         }
+        if (now.standing == Standing.LEFT
+                && before.standing != Standing.LEFT
+                && Users.roles(before.roles).stream().anyMatch(role -> (role.scopes() & ApiKey.TRADE) != 0)) {
+            new OrderOrphans(context).onLeaving(transaction, accountId, personId);
+        }
         if (now.standing != (before == null ? Standing.ADMIN : before.standing)) {
             context.runtime.makers().people().announce(transaction, accountId, personId, now.standing);
         }

@@ -332,7 +332,10 @@ final class Users {
 
     /** Removes a user. The person's name and credentials go with their last one. */
     void remove(Transaction transaction, int id) {
-        byId(transaction, id).ifPresent(user -> new UserNotices(context).onRemoved(transaction, user));
+        byId(transaction, id).ifPresent(user -> {
+            new UserNotices(context).onRemoved(transaction, user);
+            new Leavers(context, this).remember(transaction, user);
+        });
         delete(transaction, id);
     }
 

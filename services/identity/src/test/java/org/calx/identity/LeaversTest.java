@@ -7,7 +7,10 @@ import static org.calx.identity.IdentityVenue.json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.identity.IdentityVenue.Person;
+import org.calx.service.internal.SharedFacts;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.service.MailServer;
@@ -53,15 +56,10 @@ class LeaversTest {
         venue.client(leaver.session())
                 .result("private/identity.add_bank_account", json(add, IBAN, venue.nextCode(leaver.totpSecret())));
         trader.result("private/identity.check_destination", address);
-        assertThat(admin.result("private/identity.get_makers", "{}")
-                        .at("/0/user_id")
-                        .asInt())
-                .isEqualTo(leaver.id());
+        assertThat(made("bank_account", leaver)).isPresent();
 
         admin.result("private/identity.remove_colleague", json("'user_id':%d", leaver.id()));
-        Poll.until(
-                "it waits",
-                () -> admin.result("private/identity.get_makers", "{}").path(0).has("waiting_since"));
+        Poll.until("it waits", () -> made("bank_account", leaver).orElseThrow().has("waiting_since"));
 
         String keep = json("'kind':'bank_account','keep':true");
         assertThat(admin.call("private/withdraw", json("'currency':'USD','amount':1,'address':'%s'", IBAN))
@@ -171,5 +169,67 @@ class LeaversTest {
             assertThat(renter.call("private/calx.set_allowance", json(allow, 1)).toString())
                     .contains("only raises");
         }
+    }
+
+    private static Optional<JsonNode> made(String kind, Person maker) {
+        return admin.result("private/identity.get_makers", "{}")
+                .valueStream()
+                .filter(thing -> kind.equals(thing.get("kind").asString())
+                        && thing.path("user_id").asInt(0) == maker.id())
+                .findFirst();
+    }
+
+    @Test
+    void aPersonLeavesAndAnAdminDecidesOnTheOrders() {
+        for (boolean keeps : new boolean[] {true, false}) {
+            Person person = venue.person("member who leaves " + keeps, "member", ACCOUNT);
+            TestClient client = venue.client(person.session());
+            client.result("private/buy", json("'instrument_name':'%s','amount':1,'price':2", IdentityVenue.SYMBOL));
+
+            client.call("private/identity.leave_team", "{}");
+            Poll.until("the admin is asked", () -> made("open_orders", person)
+                    .filter(thing -> thing.has("waiting_since"))
+                    .isPresent());
+            assertThat(admin.result("private/identity.get_team", "{}").toString())
+                    .doesNotContain(person.name());
+            assertThat(admin.result("private/identity.get_leavers", "{}").toString())
+                    .contains(person.name());
+            assertThat(admin.result("private/get_open_orders", "{}")).hasSize(keeps ? 1 : 2);
+
+            admin.result(DECIDE, json("'kind':'open_orders','id':'%d','keep':%s", person.id(), keeps));
+            assertThat(made("open_orders", person)).isEmpty();
+        }
+        Poll.until("the orders are cancelled", () -> admin.result("private/get_open_orders", "{}")
+                .isEmpty());
+    }
+
+    @Test
+    void theLastAdminCannotLeaveAndIsKnownAgainByTheMailbox() {
+        TestClient only = venue.client(venue.person("a.b@gmail.com", "admin", IdentityVenue.MAKER_ACCOUNT)
+                .session());
+        assertThat(only.call("private/identity.leave_team", "{}").toString()).contains("last admin");
+
+        venue.done(venue.operator.openAccount(40, "again"));
+        venue.done(venue.operator.openAccount(41, "employer"));
+        venue.awaitGateway();
+        venue.person("AB+new@googlemail.com", "admin", 40);
+        venue.person("boss@lab.example", "admin", 41);
+        venue.person("ab+work@gmail.com", "admin", 41);
+        SharedFacts.Accounts debtors = new SharedFacts.Accounts(List.of(IdentityVenue.MAKER_ACCOUNT));
+        assertThat(venue.<SharedFacts.Groups>ask(service -> service.sameFounder(debtors))
+                        .groups())
+                .containsExactly(new SharedFacts.Group(List.of(IdentityVenue.MAKER_ACCOUNT, 40)));
+    }
+
+    @Test
+    void aPersonHasSixteenKeysAndCanStillRotateOne() {
+        TestClient own = venue.client(venue.person("hoarder", "renter", ACCOUNT).session());
+        List<JsonNode> keys =
+                Stream.generate(() -> newKey(own, "rent")).limit(16).toList();
+        assertThat(own.call(CREATE, json("'max_scope':'rent'")).toString()).contains("at most 16");
+        newKey(admin, "rent");
+        own.result(RESET, id(keys.getFirst()));
+        own.result(REMOVE, id(keys.getLast()));
+        newKey(own, "rent");
     }
 }

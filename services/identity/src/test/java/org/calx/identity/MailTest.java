@@ -2,11 +2,13 @@ package org.calx.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import org.calx.app.config.CertificateFiles;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.mail.Mail;
@@ -89,5 +91,28 @@ class MailTest {
                         () -> SelfService.read(config("pay-in.EUR { holder = V, account = DE03120300000000202051 }")))
                 .hasMessageContaining("check digits");
         assertThat(new IdentityProvider().outsideKeys()).contains("mail", "sign-up", "pay-in");
+    }
+
+    @Test
+    void anOddReplyCountsAgainstTheRelayOnlyIfItRefusesTheVenue() throws IOException {
+        try (MailServer server = new MailServer()) {
+            Mailer mailer = mailer("127.0.0.1", server, "security = none");
+            for (String reply :
+                    List.of("550 Administrative prohibition", "554 5.4.4 no route", "550 sender is not my friend")) {
+                server.rejectWith(reply, MAIL.to()::equals);
+                assertThat(isAboutRecipient(mailer)).as(reply).isTrue();
+                server.rejectWith(reply);
+                assertThat(isAboutRecipient(mailer)).as(reply).isFalse();
+            }
+            server.rejectWith("554 5.7.1 Relay access denied", MAIL.to()::equals);
+            assertThat(isAboutRecipient(mailer))
+                    .as("it takes only its own domain's mail")
+                    .isFalse();
+            assertThat(server.unread()).isEmpty();
+        }
+    }
+
+    private static boolean isAboutRecipient(Mailer mailer) {
+        return Mailer.isAboutRecipient(assertThrows(IOException.class, () -> mailer.send(MAIL)));
     }
 }

@@ -13,6 +13,7 @@ import static org.calx.identity.OwnAccessStage.callConfirmed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.calx.identity.IdentityVenue.Person;
 import org.calx.identity.OwnAccessStage.Holder;
@@ -133,12 +134,27 @@ class RecoveryTest {
                 .isEqualTo("recovery_hold");
         client.result("private/create_api_key", json("'max_scope':'rent'"));
         client.result(PRIVATE + "cancel_deal", "{}");
+        assertOnlyReduces(client);
         stage.pass(THREE_DAYS);
         venue.client(stage.signIn(ada.name(), NEW_PASSWORD, venue.nextCode(ada.totpSecret()))
                         .get("result"))
                 .result("private/withdraw", WITHDRAWAL);
         assertThat(error(stranger.call(PUBLIC + "stop_recovery", token(stage.token(ada.name(), "stop")))))
                 .isEqualTo("invitation_invalid");
+    }
+
+    private void assertOnlyReduces(TestClient client) {
+        String order = "'instrument_name':'" + IdentityVenue.SYMBOL + "','amount':1,'type':'market'";
+        for (String method :
+                List.of("buy", "sell", "edit", "mass_quote", "calx.set_backstop", "calx.instruct_exercise")) {
+            assertThat(error(client.call("private/" + method, json(order))))
+                    .as(method)
+                    .isEqualTo("recovery_hold");
+        }
+        assertThat(client.call("private/sell", json(order + ",'reduce_only':true"))
+                        .toString())
+                .containsIgnoringCase("nothing_to_reduce");
+        client.result("private/cancel_all", "{}");
     }
 
     @Test

@@ -28,9 +28,12 @@ public record JobFile(
     public static JobFile read(Path file) {
         try {
             JobSpec spec = JobSpec.read(text(file), Map.of(), Set.of(), Optional.empty());
-            if (!spec.needs().isEmpty() || spec.nodes() > 0 || !spec.isBesideFile()) {
+            if (!spec.needs().isEmpty()
+                    || spec.nodes() > 0
+                    || !spec.isBesideFile()
+                    || JobSpec.choosesProviders(text(file))) {
                 throw new IllegalArgumentException(
-                        "image, nodes, network, outputs and SkyPilot's keys need private/grid.run_job");
+                        "providers, image, nodes, network, outputs and SkyPilot's keys need private/grid.run_job");
             }
             return new JobFile(
                     spec.name(),

@@ -39,6 +39,9 @@ public final class CardCredit {
 
     private static final Set<String> NOT_COMPUTE = Set.of("certificates", "carbon_credits");
 
+    /** Debts that follow a customer from another account. */
+    public final LinkedDebts linkedDebts;
+
     private final Grid grid;
     private int cardAccountId;
 
@@ -73,6 +76,7 @@ public final class CardCredit {
     /** Starts without a card account, so that credit pays no new rent. */
     public CardCredit(Grid grid) {
         this.grid = grid;
+        linkedDebts = new LinkedDebts(grid);
     }
 
     /** Sets the venue's account that pays for card credit, before the service starts. */
@@ -110,13 +114,12 @@ public final class CardCredit {
                 .sum();
     }
 
-    /** The closed accounts that have had credit back from a failed refund since this time. They cannot ask for it again. */
-    public List<Integer> closedWithFailedRefund(long sinceS) {
-        String failures = "SELECT COUNT(*) FROM card_line WHERE account = ? AND kind = ? AND time_s >= ?";
+    /** The closed accounts that have credit, and have had some back from a failed refund. They cannot ask for it again. */
+    public List<Integer> closedWithFailedRefund() {
+        String failures = "SELECT COUNT(*) FROM card_line WHERE account = ? AND kind = ?";
         return withCredit().stream()
                 .map(Map.Entry::getKey)
-                .filter(id ->
-                        isClosed(id) && grid.sql().number(failures, id, LineKind.REFUND_FAILED.name(), sinceS) > 0)
+                .filter(id -> isClosed(id) && grid.sql().number(failures, id, LineKind.REFUND_FAILED.name()) > 0)
                 .toList();
     }
 
@@ -143,6 +146,7 @@ public final class CardCredit {
             throw GridErrors.OVER_BUDGET.because(
                     "the account rents nothing until it has paid its card debt of " + Amounts.decimal(debtMicros));
         }
+        linkedDebts.requireNone(accountId);
     }
 
     /** Whether an account has more credit than cash, so that offers which only cash can buy are of little use to it. */

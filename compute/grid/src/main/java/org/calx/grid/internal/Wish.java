@@ -11,8 +11,9 @@ import org.calx.grid.api.Renting.Demand;
  * @param choices empty on a lease
  * @param isOrdered whether the first that is free is taken; otherwise the cheapest
  * @param leaseId the buyer's lease that it runs on; 0 if it rents its own
+ * @param providers null in a stored job stands for any
  */
-public record Wish(List<Choice> choices, boolean isOrdered, long leaseId) {
+public record Wish(List<Choice> choices, boolean isOrdered, long leaseId, JobProviders providers) {
     private static final int PRICE_DECIMALS = 6;
     private static final BigDecimal HOUR_S = BigDecimal.valueOf(3_600);
 
@@ -52,9 +53,14 @@ public record Wish(List<Choice> choices, boolean isOrdered, long leaseId) {
         }
     }
 
+    /** Fills in what older stored jobs lack. */
+    public Wish {
+        providers = providers == null ? JobProviders.ANY : providers;
+    }
+
     /** On a lease of the buyer's. */
     public static Wish on(long leaseId) {
-        return new Wish(List.of(), false, leaseId);
+        return new Wish(List.of(), false, leaseId, JobProviders.ANY);
     }
 
     /** The same with a limit on the price of a GPU-hour or core-hour. */
@@ -69,7 +75,8 @@ public record Wish(List<Choice> choices, boolean isOrdered, long leaseId) {
                                 each.maxTotal))
                         .toList(),
                 isOrdered,
-                leaseId);
+                leaseId,
+                providers);
     }
 
     /** The same with a limit on the total. */
@@ -79,6 +86,7 @@ public record Wish(List<Choice> choices, boolean isOrdered, long leaseId) {
                         .map(each -> new Choice(each.demand, each.minimum, each.mayAddCores, each.prefersFabric, total))
                         .toList(),
                 isOrdered,
-                leaseId);
+                leaseId,
+                providers);
     }
 }

@@ -177,6 +177,7 @@ public record Batches(TaskRunner runner) {
             String requestId = jobs.isEmpty() ? run.requestId() : Digests.hex(run.requestId()) + "." + jobs.size();
             Job job = job(accountId, requestId, member, run);
             job.needs = needs;
+            job.providers = request.file().providers();
             job.units = units;
             job.image = request.image().orElse(null);
             jobs.add(job);

@@ -10,6 +10,7 @@ import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.api.internal.Batching.Batch;
+import org.calx.grid.internal.JobProviders;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.job.TaskFile.Member;
@@ -60,6 +61,7 @@ record JobRequest(
             List<String> array = batch.array().orElse(List.of());
             List<Member> members = file.members(task.env().orElse(Map.of()), secrets.keySet(), array);
             members.forEach(member -> check(member.spec()));
+            checkProviders(grid, accountId, file.providers(), task.leaseId());
             Wish wish = task.leaseId()
                     .map(Wish::on)
                     .or(() -> file.wish()
@@ -84,6 +86,19 @@ record JobRequest(
         } catch (IllegalArgumentException e) {
             throw ApiException.invalid("file", Texts.line(String.valueOf(e.getMessage())));
         }
+    }
+
+    private static void checkProviders(Grid grid, int accountId, JobProviders providers, Optional<Long> leaseId) {
+        providers.check(grid);
+        if (leaseId.isEmpty()) {
+            providers.requireServing(grid, accountId);
+        }
+        leaseId.flatMap(grid.leases::find)
+                .filter(lease -> lease.holder() == accountId && !providers.allows(grid, grid.cluster(lease.clusterId)))
+                .ifPresent(lease -> {
+                    throw new IllegalArgumentException(
+                            "lease " + lease.id + " is at provider " + lease.clusterId + ", which the file leaves out");
+                });
     }
 
     private static void check(JobSpec spec) {

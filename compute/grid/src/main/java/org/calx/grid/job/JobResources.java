@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.internal.Sizing;
+import org.calx.grid.internal.JobProviders;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.internal.Wish.Choice;
@@ -74,7 +75,24 @@ record JobResources(Node node, int nodes, Optional<BigDecimal> hours, boolean is
         }
         boolean isOrdered = kind.map("ordered"::equals)
                 .orElse(fields.getOrDefault("accelerators", fields.get("gpus")) instanceof SequenceNode);
-        return new Wish(choices.stream().distinct().toList(), isOrdered, 0);
+        return new Wish(
+                choices.stream().distinct().toList(),
+                isOrdered,
+                0,
+                new JobProviders(providerIds(fields, "providers"), providerIds(fields, "exclude_providers")));
+    }
+
+    private static List<Long> providerIds(Map<String, Node> fields, String key) {
+        if (!fields.containsKey(key)) {
+            return List.of();
+        }
+        List<String> ids = JobYaml.list(fields.get(key), key);
+        if (ids.isEmpty() || ids.size() > MAX_CHOICES || !ids.stream().allMatch(id -> id.matches("\\d{1,18}"))) {
+            throw at(
+                    fields.get(key),
+                    key + " must be 1 to " + MAX_CHOICES + " numbers from calx compute providers, such as [3, 5]");
+        }
+        return ids.stream().map(Long::valueOf).toList();
     }
 
     private List<Map<String, Node>> candidates(Map<String, Node> base, String key) {
@@ -86,7 +104,8 @@ record JobResources(Node node, int nodes, Optional<BigDecimal> hours, boolean is
         List<Map<String, Node>> candidates = new ArrayList<>();
         for (Node item : list.getValue()) {
             Map<String, Node> own = JobYaml.fields(item, key, JobSpec.RESOURCE_KEYS, JobSpec.UNSUPPORTED_RESOURCES);
-            for (String shared : List.of("any_of", "ordered", "image_id", "ports", "hours")) {
+            for (String shared :
+                    List.of("any_of", "ordered", "image_id", "ports", "hours", "providers", "exclude_providers")) {
                 if (own.containsKey(shared)) {
                     throw at(
                             own.get(shared),

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.internal.JobProviders;
 import org.calx.grid.protocol.Syncing;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -80,6 +81,8 @@ public record JobSpec(
             "tier",
             "grade",
             "region",
+            "providers",
+            "exclude_providers",
             "flexible_hours",
             "memory",
             "disk_size",
@@ -100,7 +103,7 @@ public record JobSpec(
 
     static final Map<String, String> UNSUPPORTED_RESOURCES = unsupported(
             "cloud infra zone instance_type",
-            "the venue picks the cheapest provider; region and grade narrow its choice",
+            "the venue picks the cheapest provider; region, grade and providers narrow its choice",
             "ephemeral_storage local_disk",
             "give disk_size",
             "autostop",
@@ -134,6 +137,11 @@ public record JobSpec(
                 .filter(node -> JobYaml.fields(node, "resources", RESOURCE_KEYS, UNSUPPORTED_RESOURCES)
                         .containsKey("hours"))
                 .isPresent();
+    }
+
+    /** Whether a valid file names or excludes a provider. */
+    public static boolean choosesProviders(String text) {
+        return !new TaskFile(text, Optional.empty()).providers().equals(JobProviders.ANY);
     }
 
     /** What a cluster must support to run it; see {@link Syncing}. */

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.grid.api.internal.Batching;
+import org.calx.grid.internal.JobProviders;
 import org.calx.grid.internal.Wish;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -102,6 +103,10 @@ final class TaskFile {
             throw at(node, what + " must not contain a NUL character");
         }
         return script;
+    }
+
+    JobProviders providers() {
+        return wish.map(Wish::providers).orElse(JobProviders.ANY);
     }
 
     /** The machines that it asks for; a SkyPilot task without resources gets a core. */

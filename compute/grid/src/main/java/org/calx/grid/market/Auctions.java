@@ -24,6 +24,7 @@ import org.calx.grid.state.Auction;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Ownership;
 import org.calx.grid.state.Placement;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ApiException;
@@ -190,6 +191,10 @@ public final class Auctions {
         for (Lease bid : bids.stream()
                 .sorted(Comparator.comparingLong(Lease::priceMicros).reversed())
                 .toList()) {
+            if (grid.ownership.hasMakerLeft(bid)) {
+                leases.reject(bid, Ownership.MAKER_LEFT);
+                continue;
+            }
             int nodes = Math.min(bid.units / nodeUnits, auction.nodes - auction.soldNodes);
             boolean isActive = grid.isActive(bid.accountId);
             if (nodes == 0 || !isActive) {

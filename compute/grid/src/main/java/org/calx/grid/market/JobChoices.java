@@ -19,7 +19,7 @@ import org.calx.grid.state.Node;
 import org.calx.service.method.ApiException;
 
 /** Picks among the kinds of machines that a job accepts. Changes nothing. */
-record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, List<Long> avoidedClusters) {
+record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, Predicate<Cluster> among) {
     /** Bounds the work for one choice in a market with many kinds of nodes. */
     private static final int MAX_SIZES = 8;
 
@@ -69,7 +69,6 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, L
 
     private Picked match(Choice choice, int units) {
         Demand demand = choice.demandOf(units);
-        Predicate<Cluster> among = cluster -> !avoidedClusters.contains(cluster.id);
         if (choice.prefersFabric() && nodes > 1) {
             try {
                 return new Picked(
@@ -115,6 +114,7 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, L
         return grid.clusters.open().stream()
                 .filter(cluster -> rentals.matcher().sells(cluster, model)
                         && grid.providers.serves(cluster, buyer)
+                        && among.test(cluster)
                         && cluster.features.containsAll(needs)
                         && choice.demand()
                                 .region()

@@ -33,12 +33,17 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
 
     /** @throws ApiException saying why none of the choices is free */
     public Picked pick(int buyer, Wish wish, Set<String> needs, int nodes) {
-        return picked(new JobChoices(this, buyer, needs, nodes, List.of()).pick(wish));
+        return picked(new JobChoices(this, buyer, needs, nodes, among(wish, List.of())).pick(wish));
     }
 
     /** The same for a job that waits. */
     public Picked pick(Job job) {
         return picked(choose(job, job.wish));
+    }
+
+    private Predicate<Cluster> among(Wish wish, List<Long> avoidedClusters) {
+        return cluster ->
+                !avoidedClusters.contains(cluster.id) && wish.providers().allows(grid, cluster);
     }
 
     private static Picked picked(JobChoices.Picked picked) {
@@ -56,7 +61,12 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     private JobChoices.Picked choose(Job job, Wish wish) {
         for (int count = job.avoidedClusters.size(); ; count--) {
             try {
-                return new JobChoices(this, job.accountId, job.needs, job.nodes, job.avoidedClusters.subList(0, count))
+                return new JobChoices(
+                                this,
+                                job.accountId,
+                                job.needs,
+                                job.nodes,
+                                among(wish, job.avoidedClusters.subList(0, count)))
                         .pick(wish);
             } catch (ApiException e) {
                 if (count == 0) {
@@ -68,7 +78,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
 
     /** The most that a job that waits should cost; empty if it names no price and nobody lists such machines. */
     public Optional<BigDecimal> waitingTotal(int buyer, Wish wish, Set<String> needs, int nodes) {
-        return new JobChoices(this, buyer, needs, nodes, List.of()).waitingTotal(wish);
+        return new JobChoices(this, buyer, needs, nodes, among(wish, List.of())).waitingTotal(wish);
     }
 
     /** Sends a job back to the queue from which it came, since the money for its lease is not held. */
@@ -198,6 +208,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                         false,
                         cluster -> cluster.simulated == old.simulated
                                 && suits(cluster, lease.accountId, job.needs)
+                                && job.allows(grid, cluster)
                                 && hasNodes(cluster, lease.model, lease.units, job.nodes))
                 .filter(match -> hasLayout(match, job.nodes))
                 .ifPresent(match -> {

@@ -30,6 +30,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 import org.calx.grid.state.Order.Window;
+import org.calx.grid.state.Ownership;
 import org.calx.grid.state.Placement;
 import org.calx.grid.state.Texts;
 import org.calx.model.RejectReason;
@@ -110,7 +111,9 @@ public final class LeaseBook {
 
     private void onHold(Escrow.Movement hold, RejectReason reason) {
         Order bid = grid.changed(grid.orders.find(hold.reference()).orElseThrow());
-        if (reason == RejectReason.NONE) {
+        if (reason == RejectReason.NONE && grid.ownership.hasMakerLeft(bid)) {
+            end(bid, OrderState.CANCELLED, Ownership.MAKER_LEFT);
+        } else if (reason == RejectReason.NONE) {
             enter(bid);
         } else {
             bid.heldMicros = 0;

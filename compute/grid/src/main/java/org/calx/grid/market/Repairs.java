@@ -139,7 +139,9 @@ public final class Repairs {
                         cluster -> cluster.id != lease.clusterId
                                 && grid.providers.serves(cluster, lease.holder())
                                 && (grid.providers.isAdmitted(cluster) || !grid.cardCredit.hasPaidFor(lease))
-                                && lease.jobs.stream().allMatch(job -> cluster.features.containsAll(job.needs))
+                                && lease.jobs.stream()
+                                        .allMatch(job ->
+                                                cluster.features.containsAll(job.needs) && job.allows(grid, cluster))
                                 && cluster.simulated == grid.clusters.get(lease.clusterId).simulated)
                 .filter(match -> match.priceMicros() <= affordableMicros);
         found.ifPresent(match -> {

@@ -145,7 +145,9 @@ public final class Grid {
     /** Usage before this time can no longer be reported. After the venue's clock has skipped, agents get a silence timeout to catch up. */
     public long reportCutoffS() {
         long nowS = nowS();
-        return clock.hasSkippedWithin(settings.silenceS()) ? 0 : nowS - settings.reportDeadlineS();
+        // A fast clock skips all the time, so the cutoff lags instead of waiting for the skips to end.
+        long agedS = clock.agedS(settings.silenceS());
+        return Math.max(0, (clock.hasSkippedWithin(settings.silenceS()) ? agedS : nowS) - settings.reportDeadlineS());
     }
 
     /** Runs work in a transaction and stores the documents that it changed. If it fails, memory is restored from the store. */

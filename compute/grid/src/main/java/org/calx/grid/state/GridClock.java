@@ -18,6 +18,9 @@ final class GridClock {
     private long nowS;
     private long aheadS;
     private long skippedRealS;
+    private long markS;
+    private long markRealS;
+    private long agedS;
 
     GridClock(InstantSource source, ServiceRuntime runtime) {
         this.source = source;
@@ -59,5 +62,15 @@ final class GridClock {
     /** Whether the venue's clock has skipped ahead within this much real time. */
     boolean hasSkippedWithin(long seconds) {
         return realS() - skippedRealS <= seconds;
+    }
+
+    /** A time of the venue that was reached more than this much real time ago, or 0. Always pass the same value. */
+    long agedS(long seconds) {
+        if (realS() - markRealS > seconds) {
+            agedS = markS;
+            markS = nowS;
+            markRealS = realS();
+        }
+        return agedS;
     }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.calx.grid.api.Running.JobView;
+import org.calx.grid.internal.JobProviders;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.protocol.Work.JobState;
 
@@ -70,6 +71,9 @@ public final class Job extends Document {
 
     /** The machines that it waits or has waited for; null if it got its lease at once. */
     public Wish wish;
+
+    /** Also binds a move of its lease. */
+    public JobProviders providers = JobProviders.ANY;
 
     /** The clusters that it takes only if no other has machines, the worst first. */
     public List<Long> avoidedClusters = List.of();
@@ -210,5 +214,10 @@ public final class Job extends Document {
     @Override
     public boolean isOpen() {
         return !state.isFinal();
+    }
+
+    /** Whether its file lets it run there. */
+    public boolean allows(Grid grid, Cluster cluster) {
+        return providers.allows(grid, cluster);
     }
 }

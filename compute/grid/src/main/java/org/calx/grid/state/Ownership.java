@@ -23,6 +23,9 @@ public final class Ownership {
     /** Why something does not start or renew. */
     public static final String ORPHANED = "its maker has gone, and an admin has yet to keep it";
 
+    /** Why a bid has ended. */
+    public static final String MAKER_LEFT = "its maker has left the account";
+
     /** Running work goes on this long without a maker, so that an admin can keep it before it loses anything. */
     private static final long GRACE_S = Duration.ofDays(1).toSeconds();
 
@@ -81,6 +84,11 @@ public final class Ownership {
     private ApiException notShared(Document document, String remedy) {
         return GridErrors.NOT_AUTHORISED.because(
                 "this belongs to user " + root(document).ownerId + " and is not shared; " + remedy);
+    }
+
+    /** Whether the person who made it has left its account. */
+    public boolean hasMakerLeft(Document document) {
+        return grid.runtime.makers().people().hasLeft(grid.sql(), document.accountId, document.userId);
     }
 
     /** Whether it waits for an admin's decision, and so does not start. A service's replicas start while it may renew. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.internal.CardCredit;
+import org.calx.grid.internal.LinkedDebts;
 import org.calx.service.Requests;
 import org.calx.service.money.Payments;
 
@@ -129,7 +130,8 @@ public final class Schema {
             "CREATE TABLE gpu_identity (uuid TEXT PRIMARY KEY, device TEXT NOT NULL UNIQUE);",
             DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "instance"),
             DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "deployment"),
-            CardCredit.MIGRATION);
+            CardCredit.MIGRATION,
+            LinkedDebts.MIGRATION);
 
     private Schema() {}
 }

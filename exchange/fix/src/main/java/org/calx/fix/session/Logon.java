@@ -75,6 +75,9 @@ final class Logon {
             throw Rejection.invalid(
                     Tag.USERNAME, "must not end with " + Identity.UNITS_SUFFIX + ": quantities are always lots");
         }
+        if (!isDropCopy && identity.followsRecovery()) {
+            throw new Rejection("FORBIDDEN", "this sign-in follows a recovery; sign in again after its hold");
+        }
         SessionName.Role role = identity.mayTrade() ? SessionName.Role.TRADING : SessionName.Role.READING;
         if (role == SessionName.Role.TRADING && !isDropCopy && body.has(Tag.CANCEL_ON_DISCONNECT)) {
             String verb = body.flag(Tag.CANCEL_ON_DISCONNECT) ? "enable" : "disable";

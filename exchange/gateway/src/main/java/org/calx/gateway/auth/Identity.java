@@ -1,6 +1,7 @@
 package org.calx.gateway.auth;
 
 import org.calx.model.ApiKey;
+import org.calx.model.KeyTerms;
 
 /**
  * In whose name a request comes.
@@ -45,6 +46,11 @@ public record Identity(String keyId, int accountId, int scopes, long expiresMs, 
     Identity continuing(Identity earlier) {
         boolean goesOn = earlier != null && earlier.keyId.equals(keyId) && !earlier.signIn.hasEnded();
         return goesOn ? new Identity(keyId, accountId, scopes, expiresMs, earlier.signIn, inUnits) : this;
+    }
+
+    /** Whether it is a session that began during the hold after a recovery. The hold may have ended since. */
+    public boolean followsRecovery() {
+        return signIn.personId() != 0 && keyId.startsWith(KeyTerms.RECOVERED_SESSION_PREFIX);
     }
 
     /** Whether it may read. */

@@ -1,7 +1,9 @@
 package org.calx.gateway.rpc;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.calx.api.client.CommandOutcome;
@@ -32,6 +34,12 @@ final class KeyMethods {
     private static final String EXPIRES = "expires_at";
     private static final String IPS = "ip_whitelist";
 
+    /** So that one person cannot use up the account's keys. */
+    private static final int MAX_PER_PERSON = 16;
+
+    /** By person: the keys that are on their way to the exchange. */
+    private final Map<String, Integer> pendingKeys = new ConcurrentHashMap<>();
+
     private final RpcContext context;
     private final OrderCommands commands;
     private final KeyChecks checks;
@@ -43,7 +51,7 @@ final class KeyMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.bind("private/create_api_key", call -> create(call.params(), owner(call)))
+        methods.bind("private/create_api_key", this::createOwn)
                 .bind("private/list_api_keys", call -> listOwn(call.identity()))
                 .bind("private/reset_api_key", this::rotate)
                 .bind("private/remove_api_key", this::remove)
@@ -65,6 +73,24 @@ final class KeyMethods {
                 call.identity().scopes(),
                 own.kind() == KeyKind.SESSION ? KeyTerms.NONE : own,
                 call.identity().keyId());
+    }
+
+    private CompletionStage<ObjectNode> createOwn(Call call) {
+        Issuer issuer = owner(call);
+        String person = owners().personOf(issuer.keyId());
+        int pending = pendingKeys.merge(person, 1, Integer::sum);
+        CompletionStage<ObjectNode> created = CompletableFuture.completedStage(null);
+        try {
+            if (!person.isEmpty()
+                    && owners().liveKeys(issuer.accountId(), person, checks.nowMs()) + pending > MAX_PER_PERSON) {
+                throw new RpcException(
+                        ErrorCode.FORBIDDEN, "a person has at most " + MAX_PER_PERSON + " API keys; revoke one first");
+            }
+            created = create(call.params(), issuer);
+            return created;
+        } finally {
+            created.whenComplete((_, _) -> pendingKeys.compute(person, (_, count) -> count == 1 ? null : count - 1));
+        }
     }
 
     private KeyOwners owners() {

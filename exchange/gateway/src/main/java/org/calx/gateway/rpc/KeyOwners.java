@@ -27,6 +27,17 @@ record KeyOwners(ApiKeys keys) {
         return "";
     }
 
+    /** How many of an account's API keys are this person's and have not expired. */
+    long liveKeys(int accountId, String person, long nowMs) {
+        return keys.of(accountId).stream()
+                .map(ApiKey::keyId)
+                .filter(keyId -> keys.terms(keyId)
+                        .filter(terms -> terms.kind() != KeyKind.SESSION && !terms.isExpired(nowMs))
+                        .isPresent())
+                .filter(keyId -> personOf(keyId).equals(person))
+                .count();
+    }
+
     /** Whether the caller may handle this key. For a colleague's key, {@link SensitiveCalls} also requires an admin. */
     boolean mayHandle(Identity caller, String keyId) {
         return Access.MANAGE.isGrantedBy(caller.scopes())

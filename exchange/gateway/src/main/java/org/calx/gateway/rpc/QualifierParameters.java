@@ -32,10 +32,14 @@ final class QualifierParameters {
         long displayLots = params.has(DISPLAY) ? OrderNumbers.lots(params, DISPLAY) : 0;
         return terms.withSelfMatch(selfMatch(params))
                 .withDisplayLots(displayLots)
-                .withReduceOnly(params.flag(REDUCE_ONLY, effect(params).closes()))
+                .withReduceOnly(isReduceOnly(params))
                 .withPricing(pricing(params))
                 .withAuctionOnly(auction(params))
                 .withGoodTilNs(goodTilNs(params));
+    }
+
+    static boolean isReduceOnly(Params params) {
+        return params.flag(REDUCE_ONLY, effect(params).closes());
     }
 
     /** Whether the order opens or closes, if the request states it. */

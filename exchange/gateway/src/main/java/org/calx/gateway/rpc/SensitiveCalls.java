@@ -38,6 +38,7 @@ final class SensitiveCalls {
             "private/reset_api_key",
             "private/identity.invite_colleague",
             "private/identity.join_team",
+            "private/identity.leave_team",
             "private/identity.set_colleague_roles",
             "private/identity.remove_colleague",
             "private/identity.invite",
@@ -63,6 +64,13 @@ final class SensitiveCalls {
     private static final Pattern NOT_DELAYED =
             Pattern.compile("private/(\\w+\\.cancel_\\w+|(records|supervision)\\.\\w+"
                     + "|grid\\.(pay_by_card|set_budget|convert)|finance\\.(cure|repay))");
+
+    /** The gateway's own methods with the trade scope that add no risk. Any other could trade with an accomplice. */
+    private static final Pattern ADDS_NO_RISK =
+            Pattern.compile("private/(cancel\\w*|close_position|\\w+_cancel_on_disconnect"
+                    + "|invalidate_block_trade_signature|calx\\.(resolve_order|resume_session|set_kill_switch))");
+
+    private static final Set<String> ORDERS = Set.of("private/buy", "private/sell");
 
     private final MethodRegistry methods;
     private final RpcContext context;
@@ -110,9 +118,17 @@ final class SensitiveCalls {
     private boolean isOnlyDelayed(Method method, Call call) {
         return ONLY_DELAYED.contains(method.name())
                 || RENT.equals(method.name()) && call.params().has("provider_id")
-                || method.access() == Method.Access.TRADE
-                        && methods.serviceOf(method.name()).isPresent()
-                        && !NOT_DELAYED.matcher(method.name()).matches();
+                || method.access() == Method.Access.TRADE && isDelayedDeal(method, call);
+    }
+
+    /** Other sessions' orders never wait for the identity service. A recovery has ended all of its person's earlier ones. */
+    private boolean isDelayedDeal(Method method, Call call) {
+        if (methods.serviceOf(method.name()).isPresent()) {
+            return !NOT_DELAYED.matcher(method.name()).matches();
+        }
+        return call.identity().followsRecovery()
+                && !ADDS_NO_RISK.matcher(method.name()).matches()
+                && !(ORDERS.contains(method.name()) && QualifierParameters.isReduceOnly(call.params()));
     }
 
     /** An older service has neither passkeys nor recovery. One that has not answered yet may have both. */

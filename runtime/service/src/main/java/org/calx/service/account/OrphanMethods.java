@@ -124,9 +124,12 @@ record OrphanMethods(ServiceRuntime runtime, Makers makers, Map<String, Orphans>
         for (Made thing : things) {
             if (decision.keep()) {
                 handler.keep(sql, thing, caller);
-                makers.record(sql, caller, thing.kind(), thing.id());
             } else {
                 handler.end(sql, thing);
+            }
+            if (decision.keep() && handler.outlivesDecision()) {
+                makers.record(sql, caller, thing.kind(), thing.id());
+            } else {
                 makers.forget(sql, thing.kind(), thing.id());
             }
         }

@@ -22,6 +22,11 @@ public interface Orphans {
      */
     void keep(Transaction sql, Made thing, Caller admin);
 
+    /** False if a kept one has no maker from then on. */
+    default boolean outlivesDecision() {
+        return true;
+    }
+
     /** Ends it, as its maker could have. */
     void end(Transaction sql, Made thing);
 }

@@ -47,6 +47,10 @@ public final class SharedFacts {
     public static final Fact<Ids, Texts> BANK_ACCOUNTS = new Fact<>(
             "identity", "bank_accounts", Set.of("supervision", "treasury"), new Ids(List.of()), new Texts(List.of()));
 
+    /** For each of some accounts, the others whose first user has had the same mailbox. A group starts with the account asked about. */
+    public static final Fact<Accounts, Groups> SAME_FOUNDER =
+            new Fact<>("identity", "same_founder", Set.of("grid"), new Accounts(List.of()), Groups.NONE);
+
     /** Starts a withdrawal's address that is an id of {@link #BANK_ACCOUNTS}. */
     public static final String BANK_ACCOUNT_PREFIX = "ba-";
 
@@ -90,6 +94,7 @@ public final class SharedFacts {
             CUSTOMER_COUNTRIES,
             CUSTOMER_NAMES,
             BANK_ACCOUNTS,
+            SAME_FOUNDER,
             MACHINES,
             LEASE_REVENUE,
             USER_BUDGET,

@@ -157,7 +157,11 @@ public final class Mailer {
                 if (!client.addRecipient(mail.to())) {
                     throw rejection(mail.to());
                 }
-                require(client.sendShortMessageData(mail.render(from, Instant.now(), id)), "the message");
+                boolean isTaken = client.sendShortMessageData(mail.render(from, Instant.now(), id));
+                if (!isTaken && RecipientReply.blamesAddress(client.getReplyString())) {
+                    throw new RecipientDeferredException(client.getReplyCode());
+                }
+                require(isTaken, "the message");
                 quit();
             } finally {
                 client.disconnect();
@@ -165,11 +169,28 @@ public final class Mailer {
         }
 
         private IOException rejection(String recipient) {
-            return switch (RecipientReply.of(client.getReplyString(), recipient)) {
-                case UNKNOWN -> new RecipientRejectedException(client.getReplyCode());
-                case DEFERRED -> new RecipientDeferredException(client.getReplyCode());
-                case RELAY -> new IOException("it does not relay for the venue, and answers " + codes());
+            String reply = client.getReplyString();
+            int code = client.getReplyCode();
+            String codes = codes();
+            return switch (RecipientReply.of(reply, recipient)) {
+                case UNKNOWN -> new RecipientRejectedException(code);
+                case DEFERRED -> new RecipientDeferredException(code);
+                case RELAY ->
+                    RecipientReply.deniesRelaying(reply, recipient) || rejectsOwnAddress()
+                            ? new IOException("it does not relay for the venue, and answers " + codes)
+                            : new RecipientDeferredException(code);
             };
+        }
+
+        /** A second recipient shows whether an unclear reply was about the first. No message follows. */
+        private boolean rejectsOwnAddress() {
+            try {
+                return !client.addRecipient(from)
+                        && RecipientReply.of(client.getReplyString(), from) == RecipientReply.RELAY;
+            } catch (IOException _) {
+                // Some relays hang up after a bad recipient.
+                return client.getReplyCode() == SMTPReply.SERVICE_NOT_AVAILABLE;
+            }
         }
 
         private void authenticateWithToken() throws IOException {

@@ -6,14 +6,14 @@ import java.util.regex.Pattern;
 
 /**
  * What a relay's rejection of {@code RCPT TO} is about. Relays also reject the sender and the venue at that step, with the same basic
- * codes, so doubt counts against the relay.
+ * codes, so an unclear reply needs a second look.
  */
 enum RecipientReply {
     /** The mailbox does not exist. */
     UNKNOWN,
     /** The mailbox takes nothing for now, and others may. */
     DEFERRED,
-    /** The relay does not serve the venue. */
+    /** The relay may not serve the venue. */
     RELAY;
 
     private static final Pattern STATUS = Pattern.compile("^\\d{3}[ -][45]\\.(\\d{1,3}\\.\\d{1,3})\\b");
@@ -25,6 +25,25 @@ enum RecipientReply {
     private static final Pattern UNKNOWN_WORDS = Pattern.compile("unroute?able address|no such (user|mailbox|recipient)"
             + "|unknown (user|mailbox|recipient)|(user|mailbox|recipient|address) (unknown|not found)");
 
+    private static final Pattern NO_RELAYING = Pattern.compile(
+            "^530|relay(ing)? (access |is )?(denied|not |prohibited)|(to|not|cannot) relay|not authenticated|authentication (is )?required");
+    private static final Pattern BAD_ADDRESS = Pattern.compile(
+            "(?i)^\\d{3}[ -][45]\\.1\\.[1-3]\\b|(illegal|invalid) (address|domain|recipient)|no valid recipient");
+
+    /** Whether a rejection says in so many words that the relay takes no mail for others from the venue. */
+    static boolean deniesRelaying(String reply, String recipient) {
+        return NO_RELAYING.matcher(without(reply, recipient)).find();
+    }
+
+    /** Whether the rejection of a whole message is about its address. Some relays, such as Amazon SES, check that only then. */
+    static boolean blamesAddress(String reply) {
+        return BAD_ADDRESS.matcher(reply).find();
+    }
+
+    private static String without(String reply, String recipient) {
+        return reply.toLowerCase(Locale.ROOT).replace(recipient.toLowerCase(Locale.ROOT), "");
+    }
+
     /**
      * Classifies a rejection.
      *
@@ -32,7 +51,7 @@ enum RecipientReply {
      * @param recipient is left out of the reply, so that an address cannot choose the result
      */
     static RecipientReply of(String reply, String recipient) {
-        String text = reply.toLowerCase(Locale.ROOT).replace(recipient.toLowerCase(Locale.ROOT), "");
+        String text = without(reply, recipient);
         RecipientReply aboutMailbox = text.startsWith("5") ? UNKNOWN : DEFERRED;
         Matcher status = STATUS.matcher(text);
         if (text.contains("sender")) {

@@ -91,8 +91,8 @@ final class MailTexts {
             case ORPHANS ->
                 new Text(
                         "account",
-                        "Decide on what a person or key has left behind\nA person has left your account, or an API key has ended. Their waiting jobs do not start, their bank accounts cannot be paid, and their rentals stop renewing after a day. Their orders in the lease book can still fill. An admin can keep or end each. Also check the open orders on the exchange and the bids in auctions, which stay.",
-                        "请处理已离开的成员或已失效密钥的遗留事项\n有成员已离开您的账户，或有 API 密钥已失效。其排队的作业不会启动，其银行账户无法收款，其租约将在一天后停止续租。其在租约订单簿中的订单仍可能成交。管理员可以逐项保留或终止。另请检查交易所的未成交订单和拍卖出价，它们仍然有效。");
+                        "Decide on what a person or key has left behind\nA person has left your account, or an API key has ended. Their waiting jobs do not start, their bank accounts cannot be paid, and their rentals stop renewing after a day. Orders on the exchange, and a key's orders in the lease book, can still fill. An admin can keep or end each.",
+                        "请处理已离开的成员或已失效密钥的遗留事项\n有成员已离开您的账户，或有 API 密钥已失效。其排队的作业不会启动，其银行账户无法收款，其租约将在一天后停止续租。交易所的未成交订单以及该密钥在租约订单簿中的订单仍可能成交。管理员可以逐项保留或终止。");
             case HEDGE_REQUEST -> hedgeRequest(state);
             case TARGET_CHANGED -> change(state);
             case TEST -> new Text("notifications", "Test\nNotifications reach this address.", "测试\n通知可以送达此邮箱。");

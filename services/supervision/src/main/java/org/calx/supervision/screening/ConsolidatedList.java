@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -37,6 +39,9 @@ final class ConsolidatedList {
     private static final Set<String> TYPES = Set.of("individual", "entity", "vessel", "aircraft");
     private static final int MAX_PERSON_WORDS = 6;
     private static final int ID_BYTES = 5;
+
+    /** The Entity List's name for a place that many shell companies use. */
+    private static final Pattern ONLY_ADDRESS = Pattern.compile("(?i)address\\s*\\d+\\W*");
 
     private static final Pattern ACRONYM = Pattern.compile("\\(([A-Z][A-Z-]+)[ )]");
     private static final Pattern SUCCESSORS =
@@ -87,7 +92,11 @@ final class ConsolidatedList {
                         .filter(XmlLists::namesIdentifier)
                         .flatMap(id -> Stream.of(id.strip().split(", ")))
                         .filter(part -> !part.matches("\\d{4}-\\d\\d-\\d\\d|[^\\d]*\\p{Ll}[^\\d]*|[A-Z]{2}"));
-                entries.add(entry(cell, values, numbers));
+                entries.add(entry(
+                        cell,
+                        values,
+                        numbers,
+                        () -> rows.columns().place("addresses") < 0 ? Stream.empty() : values.apply("addresses")));
             }
         }
         return entries;
@@ -127,13 +136,21 @@ final class ConsolidatedList {
                                     .valueStream()
                                     .filter(id -> XmlLists.namesIdentifier(
                                             id.path("type").asString("")))
-                                    .map(id -> id.path("number").asString("")));
+                                    .map(id -> id.path("number").asString("")),
+                            () -> each.path("addresses").valueStream().map(address -> Stream.of(
+                                            "address", "city", "country")
+                                    .map(part -> address.path(part).asString(""))
+                                    .filter(part -> !part.isBlank())
+                                    .collect(Collectors.joining(", "))));
                 })
                 .toList();
     }
 
     private static ListEntry entry(
-            Function<String, String> field, Function<String, Stream<String>> values, Stream<String> numbers) {
+            Function<String, String> field,
+            Function<String, Stream<String>> values,
+            Stream<String> numbers,
+            Supplier<Stream<String>> addresses) {
         String source = field.apply("source");
         String list = ACRONYM.matcher(source)
                 .results()
@@ -141,6 +158,9 @@ final class ConsolidatedList {
                 .findFirst()
                 .orElse("CSL");
         String name = field.apply("name");
+        if (ONLY_ADDRESS.matcher(name).matches()) {
+            return place(list, name, XmlLists.list(addresses.get()));
+        }
         String number = field.apply("entity_number");
         String type = field.apply("type").toLowerCase(Locale.ROOT);
         if (values.apply("dates_of_birth").anyMatch(date -> date.strip().matches("\\d{5}"))) {
@@ -162,6 +182,24 @@ final class ConsolidatedList {
                 XmlLists.list(Stream.concat(values.apply("nationalities"), values.apply("citizenships"))),
                 XmlLists.list(numbers),
                 XmlLists.list(Stream.concat(Stream.of(list), values.apply("programs"))));
+    }
+
+    /** Its number starts again in each country, so the id comes from the addresses. */
+    private static ListEntry place(String list, String name, List<String> addresses) {
+        if (addresses.isEmpty()) {
+            throw new UserError(ExitCode.USAGE, "the entry " + name + " has no addresses; use the list as published");
+        }
+        String id =
+                HexFormat.of().formatHex(Sha256.of(String.join(";", addresses).getBytes(UTF_8)), 0, ID_BYTES);
+        return new ListEntry(
+                list + "-" + id,
+                false,
+                addresses,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(list, ListEntry.ADDRESS));
     }
 
     /** The Commerce and State Departments write free text, such as {@code Acme Research Institute (ARI); and any successor}. */

@@ -20,4 +20,7 @@ public record ListEntry(
         List<Integer> birthYears,
         List<String> countries,
         List<String> identifiers,
-        List<String> programs) {}
+        List<String> programs) {
+    /** Among the programs, it marks an entry that is only a place, and whose names are its postal addresses. */
+    static final String ADDRESS = "ADDRESS";
+}

@@ -53,6 +53,9 @@ public final class Screener {
     /** @param personal the name read as a person's; the same object unless that differs */
     private record Listed(ListEntry entry, Name name, Name personal, boolean weak) {}
 
+    private record Place(ListEntry entry, String written, PostalAddress address) {}
+
+    private final List<Place> places = new ArrayList<>();
     private final List<Listed> names = new ArrayList<>();
     /** How many keys each name has. An array, because a query reads most of them. */
     private final int[] keyCounts;
@@ -66,6 +69,10 @@ public final class Screener {
         Map<String, IntStream.Builder> postings = new HashMap<>();
         IntStream.Builder counts = IntStream.builder();
         for (ListEntry entry : entries) {
+            if (entry.programs().contains(ListEntry.ADDRESS)) {
+                entry.names().forEach(written -> places.add(new Place(entry, written, PostalAddress.of(written))));
+                continue;
+            }
             Stream.concat(entry.names().stream(), entry.weakAliases().stream()).forEach(written -> {
                 Name name = Name.of(written.substring(0, Math.min(written.length(), Name.MAX_CHARACTERS)));
                 Set<String> keys = keys(name);
@@ -115,6 +122,15 @@ public final class Screener {
         return best.values().stream()
                 .sorted(Comparator.comparingDouble((Hit hit) -> -hit.score())
                         .thenComparing(hit -> hit.entry().id()))
+                .toList();
+    }
+
+    /** The entries that are only an address, and may be this postal one. None restricts, since it may be a neighbour's. */
+    public List<Hit> screenAddress(String written) {
+        PostalAddress address = PostalAddress.of(written);
+        return places.stream()
+                .filter(place -> address.isAt(place.address))
+                .map(place -> new Hit(place.entry, place.written, MAX_DOUBTFUL_SCORE, List.of("a listed address")))
                 .toList();
     }
 

@@ -38,7 +38,11 @@ final class CustomerMethods {
             new ApiError(34_004, "bad_signature", "The signature is wrong, or the venue has no KYC vendor.");
     private static final int PAGE = 100;
 
-    record Submit(@Field("The application.") Application application) {}
+    record Submit(
+            @Field("The application.") Application application,
+
+            @Field(value = "The postal address in Latin letters, for screening.", min = 1, max = 300)
+            Optional<String> address) {}
 
     record Upload(
             @Field("What it is.") Customers.DocumentKind kind,
@@ -139,8 +143,11 @@ final class CustomerMethods {
                                 "submit_application", Access.MANAGE, "Submits or replaces the account's application.")
                         .params(Submit.class)
                         .returns(Customers.Customer.class)
-                        .example(new Submit(APPLICATION), CUSTOMER),
-                (t, caller, p) -> customers.submit(t, caller.accountId(), p.application));
+                        .example(new Submit(APPLICATION, Optional.empty()), CUSTOMER),
+                (t, caller, p) -> {
+                    p.address.ifPresent(address -> CustomerAddresses.add(t, caller.accountId(), address));
+                    return customers.submit(t, caller.accountId(), p.application);
+                });
         methods.stored(
                 ServiceMethods.command("add_document", Access.MANAGE, "Adds or replaces a document of the application.")
                         .params(Upload.class)

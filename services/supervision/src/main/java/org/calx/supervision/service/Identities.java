@@ -201,6 +201,7 @@ final class Identities {
     /** Leaves of each approved identity only what reports name, until a time. @return whether any is left */
     static boolean erase(Transaction transaction, int accountId, long keptUntilNs) {
         transaction.update("DELETE FROM reviewed_document WHERE account = ?", accountId);
+        CustomerAddresses.erase(transaction, accountId);
         transaction.update("DELETE FROM identity_version WHERE account = ? AND state <> 'APPROVED'", accountId);
         CustomerCountries.set(transaction, accountId, Optional.empty());
         versions(transaction, "account = ? AND kept_until_ns IS NULL", accountId)

@@ -15,6 +15,7 @@ final class PersonalColumns {
 
     // These tables are filled only after the store has got its key.
     static final PersonalColumn NAME = new PersonalColumn("account", "name", "account");
+    static final PersonalColumn ADDRESS = new PersonalColumn("customer_address", "address", "account", "place");
     static final PersonalColumn VERSION = new PersonalColumn("identity_version", "application", "account", "leaf");
     static final PersonalColumn REVIEWED =
             new PersonalColumn("reviewed_document", "content", "account", "revision", "kind");

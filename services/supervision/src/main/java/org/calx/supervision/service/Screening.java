@@ -146,8 +146,17 @@ final class Screening {
             if (!version.equals(version(transaction, accountId))) {
                 Set<String> findings = new HashSet<>();
                 int hits = parties(transaction, accountId, name.orElse("")).stream()
-                        .mapToInt(party -> screen(transaction, accountId, party, loaded.screener(), findings))
+                        .mapToInt(party -> screen(
+                                transaction, accountId, party, loaded.screener().screen(party), findings))
                         .sum();
+                for (String address : CustomerAddresses.of(transaction, accountId)) {
+                    hits += screen(
+                            transaction,
+                            accountId,
+                            Screener.Party.named(address),
+                            loaded.screener().screenAddress(address),
+                            findings);
+                }
                 transaction.update("UPDATE account SET screened = ? WHERE account = ?", version, accountId);
                 desk.journal().record(transaction, new CustomerScreened(accountId, loaded.sha256(), hits));
             }
@@ -181,8 +190,11 @@ final class Screening {
      * @return the number of hits
      */
     private int screen(
-            Transaction transaction, int accountId, Screener.Party party, Screener screener, Set<String> findings) {
-        List<Screener.Hit> hits = screener.screen(party);
+            Transaction transaction,
+            int accountId,
+            Screener.Party party,
+            List<Screener.Hit> hits,
+            Set<String> findings) {
         for (Screener.Hit hit : hits) {
             String fingerprint = PersonalColumns.FINGERPRINT.digest(
                     transaction,

@@ -162,4 +162,25 @@ class ListFormatsTest {
                 .extracting(ListEntry::id)
                 .containsExactly("OFAC-90");
     }
+
+    @Test
+    void anEntryThatIsOnlyAnAddressMatchesItsSpellings() throws IOException {
+        String source = "Entity List (EL) - Bureau of Industry and Security";
+        String street = "Unit 803, 8/F, Norda Centre, 45-51 Harbour Road, Wan Chai";
+        for (String text : List.of(
+                CSV + "a2," + source + ",,,,Address 01,\"" + street + ", Hong Kong, HK\",,,,,\n",
+                "[{'source': '%s', 'name': 'Address 01', 'addresses': [{'address': '%s', 'city': 'Hong Kong', 'country': 'HK'}]}]"
+                        .replace('\'', '"')
+                        .formatted(source, street))) {
+            Screener screener = new Screener(read(text));
+            assertThat(List.of(street, "RM 803 8th Floor NORDA CENTER 45-51 Harbour Rd, Wanchai, Hongkong"))
+                    .allSatisfy(address -> assertThat(screener.screenAddress(address))
+                            .singleElement()
+                            .matches(hit -> !hit.restricts()));
+            assertThat(List.of("", "Unit 2, 8/F, 300 Harbour Road, Wan Chai, Hong Kong", "1 Road Town"))
+                    .allMatch(address -> screener.screenAddress(address).isEmpty());
+            assertThat(screener.screen(Screener.Party.named("Norda Centre")))
+                    .noneMatch(hit -> hit.matchedName().contains("803"));
+        }
+    }
 }

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.calx.testkit.process.Poll;
 import org.subethamail.smtp.MessageHandler;
@@ -22,6 +23,7 @@ public final class MailServer implements AutoCloseable {
     private final SMTPServer server;
     private final AtomicInteger rejections = new AtomicInteger();
     private volatile String rejection;
+    private volatile Predicate<String> isRejected = _ -> true;
 
     /** A decoded mail. @param to its envelope's recipient */
     public record Received(String from, String to, String subject, String text) {
@@ -44,7 +46,7 @@ public final class MailServer implements AutoCloseable {
         @Override
         public void recipient(String address) throws RejectException {
             String reply = rejection;
-            if (reply != null) {
+            if (reply != null && isRejected.test(address)) {
                 rejections.incrementAndGet();
                 String[] parts = reply.split(" ", 2);
                 throw new RejectException(Integer.parseInt(parts[0]), parts[1]);
@@ -97,6 +99,12 @@ public final class MailServer implements AutoCloseable {
      * @param reply such as {@code 550 relay not permitted}; null to accept them again
      */
     public void rejectWith(String reply) {
+        rejectWith(reply, _ -> true);
+    }
+
+    /** The same for some recipients only. */
+    public void rejectWith(String reply, Predicate<String> recipients) {
+        isRejected = recipients;
         rejection = reply;
     }
 

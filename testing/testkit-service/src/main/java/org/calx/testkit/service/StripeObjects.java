@@ -29,6 +29,9 @@ final class StripeObjects {
     /** What the bank answers to charges of a saved card; null if it pays. */
     String declineCode;
 
+    /** Of the card that pays next; null for a new card each time. */
+    String fingerprint;
+
     /** An answer with an error. */
     static final class Rejection extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -172,7 +175,8 @@ final class StripeObjects {
                 .put("type", "card")
                 .putObject("card")
                 .put("brand", "visa")
-                .put("last4", "4242");
+                .put("last4", "4242")
+                .put("fingerprint", fingerprint == null ? id(charge) : fingerprint);
         intent.put("status", "succeeded")
                 .put("amount_received", intent.path("amount").asLong())
                 .put("latest_charge", id(charge));

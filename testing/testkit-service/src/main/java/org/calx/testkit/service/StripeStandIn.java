@@ -105,6 +105,11 @@ public final class StripeStandIn implements AutoCloseable {
         objects.declineCode = declineCode;
     }
 
+    /** Makes all later payments come from the card with this fingerprint; null for a new card each time. */
+    public synchronized void payWith(String fingerprint) {
+        objects.fingerprint = fingerprint;
+    }
+
     /** While it is down, the API answers 500. */
     public synchronized void setDown(boolean down) {
         isDown = down;

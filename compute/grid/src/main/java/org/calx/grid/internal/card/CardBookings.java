@@ -26,6 +26,9 @@ record CardBookings(Grid grid, Cards cards) {
             follow(payment, now);
         }
         if (now.state == CardPaymentState.PAID) {
+            if (now.fingerprint != null) {
+                grid.cardCredit.linkedDebts.onPaid(payment.accountId, now.fingerprint);
+            }
             now.refunds.forEach((key, refund) -> bookRefund(payment, key, refund));
             bookDispute(payment, now);
             cancelUncoveredRefunds(payment);

@@ -76,6 +76,10 @@ final class CardPayment {
         return refunds.values().stream().anyMatch(refund -> !refund.isSent);
     }
 
+    boolean hasFailedRefund() {
+        return refunds.values().stream().anyMatch(refund -> !refund.isBooked);
+    }
+
     long refundedMicros() {
         return refunds.values().stream()
                 .filter(Refund::isBooked)

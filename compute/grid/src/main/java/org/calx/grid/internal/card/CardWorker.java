@@ -4,7 +4,6 @@ import com.stripe.exception.StripeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -34,7 +33,6 @@ public final class CardWorker implements AutoCloseable {
     private static final long POLL_S = 60;
     private static final long RETRY_S = 30;
     private static final int FAILURES_OF_A_PROBLEM = 3;
-    private static final long FAILED_REFUND_SHOWN_S = Duration.ofDays(7).toSeconds();
     private static final int MAX_WEBHOOK_BYTES = 1 << 18;
     private static final int MAX_WAITING_WEBHOOKS = 1_000;
 
@@ -100,6 +98,7 @@ public final class CardWorker implements AutoCloseable {
                 hint(id);
             }
             cards.topUps().startDue();
+            grid.cardCredit.linkedDebts.poll();
             return next();
         });
         next.ifPresent(this::start);
@@ -272,12 +271,17 @@ public final class CardWorker implements AutoCloseable {
                                     Amounts.decimal(lackingMicros),
                                     cards.settings().account().accountId())));
         }
-        for (int accountId : grid.cardCredit.closedWithFailedRefund(grid.nowS() - FAILED_REFUND_SHOWN_S)) {
-            problems.add(new Problem(
-                    Problem.Kind.DECISION_NEEDED,
-                    "a refund to the closed account %d has failed; pay its customer %s in another way"
-                            .formatted(accountId, Amounts.decimal(grid.cardCredit.freeMicros(accountId)))));
+        for (int accountId : grid.cardCredit.closedWithFailedRefund()) {
+            long owedMicros = cards.refundableMicros(accountId);
+            if (owedMicros > 0) {
+                problems.add(new Problem(
+                        Problem.Kind.DECISION_NEEDED,
+                        ("a refund to the closed account %d has failed; pay its customer %s in another way,"
+                                        + " then run calx operate card write-off")
+                                .formatted(accountId, Amounts.decimal(owedMicros))));
+            }
         }
+        grid.cardCredit.linkedDebts.problem().ifPresent(problems::add);
         return problems;
     }
 }

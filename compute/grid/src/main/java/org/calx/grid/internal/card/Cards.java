@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
@@ -166,7 +167,10 @@ public final class Cards {
                 throw GridErrors.WRONG_STATE.because(
                         "only " + Amounts.decimal(maxMicros) + " of the credit can be refunded now");
             }
-            for (CardPayment payment : payments) {
+            // A card that rejects refunds must not keep credit from those that take it.
+            for (CardPayment payment : payments.stream()
+                    .sorted(Comparator.comparing(CardPayment::hasFailedRefund))
+                    .toList()) {
                 leftMicros -= refund(
                         payment,
                         Math.min(leftMicros, payment.refundableMicros()),
@@ -192,6 +196,10 @@ public final class Cards {
         return micros;
     }
 
+    long refundableMicros(int accountId) {
+        return refundableMicros(accountId, paymentsOf(accountId));
+    }
+
     private long refundableMicros(int accountId, List<CardPayment> payments) {
         long paidMicros =
                 payments.stream().mapToLong(CardPayment::refundableMicros).sum();
@@ -199,12 +207,17 @@ public final class Cards {
     }
 
     /**
-     * Gives up an account's debt. No cash moves, since the card account has already paid the providers.
+     * Gives up an account's debt. No cash moves, since the card account has already paid the providers. For a closed account with
+     * credit, it records that the operator has paid that in another way.
      *
      * @throws ApiException if there is no debt, or its amount can still change
      */
     public CardCreditView writeOff(int accountId) {
         long debtMicros = -credit.freeMicros(accountId);
+        if (grid.cardCredit.closedWithFailedRefund().contains(accountId)) {
+            credit.book(accountId, LineKind.WRITTEN_OFF, debtMicros, 0);
+            return view(accountId);
+        }
         if (debtMicros <= 0) {
             throw GridErrors.WRONG_STATE.because("account " + accountId + " has no card debt");
         }
@@ -298,11 +311,13 @@ public final class Cards {
         return new CardLinePage(lines, request.paging().after(lines, CardLine::lineId));
     }
 
-    /** What keeps an account from closing. Credit that no card can take back does not. */
+    /** What keeps an account from closing. Credit that no card can take back does not, nor what one has rejected: the operator pays that. */
     public List<String> obligations(int accountId) {
         List<CardPayment> payments = paymentsOf(accountId);
         List<String> found = new ArrayList<>();
-        long refundableMicros = refundableMicros(accountId, payments);
+        long refundableMicros = refundableMicros(
+                accountId,
+                payments.stream().filter(payment -> !payment.hasFailedRefund()).toList());
         // A closed account cannot ask for a refund, so one that has failed since must not block its erasure.
         if (refundableMicros > 0 && !grid.runtime.makers().people().isClosed(accountId)) {
             found.add("card credit of " + Amounts.decimal(refundableMicros) + ", which must be refunded");

@@ -203,11 +203,13 @@ final class StripeLink {
             now.receivedMicros = unit.toMicros(intent.getAmountReceived());
             now.customerId = Objects.requireNonNullElse(intent.getCustomer(), "");
             now.methodId = Objects.requireNonNullElse(intent.getPaymentMethod(), "");
-            now.cardName = Optional.ofNullable(intent.getLatestChargeObject())
+            Optional<Charge.PaymentMethodDetails.Card> paying = Optional.ofNullable(intent.getLatestChargeObject())
                     .map(Charge::getPaymentMethodDetails)
-                    .map(Charge.PaymentMethodDetails::getCard)
-                    .map(card -> card.getBrand() + " " + card.getLast4())
-                    .orElse("card");
+                    .map(Charge.PaymentMethodDetails::getCard);
+            now.cardName =
+                    paying.map(card -> card.getBrand() + " " + card.getLast4()).orElse("card");
+            now.fingerprint =
+                    paying.map(Charge.PaymentMethodDetails.Card::getFingerprint).orElse(null);
         } else if (isOpenTopUp && now.reason == null && !"processing".equals(intent.getStatus())) {
             // A checkout stays open after a decline, since its payer can try another card.
             now.fail(

@@ -14,6 +14,10 @@ final class StripeState {
     String url;
     String cardName;
     String reason;
+
+    /** Null if Stripe gives none, as for some wallets. */
+    String fingerprint;
+
     long receivedMicros;
     long disputedMicros;
     boolean hasOpenDispute;

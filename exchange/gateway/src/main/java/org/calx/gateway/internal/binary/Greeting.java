@@ -103,6 +103,9 @@ final class Greeting {
         if (logon.session() != 0 && !identity.mayTrade()) {
             throw new Refusal(LogoutReason.REJECTED, "needs scope trade:read_write; session 0 only reads reports");
         }
+        if (logon.session() != 0 && identity.followsRecovery()) {
+            throw new Refusal(LogoutReason.REJECTED, "this sign-in follows a recovery; sign in again after its hold");
+        }
         return new Terms(
                 identity.accountId(),
                 identity.keyId(),

@@ -1,6 +1,7 @@
 package org.calx.gateway.internal.binary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,6 +13,13 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.calx.api.client.CommandBatch;
 import org.calx.api.client.ExchangeClient;
+import org.calx.model.ApiKey;
+import org.calx.model.KeyKind;
+import org.calx.model.KeyTerms;
+import org.calx.model.PublicKey;
+import org.calx.sdk.BinaryEndpoint;
+import org.calx.sdk.BinaryLogon;
+import org.calx.sdk.Credentials;
 import org.calx.sdk.binary.AmendOrder;
 import org.calx.sdk.binary.CancelOrder;
 import org.calx.sdk.binary.FrameBuffer;
@@ -26,6 +34,7 @@ import org.calx.sdk.binary.MassQuoteEntry;
 import org.calx.sdk.binary.NewOrder;
 import org.calx.sdk.binary.TimeInForce;
 import org.calx.sdk.binary.internal.Wire;
+import org.calx.service.Secrets;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
 import org.junit.jupiter.api.Test;
@@ -185,6 +194,28 @@ class BadClientsTest {
                     return frame;
                 }
             }
+        }
+    }
+
+    @Test
+    void aSessionThatFollowsARecoveryEntersNoOrders() {
+        String keyId = KeyTerms.RECOVERED_SESSION_PREFIX + "1";
+        try (BinaryVenue venue = new BinaryVenue()) {
+            venue.done(venue.operator.createApiKey(
+                    SmallVenue.TRADER_ACCOUNT,
+                    ApiKey.READ | ApiKey.TRADE,
+                    KeyKind.SESSION,
+                    PublicKey.of(Secrets.sha256(SmallVenue.SECRET)),
+                    Long.MAX_VALUE,
+                    1,
+                    keyId,
+                    ""));
+            long last = venue.lastEventSequence();
+            Poll.until("the gateway knows it", () -> venue.first.client.lastEventSequence() >= last);
+            BinaryLogon logon = BinaryLogon.of(Credentials.secret(keyId, SmallVenue.SECRET), 1)
+                    .withHeartbeat(60);
+            assertThatThrownBy(new Trader(BinaryEndpoint.of(venue.first.address()), logon)::awaitLogon)
+                    .hasMessageContaining("follows a recovery");
         }
     }
 }
