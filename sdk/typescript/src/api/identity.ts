@@ -14,6 +14,7 @@ export type Customer = { account_id: number; name: string; status: "active" | "r
 export type Enrolled = { session: Credentials; backup_codes: Array<string> };
 export type Invitation = { user_id: number; token: string; expires_at: number };
 export type Invited = { username: string; role: "trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter"; totp_secret: string; totp_uri: string };
+export type Leaver = { user_id: number; username: string };
 export type MadeThing = { kind: string; id: string; label: string; user_id?: number; key_id?: string; waiting_since?: number };
 export type Membership = { account_id: number; name: string; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter">; current: boolean };
 export type NewCodes = { backup_codes: Array<string> };
@@ -95,6 +96,8 @@ export type Methods = {
   /** Replaces another user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */ 'private/identity.set_colleague_roles': { params: { user_id: number; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter"> }; result: string };
   /** Erases another user, ends their sessions and revokes the keys that they created. */ 'private/identity.remove_colleague': { params: { user_id: number }; result: string };
   /** Sets a user's monthly budget for leases. */ 'private/identity.set_colleague_budget': { params: { user_id: number; amount?: Decimal | number }; result: string };
+  /** Removes the caller from this account, as `remove_colleague` does. */ 'private/identity.leave_team': { params: Record<string, never>; result: string };
+  /** Lists to the account's people those who have left it in the last 30 days; an API key sees none. */ 'private/identity.get_leavers': { params: Record<string, never>; result: Array<Leaver> };
   /** Stores a name and returns the id under which to open its account. */ 'private/identity.store_name': { params: { name: string }; result: string };
   /** Opens an account under the lowest free number. */ 'private/identity.open_account': { params: { name: string }; result: Customer };
   /** Finds accounts, highest number first. */ 'private/identity.get_customers': { params: { account_id?: number; query?: string; count?: number }; result: Array<Customer> };

@@ -51,7 +51,7 @@ export type Methods = {
   /** Returns the audit log's newest checkpoint. */ 'public/supervision.get_checkpoint': { params: { old_size?: number }; result: Head };
   /** Returns proofs of the account's trade, order, delivery, held funds or transaction. */ 'private/supervision.get_receipts': { params: { kind: "trade" | "order" | "delivery" | "hold" | "transaction"; id: number; fields?: Array<string>; continuation?: string }; result: Receipts };
   /** Returns each event of an order, with the book at that moment. */ 'private/supervision.get_order_life': { params: { order_id: number }; result: Array<Moment> };
-  /** Submits or replaces the account's application. */ 'private/supervision.submit_application': { params: { application: Application }; result: Customer };
+  /** Submits or replaces the account's application. */ 'private/supervision.submit_application': { params: { application: Application; address?: string }; result: Customer };
   /** Adds or replaces a document of the application. */ 'private/supervision.add_document': { params: { kind: "identity" | "address" | "registration" | "ownership" | "source_of_funds"; content: string; offset?: number }; result: Customer };
   /** Returns the account's application, status and warnings. */ 'private/supervision.get_standing': { params: Record<string, never>; result: Standing };
   /** The webhook by which an outside KYC vendor decides an application. */ 'public/supervision.kyc_decision': { params: { account_id: number; revision: number; state: "submitted" | "needs_information" | "approved" | "rejected"; reason: string; signature: string }; result: string };

@@ -5,4 +5,4 @@ const NO_REGION = 'UNKNOWN';
 export const inRegion = (name: string, region: string): string => (region === NO_REGION ? name : `${name}, ${region}`);
 
 /** A region in a column of its own. */
-export const regionCell = (region: string): string => (region === NO_REGION ? '–' : region);
+export const regionCell = (region = ''): string => (region === NO_REGION ? '–' : region);

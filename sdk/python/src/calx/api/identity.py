@@ -24,6 +24,7 @@ Customer = TypedDict("Customer", {"account_id": "int", "name": "str", "status": 
 Enrolled = TypedDict("Enrolled", {"session": "Credentials", "backup_codes": "list[str]"})
 Invitation = TypedDict("Invitation", {"user_id": "int", "token": "str", "expires_at": "int"})
 Invited = TypedDict("Invited", {"username": "str", "role": "str", "totp_secret": "str", "totp_uri": "str"})
+Leaver = TypedDict("Leaver", {"user_id": "int", "username": "str"})
 MadeThing = TypedDict("MadeThing", {"kind": "str", "id": "str", "label": "str", "user_id": NotRequired["int"], "key_id": NotRequired["str"], "waiting_since": NotRequired["int"]})
 Membership = TypedDict("Membership", {"account_id": "int", "name": "str", "roles": "list[str]", "current": "bool"})
 NewCodes = TypedDict("NewCodes", {"backup_codes": "list[str]"})
@@ -101,3 +102,5 @@ def withdraw_invitation(*, email: str) -> Request[str]: "Ends an invitation that
 def set_colleague_roles(*, user_id: int, roles: Sequence[str]) -> Request[str]: "Replaces another user's roles, ends their sessions, and revokes those of their keys that exceed the roles."; return Request("private/identity.set_colleague_roles", locals())
 def remove_colleague(*, user_id: int) -> Request[str]: "Erases another user, ends their sessions and revokes the keys that they created."; return Request("private/identity.remove_colleague", locals())
 def set_colleague_budget(*, user_id: int, amount: Price | None = None) -> Request[str]: "Sets a user's monthly budget for leases."; return Request("private/identity.set_colleague_budget", locals())
+def leave_team() -> Request[str]: "Removes the caller from this account, as `remove_colleague` does."; return Request("private/identity.leave_team", locals())
+def get_leavers() -> Request[list[Leaver]]: "Lists to the account's people those who have left it in the last 30 days; an API key sees none."; return Request("private/identity.get_leavers", locals())

@@ -61,7 +61,7 @@ def report_index_influence(*, account_id: int, product_id: int, date: str, fixin
 def get_checkpoint(*, old_size: int | None = None) -> Request[Head]: "Returns the audit log's newest checkpoint."; return Request("public/supervision.get_checkpoint", locals())
 def get_receipts(*, kind: str, id: int, fields: Sequence[str] | None = None, continuation: str | None = None) -> Request[Receipts]: "Returns proofs of the account's trade, order, delivery, held funds or transaction."; return Request("private/supervision.get_receipts", locals())
 def get_order_life(*, order_id: int) -> Request[list[Moment]]: "Returns each event of an order, with the book at that moment."; return Request("private/supervision.get_order_life", locals())
-def submit_application(*, application: Mapping[str, Any]) -> Request[Customer]: "Submits or replaces the account's application."; return Request("private/supervision.submit_application", locals())
+def submit_application(*, application: Mapping[str, Any], address: str | None = None) -> Request[Customer]: "Submits or replaces the account's application."; return Request("private/supervision.submit_application", locals())
 def add_document(*, kind: str, content: str, offset: int | None = None) -> Request[Customer]: "Adds or replaces a document of the application."; return Request("private/supervision.add_document", locals())
 def get_standing() -> Request[Standing]: "Returns the account's application, status and warnings."; return Request("private/supervision.get_standing", locals())
 def kyc_decision(*, account_id: int, revision: int, state: str, reason: str, signature: str) -> Request[str]: "The webhook by which an outside KYC vendor decides an application."; return Request("public/supervision.kyc_decision", locals())

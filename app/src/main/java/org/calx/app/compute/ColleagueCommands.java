@@ -38,7 +38,7 @@ final class ColleagueCommands {
                 index = "0",
                 arity = "0..1",
                 paramLabel = "KIND",
-                description = "job, lease, instance, service, order or bank_account.")
+                description = "job, lease, instance, service, order, open_orders or bank_account.")
         private String kind;
 
         @Parameters(

@@ -209,16 +209,16 @@ class LeaversTest {
                 .session());
         assertThat(only.call("private/identity.leave_team", "{}").toString()).contains("last admin");
 
-        venue.done(venue.operator.openAccount(40, "again"));
-        venue.done(venue.operator.openAccount(41, "employer"));
+        venue.done(venue.operator.openAccount(14, "again"));
+        venue.done(venue.operator.openAccount(15, "employer"));
         venue.awaitGateway();
-        venue.person("AB+new@googlemail.com", "admin", 40);
-        venue.person("boss@lab.example", "admin", 41);
-        venue.person("ab+work@gmail.com", "admin", 41);
+        venue.person("AB+new@googlemail.com", "admin", 14);
+        venue.person("boss@lab.example", "admin", 15);
+        venue.person("ab+work@gmail.com", "admin", 15);
         SharedFacts.Accounts debtors = new SharedFacts.Accounts(List.of(IdentityVenue.MAKER_ACCOUNT));
         assertThat(venue.<SharedFacts.Groups>ask(service -> service.sameFounder(debtors))
                         .groups())
-                .containsExactly(new SharedFacts.Group(List.of(IdentityVenue.MAKER_ACCOUNT, 40)));
+                .containsExactly(new SharedFacts.Group(List.of(IdentityVenue.MAKER_ACCOUNT, 14)));
     }
 
     @Test

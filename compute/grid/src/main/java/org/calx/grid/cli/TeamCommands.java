@@ -16,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 /** The commands that share things with colleagues, and decide on what they have left behind. */
 public record TeamCommands(Rpc rpc, Terminal terminal) {
     private static final String SET_SHARING = "private/grid.set_sharing";
+    private static final String OPEN_ORDERS = "open_orders";
     private static final String BANK_ACCOUNT = "bank_account";
 
     /** The same connection, on which everything that is rented, run or started is shared at once. */
@@ -82,12 +83,14 @@ public record TeamCommands(Rpc rpc, Terminal terminal) {
     public void decide(String kind, Optional<String> id, boolean keep) {
         if (!keep) {
             terminal.confirm(
-                    "This cancels jobs, releases leases for their fee, and deletes instances with their disks.",
+                    OPEN_ORDERS.equals(kind)
+                            ? "This cancels all of the account's open orders and withdrawal requests."
+                            : "This cancels jobs, releases leases for their fee, and deletes instances with their disks.",
                     "End?");
         }
         Map<String, Object> decision = new HashMap<>(Map.of("kind", kind, "keep", keep));
         id.ifPresent(one -> decision.put("id", one));
-        String service = BANK_ACCOUNT.equals(kind) ? "identity" : "grid";
+        String service = BANK_ACCOUNT.equals(kind) || OPEN_ORDERS.equals(kind) ? "identity" : "grid";
         JsonNode result = rpc.call("private/" + service + ".decide_orphans", decision, JsonNode.class);
         terminal.result(result, () -> result.path("count") + (keep ? " kept" : " ended"));
     }

@@ -1,7 +1,6 @@
 package org.calx.gateway.internal.binary;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -17,9 +16,6 @@ import org.calx.model.ApiKey;
 import org.calx.model.KeyKind;
 import org.calx.model.KeyTerms;
 import org.calx.model.PublicKey;
-import org.calx.sdk.BinaryEndpoint;
-import org.calx.sdk.BinaryLogon;
-import org.calx.sdk.Credentials;
 import org.calx.sdk.binary.AmendOrder;
 import org.calx.sdk.binary.CancelOrder;
 import org.calx.sdk.binary.FrameBuffer;
@@ -198,7 +194,7 @@ class BadClientsTest {
     }
 
     @Test
-    void aSessionThatFollowsARecoveryEntersNoOrders() {
+    void aSessionThatFollowsARecoveryEntersNoOrders() throws IOException {
         String keyId = KeyTerms.RECOVERED_SESSION_PREFIX + "1";
         try (BinaryVenue venue = new BinaryVenue()) {
             venue.done(venue.operator.createApiKey(
@@ -212,10 +208,20 @@ class BadClientsTest {
                     ""));
             long last = venue.lastEventSequence();
             Poll.until("the gateway knows it", () -> venue.first.client.lastEventSequence() >= last);
-            BinaryLogon logon = BinaryLogon.of(Credentials.secret(keyId, SmallVenue.SECRET), 1)
-                    .withHeartbeat(60);
-            assertThatThrownBy(new Trader(BinaryEndpoint.of(venue.first.address()), logon)::awaitLogon)
-                    .hasMessageContaining("follows a recovery");
+            Wire wire = connect(venue);
+            try {
+                new Logon()
+                        .append(wire.out())
+                        .session(2)
+                        .heartbeatSeconds(20)
+                        .keyId(keyId)
+                        .proof(SmallVenue.SECRET);
+                wire.flush();
+                int frame = next(wire, Logout.TEMPLATE_ID);
+                assertThat(new Logout().wrap(wire.in(), frame).text()).contains("follows a recovery");
+            } finally {
+                wire.close();
+            }
         }
     }
 }

@@ -345,6 +345,16 @@ public final class IdentityApi {
         return Request.of("private/identity.set_colleague_budget", String.class).with("user_id", userId);
     }
 
+    /** Removes the caller from this account, as {@code remove_colleague} does. */
+    public static Request<String> leaveTeam() {
+        return Request.of("private/identity.leave_team", String.class);
+    }
+
+    /** Lists to the account's people those who have left it in the last 30 days; an API key sees none. */
+    public static Request<List<Leaver>> getLeavers() {
+        return Request.of("private/identity.get_leavers", new TypeReference<List<Leaver>>() {});
+    }
+
     /** Stores a name and returns the id under which to open its account. */
     public static Request<String> storeName(String name) {
         return Request.of("private/identity.store_name", String.class).with("name", name);

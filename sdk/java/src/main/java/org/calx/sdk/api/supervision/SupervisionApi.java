@@ -164,7 +164,7 @@ public final class SupervisionApi {
                 .with("order_id", orderId);
     }
 
-    /** Submits or replaces the account's application. */
+    /** Submits or replaces the account's application. Optional: address. */
     public static Request<Customer> submitApplication(Application application) {
         return Request.of("private/supervision.submit_application", Customer.class)
                 .with("application", application);
