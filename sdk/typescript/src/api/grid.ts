@@ -218,6 +218,7 @@ export type Methods = {
   /** Releases a lease, for the usual fee, once it has been idle for some time. */ 'private/grid.set_autostop': { params: { lease_id: number; idle_minutes?: number }; result: LeaseView };
   /** Repeats the benchmark as a job on a lease. */ 'private/grid.check_lease': { params: { request_id: string; lease_id: number }; result: JobView };
   /** Queues the same check on any account's lease. */ 'private/grid.audit_lease': { params: { request_id: string; lease_id: number }; result: JobView };
+  /** Waives the dispute window of a lease that has ended, which is then paid as soon as it is reported. */ 'private/grid.accept_usage': { params: { lease_id: number }; result: LeaseView };
   /** Disputes the fee for releasing a lease, alone or with its disputed usage. */ 'private/grid.dispute_fee': { params: { lease_id: number; reason: string }; result: LeaseView };
   /** Contests a buyer's dispute, which an operator must then decide. */ 'private/grid.contest': { params: { lease_id: number; reason: string }; result: LeaseView };
   /** Gives the use of a lease to another account. */ 'private/grid.transfer_lease': { params: { request_id: string; lease_id: number; to_account: number; reference: string }; result: string };

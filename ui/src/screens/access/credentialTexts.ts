@@ -77,7 +77,7 @@ const TEXTS = {
     toCard: 'Card credit',
     lease: (id: string) => `Lease ${id}`,
     cardCredit: (amount: string) => `Card credit of ${amount} to refund`,
-    leasesWait: 'A lease that has ended stays here until it is paid, after its dispute window.',
+    leasesWait: 'A lease that has ended is paid after its dispute window. To close sooner, open it and pay now.',
     closed: 'The account is closed.',
     kinds: {
       cash: 'Cash to withdraw or pay in',
@@ -164,7 +164,7 @@ const TEXTS = {
     toCard: '银行卡余额',
     lease: (id: string) => `租约 ${id}`,
     cardCredit: (amount: string) => `待退款的银行卡余额 ${amount}`,
-    leasesWait: '已结束的租约在争议期满并结清之前，仍会列在此处。',
+    leasesWait: '已结束的租约在争议期满后结清。如需提前注销，请打开该租约并立即结清。',
     closed: '账户已注销。',
     kinds: {
       cash: '待提取或补缴的现金',

@@ -133,6 +133,9 @@ function Actions({ lease, nowS, currency }: { lease: Lease; nowS: number; curren
             }
           />
         )}
+      {lease.state === 'ended' && !lease.disputed && (
+        <Ask label={l.acceptUsage} description={l.askAcceptUsage} onSubmit={() => call('accept_usage', id)} />
+      )}
       {hasMachines(lease) && (
         <>
           <Share kind="lease" id={lease.lease_id} />

@@ -227,6 +227,7 @@ def delete_volume(*, name: str) -> Request[str]: "Deletes a volume that no job h
 def agent_move_volume(*, secret: str, job_id: int, attempt: int, volume: str, archive: str | None = None) -> Request[Ticket]: "Returns a ticket for one of a job's volumes, and takes its new contents."; return Request("public/grid.agent_move_volume", locals())
 def set_autostop(*, lease_id: int, idle_minutes: int | None = None) -> Request[LeaseView]: "Releases a lease, for the usual fee, once it has been idle for some time."; return Request("private/grid.set_autostop", locals())
 def check_lease(*, request_id: str, lease_id: int) -> Request[JobView]: "Repeats the benchmark as a job on a lease."; return Request("private/grid.check_lease", locals())
+def accept_usage(*, lease_id: int) -> Request[LeaseView]: "Waives the dispute window of a lease that has ended, which is then paid as soon as it is reported."; return Request("private/grid.accept_usage", locals())
 def dispute_fee(*, lease_id: int, reason: str) -> Request[LeaseView]: "Disputes the fee for releasing a lease, alone or with its disputed usage."; return Request("private/grid.dispute_fee", locals())
 def contest(*, lease_id: int, reason: str) -> Request[LeaseView]: "Contests a buyer's dispute, which an operator must then decide."; return Request("private/grid.contest", locals())
 def transfer_lease(*, request_id: str, lease_id: int, to_account: int, reference: str) -> Request[str]: "Gives the use of a lease to another account."; return Request("private/grid.transfer_lease", locals())

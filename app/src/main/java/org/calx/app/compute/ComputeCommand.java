@@ -50,6 +50,7 @@ import picocli.CommandLine.Spec;
             BuyerCommands.ReplaceCommand.class,
             BuyerCommands.ResellCommand.class,
             BuyerCommands.DisputeCommand.class,
+            AcceptCommand.class,
             BuyerCommands.BudgetCommand.class,
             BuyerCommands.BillCommand.class,
             CardCommand.class,

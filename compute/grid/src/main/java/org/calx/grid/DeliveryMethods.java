@@ -18,6 +18,7 @@ import static org.calx.service.method.Access.RENT;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Tasks.Autostop;
 import org.calx.grid.api.Tasks.CheckLease;
 import org.calx.grid.api.Tasks.Claim;
@@ -108,6 +109,19 @@ record DeliveryMethods(GridService service, ServiceMethods<Grid> methods) {
     }
 
     private void disputes() {
+        methods.stored(
+                command(
+                                "accept_usage",
+                                RENT,
+                                "Waives the dispute window of a lease that has ended, which is then paid as soon as it is reported.",
+                                new LeaseId(17),
+                                LEASE)
+                        .errors(NOT_FOUND, WRONG_STATE),
+                (caller, request) -> {
+                    Lease lease = service.grid.leases.owned(caller.accountId(), request.leaseId());
+                    service.disputes.acceptUsage(lease);
+                    return service.view(lease);
+                });
         methods.stored(
                 command(
                                 "dispute_fee",

@@ -198,6 +198,7 @@ public final class GridProvider implements ServiceProvider {
                         "release",
                         "dispute",
                         "dispute_fee",
+                        "accept_usage",
                         "contest",
                         "set_autostop",
                         "stop_instance",

@@ -85,6 +85,36 @@ class ValueForMoneyTest extends MarketTestBase {
     }
 
     @Test
+    void acceptedUsageIsPaidWithoutItsDisputeWindow() {
+        LeaseId lease = new LeaseId(1);
+        market.pass(HOUR);
+        assertThatThrownBy(() -> market.act(ALICE, "accept_usage", lease)).hasMessageContaining("has not ended");
+        market.act(ALICE, "release", lease);
+        market.pass(10);
+        assertThatThrownBy(() -> market.act(SELLER, "accept_usage", lease)).hasMessageContaining("not_found");
+        assertThat(market.held(ALICE)).isEqualByComparingTo("28.80");
+
+        market.act(ALICE, "accept_usage", lease);
+        market.restart();
+        market.pass(10);
+
+        assertThat(market.act(ALICE, "accept_usage", lease).state()).isEqualTo(LeaseState.SETTLED);
+        assertThat(market.gain(SELLER)).as("an hour, and a fifth of four").isEqualByComparingTo("51.84");
+        assertThat(market.held(ALICE)).isZero();
+    }
+
+    @Test
+    void disputedUsageCannotBeAccepted() {
+        long startS = market.nowS;
+        market.pass(HOUR);
+        market.act(ALICE, "release", new LeaseId(1));
+        market.act(ALICE, "dispute", new Dispute(1, startS, startS + HOUR, "slow"));
+
+        assertThatThrownBy(() -> market.act(ALICE, "accept_usage", new LeaseId(1)))
+                .hasMessageContaining("open dispute");
+    }
+
+    @Test
     void aLeaseIsIdleFromTheEndOfItsLastJob() {
         market.act(ALICE, "set_autostop", new Autostop(1, Optional.of(30)));
         JobView job = market.call(ALICE, "check_lease", new CheckLease("a", 1), JobView.class);

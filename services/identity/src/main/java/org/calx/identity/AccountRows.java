@@ -12,6 +12,14 @@ import org.calx.service.store.Transaction;
 
 /** Shares out the exchange's table of accounts, whose rows are never freed. Each method runs on the service's thread. */
 record AccountRows(Context context) {
+    /** An estimate for a link with its mail and quotas, and for a user with their name and credentials. */
+    private static final int SIGN_UP_STEP_BYTES = 4 << 10;
+
+    /** @throws ApiException if sign-ups have used their share of the disk */
+    void chargeSignUpStep() {
+        context.runtime.shares().chargeSignUp(SIGN_UP_STEP_BYTES);
+    }
+
     /** @throws ApiException if only the operator's rows are left */
     void requireRoomForSignUp() {
         if (isFullForSignUps()) {

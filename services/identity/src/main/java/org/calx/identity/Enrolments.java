@@ -197,6 +197,7 @@ final class Enrolments {
             return new Openings.Opening(customers.named(opened.get()).orElseThrow().accountId, opened.get());
         }
         String name = request.name().orElseThrow(() -> ApiException.invalid("name", "is needed for a new account"));
+        openings.rows().chargeSignUpStep();
         return new Openings.Opening(
                 openings.rows().freeNumber(transaction),
                 customers.storeUnchecked(transaction, Context.cleanName("name", name)));

@@ -179,11 +179,16 @@ final class SignUps {
                 "from " + Confirmations.network(caller.address()),
                 rules.maxPerClient(),
                 Confirmations.HOUR,
-                "from your network");
-        Quota ofVenue = new Quota("sign-ups", rules.maxPerDay(), Confirmations.DAY, "at this venue");
+                "from your network (sign-up.max-per-client = " + rules.maxPerClient() + ")");
+        Quota ofVenue = new Quota(
+                "sign-ups",
+                rules.maxPerDay(),
+                Confirmations.DAY,
+                "at this venue (sign-up.max-per-day = " + rules.maxPerDay() + ")");
         return context.transactAndWait(transaction -> {
             rows.requireRoomForSignUp();
             confirmations.count(transaction, email, ofClient, ofVenue);
+            rows.chargeSignUpStep();
             confirmations.begin(
                     transaction, email, request.language(), Optional.empty(), List.of(Role.ADMIN), Optional.empty());
             return "ok";

@@ -70,7 +70,7 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
     private final List<AutoCloseable> open = new ArrayList<>();
     private final ExchangeClient gatewayClient = new SequencedClient(GATEWAY, 1, logged(), exchange.feed(0));
     private final GatewayServer gateway;
-    private final ServiceRuntime runtime;
+    final ServiceRuntime runtime;
     private final IdentityService service;
     private final Thread thread;
     private volatile boolean stopping;

@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.model.AccountStatus;
 import org.calx.service.account.Contact;
+import org.calx.support.internal.limits.Limits;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.service.MailServer;
@@ -124,6 +126,51 @@ class SignUpTest {
         assertThat(error(stranger.call(CONFIRM, json("'token':'%s','terms_version':'1'", expired))))
                 .isEqualTo("invitation_invalid");
         assertThat(finish(link("slow@lab.example"), "").accountId).isEqualTo(account);
+    }
+
+    @Test
+    void aSignUpLeavesTheLogsReserveAlone(@TempDir Path folder) {
+        String token = link("early@disk.example");
+        venue.runtime.shares().configure(Limits.OFF, folder);
+        venue.runtime.shares().useDisk(_ -> Limits.OFF.logReserveBytes());
+        try {
+            assertThat(List.of(
+                            stranger.call(SIGN_UP, json("'email':'late@disk.example'")),
+                            stranger.call(CONFIRM, json("'token':'%s','name':'Early','terms_version':'1'", token))))
+                    .allSatisfy(answer -> assertThat(answer.toString()).contains("limit_reached", "log-reserve"));
+        } finally {
+            venue.runtime.shares().useDisk(_ -> Long.MAX_VALUE / 2);
+        }
+        finish(token, ",'name':'Early'");
+    }
+
+    @Test
+    void abandonedSignUpsLeaveNoRows() {
+        passUntilPruned();
+        List<Long> before = signUpRows();
+        link("unverified@gone.example");
+        stranger.result(CONFIRM, json("'token':'%s','name':'Gone','terms_version':'1'", link("half@gone.example")));
+        assertThat(signUpRows())
+                .zipSatisfy(before, (now, then) -> assertThat(now).isGreaterThan(then));
+
+        passUntilPruned();
+
+        assertThat(signUpRows()).isEqualTo(before);
+    }
+
+    private static void passUntilPruned() {
+        venue.nowMs.addAndGet(Duration.ofDays(8).toMillis());
+        Poll.until("sign-ups have expired", () -> rows("opening") + rows("mail_quota") == 0);
+    }
+
+    private static List<Long> signUpRows() {
+        return Stream.of("confirmation", "mail_quota", "opening", "person", "person_language", "customer", "consent")
+                .map(SignUpTest::rows)
+                .toList();
+    }
+
+    private static long rows(String table) {
+        return venue.ask(_ -> venue.runtime.transact(sql -> sql.number("SELECT COUNT(*) FROM " + table)));
     }
 
     @Test

@@ -41,6 +41,18 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
         lease.isContested = false;
     }
 
+    /** Waives the dispute window of a lease that has ended. Its provider can then bill no more than the lease's own time. */
+    public void acceptUsage(Lease lease) {
+        if (!lease.isOver() || lease.dispute != null) {
+            throw GridErrors.WRONG_STATE.because(
+                    "lease " + lease.id + (lease.isOver() ? " has an open dispute" : " has not ended"));
+        }
+        if (lease.isOpen() && !lease.isUsageAccepted) {
+            grid.note(lease, "the buyer has accepted the usage");
+            lease.isUsageAccepted = true;
+        }
+    }
+
     /** Whether all that a dispute claims would come from this account. */
     public static boolean isAgainst(Lease lease, int accountId) {
         boolean isFeeAlone = lease.dispute != null && lease.dispute.fromS() == lease.dispute.toS();

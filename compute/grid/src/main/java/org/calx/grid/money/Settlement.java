@@ -59,7 +59,7 @@ public final class Settlement {
                 lease.payableAtS = nowS + grid.settings.disputeWindowS();
             }
         }
-        if (lease.payableS > lease.settledS && nowS >= lease.payableAtS) {
+        if (lease.payableS > lease.settledS && (lease.isUsageAccepted || nowS >= lease.payableAtS)) {
             long fromS = lease.settledS;
             // One charge for each cluster, so that bills and the index name the provider of the time.
             grid.changed(lease).settledS = Math.min(lease.payableS, lease.movedAfterS(fromS));

@@ -75,6 +75,9 @@ public final class Lease extends Document {
 
     public long payableAtS;
 
+    /** Whether the buyer has waived the dispute window, so that complete time is paid at once. */
+    public boolean isUsageAccepted;
+
     /** Totals so far, by payment flow. */
     public Map<String, Long> paidMicros = new TreeMap<>();
 

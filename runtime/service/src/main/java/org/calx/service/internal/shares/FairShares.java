@@ -78,6 +78,19 @@ public final class FairShares {
     }
 
     /**
+     * Counts what a sign-up adds to the store before it has an account.
+     *
+     * @throws org.calx.service.method.ApiException naming the limit, if it does not fit
+     */
+    public void chargeSignUp(long bytes) {
+        try {
+            writes.chargeSignUp(bytes);
+        } catch (LimitReachedException e) {
+            throw ServiceErrors.LIMIT_REACHED.because(e.getMessage());
+        }
+    }
+
+    /**
      * Runs a call within its caller's limits, on the caller's thread.
      *
      * @param mayUseReserve whether a short call is taken on a full disk, because it ends or protects something

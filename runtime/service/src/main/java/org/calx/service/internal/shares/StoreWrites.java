@@ -28,6 +28,9 @@ final class StoreWrites {
     private final LongSupplier nanoTime;
     private Day day;
 
+    /** What sign-ups have added today. */
+    private long signUpBytes;
+
     /** The counts of one day. Those of an account are by level, so that a deposit or a withdrawal moves nothing between levels. */
     private record Day(long startNs, Map<Integer, long[]> byAccount, long[] byLevel, Map<Integer, Long> grace) {
         Day(long startNs) {
@@ -84,9 +87,32 @@ final class StoreWrites {
         add(today, accountId, pool, bytes);
     }
 
+    /**
+     * Counts a write of a sign-up. Sign-ups have a part as large as that of unfunded accounts, which those cannot use up.
+     *
+     * @throws org.calx.support.internal.limits.LimitReachedException if it does not fit
+     */
+    synchronized void chargeSignUp(long bytes) {
+        today();
+        Limits limits = levels.limits();
+        long room = roomBytes.getAsLong();
+        if (bytes > room) {
+            throw limits.diskFull();
+        }
+        if (limits.areOn()
+                && signUpBytes + bytes
+                        > (room + signUpBytes) / 100 * limits.of(TrustLevel.UNFUNDED, Limit.WRITES_PERCENT)) {
+            throw limits.signUpsFull();
+        }
+        signUpBytes += bytes;
+    }
+
     private Day today() {
         long nowNs = nanoTime.getAsLong();
-        day = nowNs - day.startNs < DAY_NS ? day : new Day(nowNs);
+        if (nowNs - day.startNs >= DAY_NS) {
+            day = new Day(nowNs);
+            signUpBytes = 0;
+        }
         return day;
     }
 

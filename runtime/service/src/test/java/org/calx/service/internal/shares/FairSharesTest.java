@@ -103,6 +103,24 @@ class FairSharesTest {
     }
 
     @Test
+    void signUpsHaveADailyPartOfTheirOwn() {
+        StoreWrites writes = new StoreWrites(levels, () -> roomBytes, () -> nowNs);
+        untilRejected(() -> writes.charge(1, 16 << 10, true));
+        long beforeBytes = roomBytes;
+
+        String reason = untilRejected(() -> {
+            writes.chargeSignUp(16 << 10);
+            roomBytes -= 16 << 10;
+        });
+
+        assertThat(reason).contains("sign-ups", "limits.unfunded.writes-percent = 1");
+        assertThat(beforeBytes - roomBytes).isBetween(beforeBytes / 100 - (16 << 10), beforeBytes / 100);
+        writes.charge(2, 64 << 10, true);
+        nowNs += TimeUnit.DAYS.toNanos(1);
+        writes.chargeSignUp(16 << 10);
+    }
+
+    @Test
     void aCrowdWritesOnlyItsPartAndKeepsNeitherPayersNorNewcomersOut() {
         StoreWrites writes = new StoreWrites(levels, () -> roomBytes, () -> nowNs);
         for (int account = 1; account <= CROWD; account++) {

@@ -114,6 +114,11 @@ public final class Limits {
         return new LimitReachedException(reason + " (" + describe(level, limit) + ")" + advice);
     }
 
+    /** Whether the text of a rejection names one of these limits. */
+    public static boolean isNamedIn(String rejection) {
+        return rejection.contains("(" + SECTION + ".");
+    }
+
     /** The free space that no customer's write may use. */
     public long logReserveBytes() {
         return logReserveBytes;
@@ -123,6 +128,12 @@ public final class Limits {
     public LimitReachedException diskFull() {
         return new LimitReachedException("the venue's disk is full (" + SECTION + ".log-reserve = "
                 + Limit.STORAGE.format(logReserveBytes) + ")");
+    }
+
+    /** The rejection of a sign-up that would exceed the sign-ups' part of the disk. */
+    public LimitReachedException signUpsFull() {
+        return new LimitReachedException("sign-ups have stored their share for today ("
+                + describe(TrustLevel.UNFUNDED, Limit.WRITES_PERCENT) + ")");
     }
 
     long payingFromMicros() {
