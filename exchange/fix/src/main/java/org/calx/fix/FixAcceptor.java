@@ -143,6 +143,7 @@ public final class FixAcceptor implements GatewayExtension {
     public void attach(RpcContext gateway, Dispatcher dispatcher, BooleanSupplier isReady) {
         context = gateway;
         isGatewayReady = isReady;
+        sessions.limitUnfunded(dispatcher::isUnfunded);
         application = new FixApplication(journal, sessions, gateway.mirror(), gateway.client());
         gateway.client().addReader((sequence, timestampNs, lastOfCommand, event) -> {
             isBetweenCommands = lastOfCommand;

@@ -34,7 +34,9 @@ public final class FixSession {
         this.name = name;
         this.sessions = sessions;
         store = new SessionStore(
-                generation -> sessions.folder().resolve(id + "-" + generation), () -> sessions.changed(this));
+                generation -> sessions.folder().resolve(id + "-" + generation),
+                () -> sessions.changed(this),
+                () -> sessions.isUnfunded(name.accountId()));
     }
 
     /** Its number in the acceptor's store, from 1; never reused. */

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.calx.fix.message.Frames;
 import org.calx.fix.message.Tag;
@@ -19,6 +20,10 @@ final class SessionStore implements MessageStore {
     /** Session messages and market data, which are gap-filled instead of resent. */
     private static final Set<String> NOT_RESENT = Set.of("0", "1", "2", "4", "5", "A", "W", "X", "f", "y", "R");
 
+    /** The ExecTypes of a rejection and of an answer to a query. */
+    private static final Set<String> WITHOUT_EFFECT = Set.of("8", "I");
+
+    private final BooleanSupplier isUnfunded;
     private final IntFunction<Path> folders;
     private final Runnable onChange;
     private final List<MessageLog> obsolete = new ArrayList<>();
@@ -31,7 +36,8 @@ final class SessionStore implements MessageStore {
     private int nextTarget = 1;
 
     /** @param folders the folder of each generation's messages */
-    SessionStore(IntFunction<Path> folders, Runnable onChange) {
+    SessionStore(IntFunction<Path> folders, Runnable onChange, BooleanSupplier isUnfunded) {
+        this.isUnfunded = isUnfunded;
         this.folders = folders;
         this.onChange = onChange;
         log = new MessageLog(folders.apply(generation));
@@ -63,10 +69,17 @@ final class SessionStore implements MessageStore {
 
     @Override
     public boolean set(int sequence, String message) {
-        if (!NOT_RESENT.contains(Frames.value(message, Tag.MSG_TYPE))) {
+        if (!NOT_RESENT.contains(Frames.value(message, Tag.MSG_TYPE))
+                && (hasEffect(message) || !isUnfunded.getAsBoolean())) {
             log.append(sequence, message);
         }
         return true;
+    }
+
+    /** Whether it reports a change of an order or a trade. Other messages cost no money, so free accounts could fill the disk with them. */
+    private static boolean hasEffect(String message) {
+        String execType = Frames.value(message, Tag.EXEC_TYPE);
+        return !execType.isEmpty() && !WITHOUT_EFFECT.contains(execType);
     }
 
     /** Gives the engine nothing, so that it answers with one gap fill, which becomes a {@link Resend}. */

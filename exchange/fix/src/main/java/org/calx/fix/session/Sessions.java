@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,7 @@ public final class Sessions {
     private final List<Runnable> afterCommit = new ArrayList<>();
     private SessionListener listener;
     private Predicate<FixSession> isInUse;
+    private IntPredicate isUnfunded = _ -> false;
     private long lastId;
 
     /** Restores the sessions of a journal. @param folder where their messages are @param compId the venue's */
@@ -80,6 +82,15 @@ public final class Sessions {
     public void listen(SessionListener newListener, Predicate<FixSession> isInUse) {
         listener = newListener;
         this.isInUse = isInUse;
+    }
+
+    /** From now on keeps only reports on orders and trades for the accounts that pass this test. */
+    public void limitUnfunded(IntPredicate test) {
+        isUnfunded = test;
+    }
+
+    boolean isUnfunded(int accountId) {
+        return isUnfunded.test(accountId);
     }
 
     public boolean isEmpty() {

@@ -6,6 +6,7 @@ import org.calx.gateway.channel.Subscriber;
 import org.calx.support.internal.limits.Limit;
 import org.calx.support.internal.limits.LimitReachedException;
 import org.calx.support.internal.limits.Slots;
+import org.calx.support.internal.limits.TrustLevel;
 import org.calx.support.internal.limits.TrustLevels;
 
 /** Counts signed-in connections by account and trust level, for each protocol apart. More keys give an account no more. Thread-safe. */
@@ -19,6 +20,10 @@ final class AccountConnections {
     /** Until this is called, nothing is counted. */
     synchronized void limitBy(TrustLevels newLevels) {
         levels = newLevels;
+    }
+
+    synchronized boolean isUnfunded(int accountId) {
+        return levels != null && levels.of(accountId) == TrustLevel.UNFUNDED;
     }
 
     /**

@@ -72,6 +72,11 @@ public final class Dispatcher {
         methods.connections.limitBy(levels);
     }
 
+    /** False at a venue without trust levels. */
+    public boolean isUnfunded(int accountId) {
+        return methods.connections.isUnfunded(accountId);
+    }
+
     /** All methods over a context, and those for a demonstration's clock and market maker. */
     public static MethodRegistry methods(RpcContext context, VenueNotes notes) {
         MethodRegistry methods = methods(context);
