@@ -87,6 +87,18 @@ class FairSharesTest {
     }
 
     @Test
+    void aCrowdLeavesANewcomerTheirFirstConnections() {
+        Slots slots = new Slots(levels, Limit.CONNECTIONS, 2_048);
+        for (int account = 1; account <= CROWD; account++) {
+            int each = account;
+            untilRejected(() -> slots.take(each));
+        }
+        slots.take(99);
+        slots.take(99);
+        assertThatThrownBy(() -> slots.take(99)).hasMessageContaining("slots-percent = 20");
+    }
+
+    @Test
     void aCrowdHoldsOnlyItsLevelsSlotsAndGetsThemBack() {
         Slots slots = new Slots(levels, Limit.CALLS, 100);
         List<Slots.Slot> held = new ArrayList<>();

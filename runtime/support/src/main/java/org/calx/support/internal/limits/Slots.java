@@ -9,6 +9,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * {@link Limit#SLOTS_PERCENT}. Within a level an account holds at most as many as remain free, so a newcomer finds one. Thread-safe.
  */
 public final class Slots {
+    /** One in this many of the unfunded accounts' slots is kept for each account's first ones, so that a newcomer can pay in. */
+    private static final int KEPT_ONE_IN = 4;
+
+    private static final int FIRST_SLOTS = 2;
+
     private final TrustLevels levels;
     private final Limit limit;
     private final int capacity;
@@ -56,7 +61,8 @@ public final class Slots {
             throw limits.reached(level, limit, "the account has too many " + limit.key() + " at once");
         }
         long share = Math.max(1, capacity * limits.of(level, Limit.SLOTS_PERCENT) / 100);
-        if (own >= share - heldByLevel[level.ordinal()]) {
+        long kept = level == TrustLevel.UNFUNDED && own >= FIRST_SLOTS ? share / KEPT_ONE_IN : 0;
+        if (own >= share - kept - heldByLevel[level.ordinal()]) {
             throw limits.reached(
                     level, Limit.SLOTS_PERCENT, level.key() + " accounts have their share of " + limit.key());
         }
