@@ -13,7 +13,7 @@ from collections.abc import Callable, Sequence
 from decimal import Decimal
 from typing import Any
 
-from calx import arrays, colleagues, instance_commands, login, providers, serving
+from calx import arrays, colleagues, disputes, instance_commands, login, providers, serving
 from calx.api import grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
@@ -117,6 +117,7 @@ def _parser() -> argparse.ArgumentParser:
     providers.add_options(add("providers", "list providers and their record as JSON, and name or exclude some"))
     add("list", "list your latest leases and jobs, or show one lease, as JSON")("lease", type=int, nargs="?")
     add("release", "end a lease and its jobs", "lease")
+    disputes.add_options(add("dispute", "dispute usage that is not yet paid, or the fee of a release", "lease"))
     add("autostop", "release a lease, or stop an instance, after so many idle minutes; 0 keeps it", "lease", "minutes")
     add("check", "repeat the benchmark on a lease", "lease")
     add("volumes", "list your volumes, as JSON")("--delete", help="delete this volume first")
@@ -186,6 +187,8 @@ def _result(client: Client, options: argparse.Namespace) -> object:
             return {"prices": client.send(grid.get_prices())}
         case "providers":
             return providers.run(client, options)
+        case "dispute":
+            return disputes.run(client, options)
         case "rent":
             demand: dict[str, Any] = {name: vars(options)[name] for name in ("model", "gpus", "tier")}
             demand["hours"] = Decimal(str(options.hours))

@@ -51,7 +51,7 @@ def add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     start("--port", type=int, action="append", dest="ports", help="a port that gets a URL")
     start("--env", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
     start("--autostop", type=int, dest="idle_minutes", help="stop it after so many minutes without a connection")
-    start("--wait", action="store_true", help="if its node is taken or offline, start as soon as it is free")
+    start("--wait", action="store_true", help="if the machines are taken or offline, start as soon as they are free")
     start("--files-only", action="store_true", help="start it for an hour without GPUs, to get at its files")
     start("--detach", action="store_true", help="return before it runs")
     stop = add("stop", "end the bill for an instance's machines, without a fee, and keep its disk")

@@ -42,7 +42,7 @@ class Instances:
         """
         quote = self._client.send(grid.get_instance_quote(name=name, **spec))
         if "obstacle" in quote and not wait:
-            files = "" if spec.get("files_only") else ", or --files-only to get at its files without the machines"
+            files = "" if spec.get("files_only") else "; --files-only gets at the files of one that has run"
             raise CalxError(
                 f"{name} cannot start now: {quote['obstacle']}. Pass --wait to start it as soon as it can{files}"
             )

@@ -3,6 +3,7 @@
 import os
 import re
 import signal
+import subprocess
 import sys
 import threading
 from collections.abc import Sequence
@@ -32,8 +33,10 @@ class Ssh:
         self.host = f"calx-{lease_id}" if job_id is None else f"calx-{lease_id}-{job_id}"
 
     def config(self) -> str:
-        """A section for `~/.ssh/config`."""
-        return "\n  ".join([f"Host {self.host}", *self._options()])
+        """A section for `~/.ssh/config`. An instance is also known by its bare name, unless that is a host already."""
+        name = self._lease_id
+        alias = f" {name}" if isinstance(name, str) and self._job_id is None and not _is_configured(name) else ""
+        return "\n  ".join([f"Host {self.host}{alias}", *self._options()])
 
     def command(self, arguments: Sequence[str] = ()) -> list[str]:
         """That of `ssh`, whose arguments are its options and then a remote command."""
@@ -104,6 +107,15 @@ class Ssh:
             link().exchange("end", b"")
         if answer[1]:
             raise CalxError(answer[1].decode(errors="replace"))
+
+
+def _is_configured(host: str) -> bool:
+    """Asks OpenSSH, which knows the user's includes and patterns, whether a section other than `Host *` applies."""
+    try:
+        log = subprocess.run(["ssh", "-vG", "--", host], capture_output=True, check=False).stderr
+    except OSError:
+        return False
+    return any(re.search(rb": Applying options for (?!\*$)", line) for line in log.splitlines())
 
 
 def _print(block: bytes) -> None:

@@ -88,11 +88,12 @@ export function NewInstance({ taken, currency }: { taken: string[]; currency: st
           { ...field('days', i.keepDays), inputMode: 'numeric' },
           { ...field('budget', i.budget), hint: i.budgetHint, required: false, wide: true },
         ]}
-        submit={i.startNamed(required.name)}
+        submit={quote?.obstacle ? i.wait : i.startNamed(required.name)}
         disabled={!quote || !mayRent}
         onSubmit={async () => spec && quote && start(spec, quote)}
         onDone={() => setTyped((old) => ({ ...old, name: undefined }))}
       >
+        {quote?.obstacle && <output lang="en">{quote.obstacle}</output>}
         {quote ? (
           <InstanceTerms quote={quote} currency={currency} />
         ) : (

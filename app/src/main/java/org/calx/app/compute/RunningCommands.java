@@ -2,6 +2,7 @@ package org.calx.app.compute;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -228,8 +229,22 @@ final class RunningCommands {
             SshCommands ssh = ssh(
                     StartCommands.isName(target()) ? instances().get(target()).diskLeaseId() : leaseOf(target()));
             String host = "calx-" + target() + job().map(id -> "-" + id).orElse("");
-            String config = ssh.config().replaceFirst(ssh.host(), host);
+            boolean isAlias = StartCommands.isName(target()) && job().isEmpty() && !isConfigured(target());
+            String config = ssh.config().replaceFirst(ssh.host(), isAlias ? host + " " + target() : host);
             terminal().result(Map.of("host", host, "config", config), () -> config);
+        }
+
+        /** Asks OpenSSH, which knows the user's includes and patterns, whether a section other than {@code Host *} applies. */
+        private static boolean isConfigured(String host) {
+            try {
+                Process ssh = new ProcessBuilder("ssh", "-vG", "--", host)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+                String log = new String(ssh.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+                return log.lines().anyMatch(line -> line.matches(".*: Applying options for (?!\\*$).*"));
+            } catch (IOException noOpenSsh) {
+                return false;
+            }
         }
     }
 

@@ -95,9 +95,7 @@ final class StartCommands {
                 description = "Stop it after this long without a connection; 0 for never.")
         private Integer idleMinutes;
 
-        @Option(
-                names = "--wait",
-                description = "If the node that has its disk is taken or offline, start as soon as it is free.")
+        @Option(names = "--wait", description = "If the machines are taken or offline, start as soon as they are free.")
         private boolean isWaiting;
 
         @Option(

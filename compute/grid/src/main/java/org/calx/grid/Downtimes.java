@@ -123,7 +123,7 @@ record Downtimes(Grid grid, Settlement settlement) {
         List<Placement> sold = new ArrayList<>(node.bookings);
         for (Instance instance : grid.instances.open()) {
             Lease disk = grid.leases.get(instance.diskLeaseId);
-            if (instance.nodeId != node.id || disk == null || disk.isOver()) {
+            if (instance.nodeId != node.id || !instance.isPlaced() || disk == null || disk.isOver()) {
                 continue;
             }
             if (request.startS() < grid.nowS() + DISK_NOTICE_S

@@ -70,7 +70,7 @@ record Listings(Grid grid) {
         long endS = cluster.calendar.endS(ALL_NODES);
         Map<Long, List<Instance>> keptByNode = grid.instances.open().stream()
                 .filter(each ->
-                        each.isKept() && each.clusterId == cluster.id && grid.leases.get(each.diskLeaseId) != null)
+                        each.isPlaced() && each.clusterId == cluster.id && grid.leases.get(each.diskLeaseId) != null)
                 .collect(Collectors.groupingBy(each -> each.nodeId));
         return new ClusterOffer(
                 cluster.id,

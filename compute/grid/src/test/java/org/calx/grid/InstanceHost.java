@@ -41,16 +41,27 @@ final class InstanceHost {
     Plan plan = new Plan(List.of(), List.of());
 
     private final Market market;
+    private final int clusterId;
     private final String secret;
     private List<Storing.KeptDisk> kept = List.of();
     private long reportedS;
 
     /** Its nodes have eight H100 at 2.00. */
     InstanceHost(Market market, int nodes) {
+        this(market, nodes, "2.00");
+    }
+
+    /** @param earlier the market's other hosts, after which it is numbered */
+    InstanceHost(Market market, int nodes, String price, InstanceHost... earlier) {
+        List<SimulatedCluster> others =
+                Stream.of(earlier).map(host -> host.cluster).toList();
+        market.clusters.addAll(others);
+        clusterId = others.size() + 1;
         this.market = market;
-        cluster = market.cluster(SELLER, nodes, "2.00", 0);
+        cluster = market.cluster(SELLER, nodes, price, 0);
         secret = Digests.hex("cluster-" + market.clusters.size());
         market.clusters.remove(cluster);
+        market.clusters.removeAll(others);
         tick();
     }
 
@@ -101,7 +112,8 @@ final class InstanceHost {
     }
 
     private void heartbeat() {
-        List<NodeHealth> health = Stream.of(market.call(SELLER, "get_nodes", Map.of("cluster_id", 1), NodeView[].class))
+        List<NodeHealth> health = Stream.of(
+                        market.call(SELLER, "get_nodes", Map.of("cluster_id", clusterId), NodeView[].class))
                 .map(NodeView::name)
                 .map(name ->
                         NodeHealth.of(name, failedNodes.contains(name) ? NodeState.FAILED : NodeState.HEALTHY, null))

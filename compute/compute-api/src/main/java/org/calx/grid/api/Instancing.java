@@ -167,7 +167,7 @@ public final class Instancing {
             @Field(value = "The most that a new disk may cost a day.", min = 0, max = 1_000_000_000)
             Optional<BigDecimal> maxDiskPerDay,
 
-            @Field(value = "True to wait if the node that has its disk cannot start it now.", byDefault = "false")
+            @Field(value = "True to wait if it cannot start now.", byDefault = "false")
             boolean isWaiting) {}
 
     /** Names an instance. */

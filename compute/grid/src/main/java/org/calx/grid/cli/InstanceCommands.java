@@ -68,7 +68,7 @@ public final class InstanceCommands {
                     ExitCode.UNAVAILABLE,
                     spec.name() + " cannot start now: " + text(quote.obstacle())
                             + ". Pass --wait to start it as soon as it can"
-                            + (spec.filesOnly() ? "" : ", or --files-only to get at its files without the machines"));
+                            + (spec.filesOnly() ? "" : "; --files-only gets at the files of one that has run"));
         }
         terminal.confirm(describe(spec.name(), quote, client.info().currency()), "Start?");
         InstanceView view;

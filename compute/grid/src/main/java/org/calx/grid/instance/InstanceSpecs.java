@@ -76,6 +76,7 @@ record InstanceSpecs(Grid grid, Matcher matcher) {
         if (spec.filesOnly()) {
             throw ApiException.invalid("files_only", "is for an instance that has a disk");
         }
+        draft.wantedRegion = spec.region().orElse(null);
         draft.units = 1;
         draft.keepDays = DEFAULT_KEEP_DAYS;
         draft.diskGb = spec.diskGb().or(() -> template.map(Template::diskGb)).orElse(DEFAULT_DISK_GB);

@@ -67,7 +67,7 @@ public record InstanceViews(Grid grid) {
 
     private Optional<String> trouble(Instance instance) {
         Node node = grid.nodes.get(instance.nodeId);
-        if (!instance.isKept() || node == null) {
+        if (!instance.isPlaced() || node == null) {
             return Optional.empty();
         }
         if (node.isDown()) {

@@ -15,6 +15,7 @@ import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.protocol.Storing;
+import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -73,6 +74,9 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                     .forget());
         }
         Lease disk = instances.disk(instance).orElse(null);
+        if (!instance.isPlaced()) {
+            return firstStart(instance, disk);
+        }
         if (disk == null || grid.nodes.get(instance.nodeId) == null) {
             return Optional.of(() -> lose(instance, disk != null));
         }
@@ -130,6 +134,32 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         });
     }
 
+    /** @param disk null if its lease is over */
+    private Optional<Runnable> firstStart(Instance instance, Lease disk) {
+        if (disk == null) {
+            Lease over = grid.leases.find(instance.diskLeaseId).orElseThrow();
+            String reason = over.state == LeaseState.REJECTED
+                    ? over.notes.getLast().text()
+                    : "no machines were free until " + Instant.ofEpochSecond(over.endS);
+            return Optional.of(() -> stop(instance, reason));
+        }
+        if (grid.nodes.get(instance.nodeId) == null) {
+            return Optional.of(() -> stop(instance, "the node that it waited for has left the venue"));
+        }
+        return disk.isLive() ? waited(instance) : Optional.empty();
+    }
+
+    /** A node that costs no more than the quoted one, and has internet access if that has. */
+    private Optional<InstanceRentals.Place> firstPlace(Instance instance) {
+        Set<String> needs = InstanceSpecs.needs(instance);
+        if (grid.cluster(instance.clusterId).features.contains(Syncing.NETWORK)) {
+            needs.add(Syncing.NETWORK);
+        }
+        return rentals.findFree(
+                        instance, needs, cluster -> rentals.diskPriceMicros(cluster) <= instance.diskPriceMicros)
+                .filter(place -> place.priceMicros() <= instance.priceMicros);
+    }
+
     private Optional<Runnable> waited(Instance instance) {
         if (!grid.isActive(instance.accountId)) {
             return Optional.of(() -> stop(instance, "the account is restricted"));
@@ -138,6 +168,9 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             return when(
                     !Ownership.ORPHANED.equals(instance.message),
                     () -> grid.changed(instance).message = Ownership.ORPHANED);
+        }
+        if (!instance.isPlaced()) {
+            return firstPlace(instance).map(_ -> () -> launch(instance));
         }
         String obstacle;
         try {
@@ -159,10 +192,13 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
 
     private void launch(Instance instance) {
         // An earlier step of this round may have taken the machines.
-        if (rentals.home(instance, InstanceSpecs.needs(instance)).obstacle().isEmpty()) {
+        Optional<InstanceRentals.Place> place = instance.isPlaced()
+                ? Optional.of(rentals.home(instance, InstanceSpecs.needs(instance)))
+                : firstPlace(instance);
+        if (place.filter(found -> found.obstacle().isEmpty()).isPresent()) {
             grid.actor.set(instance.accountId, instance.userId);
             try {
-                instances.launch(instance);
+                instances.launchAt(instance, place.get());
             } catch (ApiException e) {
                 stop(instance, e.reason());
             }
@@ -203,6 +239,10 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     }
 
     private void stop(Instance instance, String reason) {
+        if (!instance.isPlaced()) {
+            instances.discard(instance, InstanceState.FAILED, reason.strip());
+            return;
+        }
         instances.halt(instance, reason.strip());
         instances.trimDisk(instance);
         notify(instance, "instance_stopped", instances.disk(instance).orElseThrow().endS);
@@ -242,7 +282,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     public Storing.DiskPlan sync(Cluster cluster, List<Long> diskIds) {
         Set<Long> present = new HashSet<>(diskIds);
         List<Instance> kept = grid.instances.open().stream()
-                .filter(instance -> instance.clusterId == cluster.id && instance.isKept())
+                .filter(instance -> instance.clusterId == cluster.id && instance.isPlaced())
                 .toList();
         List<Instance> changed = kept.stream()
                 .filter(instance -> present.contains(instance.diskId) != (instance.hasDisk && !instance.isDiskMissing))

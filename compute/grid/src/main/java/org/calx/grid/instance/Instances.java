@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Instancing.InstanceQuote;
 import org.calx.grid.api.Instancing.InstanceSpec;
@@ -81,13 +80,13 @@ public final class Instances {
     /** What {@link #start} would cost. */
     public InstanceQuote quote(int accountId, InstanceSpec spec) {
         Instance draft = draft(accountId, spec);
-        return quote(draft, place(draft, spec));
+        return quote(draft, place(draft));
     }
 
     private Instance draft(int accountId, InstanceSpec spec) {
         Optional<Instance> known = find(accountId, spec.name());
         known.filter(Instance::isKept).ifPresent(grid.ownership::requireEntry);
-        if (known.filter(old -> !old.isKept()).isPresent()
+        if (known.filter(old -> !old.isPlaced()).isPresent()
                 && spec.image().isEmpty()
                 && spec.template().isEmpty()) {
             throw GridErrors.WRONG_STATE.because(spec.name() + " has no disk: " + known.get().message
@@ -96,15 +95,15 @@ public final class Instances {
         if (known.flatMap(this::machines).isPresent()) {
             throw GridErrors.WRONG_STATE.because(spec.name() + " runs already; stop it first to change it");
         }
-        return specs.draft(accountId, spec, known.filter(Instance::isKept));
+        return specs.draft(accountId, spec, known.filter(Instance::isPlaced));
     }
 
     /** Also gives a new draft its node and the price of its disk. */
-    private InstanceRentals.Place place(Instance draft, InstanceSpec spec) {
+    private InstanceRentals.Place place(Instance draft) {
         if (draft.id != 0) {
             return rentals.home(draft, InstanceSpecs.needs(draft));
         }
-        InstanceRentals.Place place = rentals.find(draft, spec.region(), InstanceSpecs.needs(draft));
+        InstanceRentals.Place place = rentals.find(draft, InstanceSpecs.needs(draft));
         draft.nodeId = place.node().id;
         draft.clusterId = place.node().clusterId;
         draft.diskPriceMicros = rentals.diskPriceMicros(place.node().cluster);
@@ -159,7 +158,7 @@ public final class Instances {
             return grid.instances.owned(accountId, earlier.get());
         }
         Instance draft = draft(accountId, request.spec());
-        InstanceRentals.Place place = place(draft, request.spec());
+        InstanceRentals.Place place = place(draft);
         InstanceQuote quote = quote(draft, place);
         require(request, draft, quote);
         if (!draft.isFilesOnly) {
@@ -216,6 +215,10 @@ public final class Instances {
     }
 
     private Instance create(Instance draft, InstanceRentals.Place place) {
+        find(draft.accountId, draft.name).filter(Instance::isKept).ifPresent(waiting -> {
+            grid.ownership.requireControl(waiting);
+            delete(waiting);
+        });
         List<Instance> gone =
                 of(draft.accountId).stream().filter(old -> !old.isKept()).toList();
         gone.stream()
@@ -223,13 +226,20 @@ public final class Instances {
                 .forEach(old -> grid.changed(old).forget());
         Instance instance = grid.instances.add(draft);
         instance.ownerId = instance.userId;
-        instance.diskId = instance.id << Instance.DISK_RANDOM_BITS
-                | ThreadLocalRandom.current().nextInt(1 << Instance.DISK_RANDOM_BITS);
-        instance.diskLeaseId = rentals.rentDisk(
-                        instance, rentals.diskEndS(instance, place.quote().endS()))
-                .id;
-        instance.leaseIds.add(instance.diskLeaseId);
+        rentals.rentDisk(instance, place);
         return instance;
+    }
+
+    /** Launches a waiting instance. Only one that has never started can be given another node. */
+    void launchAt(Instance instance, InstanceRentals.Place place) {
+        if (place.node().id != instance.nodeId) {
+            disk(instance).ifPresent(disk -> rentals.endDisk(instance, disk, "the instance starts on another node"));
+            grid.changed(instance).nodeId = place.node().id;
+            instance.clusterId = place.node().clusterId;
+            instance.diskPriceMicros = rentals.diskPriceMicros(place.node().cluster);
+            rentals.rentDisk(instance, place);
+        }
+        launch(instance);
     }
 
     /** Rents the machines of an instance whose node has them, and queues its job. */
@@ -278,6 +288,10 @@ public final class Instances {
         Lease disk = disk(instance)
                 .orElseThrow(() -> GridErrors.WRONG_STATE.because(instance.name + " has no disk: " + instance.message));
         new UserBudgets(grid).requireOwn(disk);
+        if (!instance.isPlaced()) {
+            discard(instance, InstanceState.FAILED, "it was stopped before its first start");
+            return;
+        }
         boolean wasStarted = instance.state == InstanceState.STARTING;
         if (keepDays.isPresent()) {
             long endS = grid.nowS() + Duration.ofDays(keepDays.get()).toSeconds();
@@ -343,7 +357,7 @@ public final class Instances {
     /** Ends both of an instance's leases, after which its provider deletes the disk. */
     void discard(Instance instance, InstanceState state, String reason) {
         halt(instance, reason);
-        disk(instance).filter(Lease::isLive).ifPresent(disk -> rentals.leases().end(disk, "the disk is deleted"));
+        disk(instance).ifPresent(disk -> rentals.endDisk(instance, disk, "the disk is deleted"));
         new DiskRent(grid).close(instance, state == InstanceState.EXPIRED);
         instance.state = state;
         instance.goneS = grid.nowS();

@@ -15,7 +15,9 @@ public record DiskRent(Grid grid) {
     /** The time up to which a lease may be paid; {@link Long#MAX_VALUE} unless it is that of a disk that is kept. */
     public long payableUntilS(Lease lease) {
         Instance instance = lease.origin == Lease.Origin.DISK ? grid.instances.get(lease.instanceId) : null;
-        return instance == null || !instance.isKept() ? Long.MAX_VALUE : Math.max(lease.startS, instance.shownS);
+        return instance == null || !instance.isKept() || instance.diskLeaseId != lease.id
+                ? Long.MAX_VALUE
+                : Math.max(lease.startS, instance.shownS);
     }
 
     /** Records that a job has run on the disk. It needs an open transaction. */

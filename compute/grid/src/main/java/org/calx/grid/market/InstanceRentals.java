@@ -2,11 +2,14 @@ package org.calx.grid.market;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Instancing;
 import org.calx.grid.api.Renting.Demand;
@@ -45,9 +48,45 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
      */
     public record Place(Node node, Quote quote, long priceMicros, Optional<String> obstacle) {}
 
-    /** The cheapest node for a new instance, among those with internet access if there are any. */
-    public Place find(Instance instance, Optional<String> region, Set<String> needs) {
-        Demand demand = new Demand(
+    /**
+     * The cheapest node for a new instance, among those with internet access if there are any. If all are taken, the place has an obstacle.
+     *
+     * @throws ApiException if no node on offer could run it
+     */
+    public Place find(Instance instance, Set<String> needs) {
+        return findFree(instance, needs, _ -> true)
+                .or(() -> findTaken(instance, needs))
+                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(whyNot(instance, needs)));
+    }
+
+    /** The same among the nodes that can start it now, of the clusters that its buyer accepts. */
+    public Optional<Place> findFree(Instance instance, Set<String> needs, Predicate<Cluster> isAccepted) {
+        Want want = Want.of(demand(instance), grid.nowS());
+        Stream<Node> free = clusters(instance, needs, want)
+                .filter(isAccepted)
+                .flatMap(cluster -> matcher.rooms(cluster, want).stream())
+                .filter(room -> room.units() >= want.units())
+                .map(Packing.Room::node);
+        return best(instance, free, Optional.empty());
+    }
+
+    private Optional<Place> findTaken(Instance instance, Set<String> needs) {
+        Want want = Want.of(demand(instance), grid.nowS());
+        Stream<Node> offered = clusters(instance, needs, want)
+                .flatMap(cluster -> cluster.pool(want.model()).nodes.stream())
+                .filter(node -> node.spec.units() >= want.units()
+                        && node.isSellable(want.grade(), grid)
+                        && node.isListed(want.toS()));
+        return best(instance, offered, Optional.of(noneFree(instance)));
+    }
+
+    private static String noneFree(Instance instance) {
+        return "no node has " + instance.units + " " + instance.model
+                + " free for the next hour at this price; the first that has, at any provider, can take it";
+    }
+
+    private static Demand demand(Instance instance) {
+        return new Demand(
                 instance.model,
                 instance.units,
                 BigDecimal.ONE,
@@ -55,36 +94,50 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 instance.tier,
                 Optional.empty(),
                 GradeClass.C,
-                region,
+                Optional.ofNullable(instance.wantedRegion),
                 0);
-        Match any = matcher.match(demand, false, cluster -> grid.providers.serves(cluster, instance.accountId));
-        Want want = any.want();
-        Predicate<Cluster> suits = cluster -> grid.providers.serves(cluster, instance.accountId)
-                && cluster.features.containsAll(needs)
-                && disksAt(cluster) < Storing.MAX_DISKS
-                && cluster.pool(want.model()).nodes.stream().anyMatch(node -> node.spec.units() >= want.units());
-        Predicate<Cluster> fits = suits.and(
-                cluster -> cluster.pool(want.model()).nodes.stream().anyMatch(node -> freeGb(node) >= instance.diskGb));
-        return matcher.cheapest(want, fits.and(cluster -> cluster.features.contains(Syncing.NETWORK)))
-                .or(() -> matcher.cheapest(want, fits))
-                .filter(match -> match.placements().size() == 1
-                        && freeGb(match.placements().getFirst().node) >= instance.diskGb)
-                .map(match -> new Place(
-                        match.placements().getFirst().node, match.quote(), match.priceMicros(), Optional.empty()))
-                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(matcher.cheapest(want, suits)
-                        .map(match -> freeGb(match.placements().getFirst().node))
-                        .filter(freeGb -> freeGb < instance.diskGb)
-                        .map(freeGb -> "no free node has room for a disk of " + instance.diskGb
-                                + " GB; the cheapest has " + freeGb + " GB left, so pass a smaller --disk")
-                        .orElse("no provider that runs instances has " + want.units() + " " + want.model()
-                                + " free on one node; its agent must support " + String.join(", ", needs))));
+    }
+
+    private Stream<Cluster> clusters(Instance instance, Set<String> needs, Want want) {
+        return grid.clusters.open().stream()
+                .filter(cluster -> matcher.sells(cluster, want.model())
+                        && want.accepts(cluster)
+                        && grid.providers.serves(cluster, instance.accountId)
+                        && cluster.features.containsAll(needs));
+    }
+
+    /** Of equal nodes, the first. */
+    private Optional<Place> best(Instance instance, Stream<Node> nodes, Optional<String> obstacle) {
+        return nodes.map(node -> match(instance, node))
+                .sorted(Comparator.comparing(
+                                (Match match) -> !match.cluster().features.contains(Syncing.NETWORK))
+                        .thenComparingLong(Match::priceMicros))
+                .filter(match -> freeGb(match.placements().getFirst().node) >= instance.diskGb
+                        && disksAt(match.cluster()) < Storing.MAX_DISKS)
+                .findFirst()
+                .map(match ->
+                        new Place(match.placements().getFirst().node, match.quote(), match.priceMicros(), obstacle));
+    }
+
+    /** @throws ApiException with the market's own reason, if it has no such machines for a lease either */
+    private String whyNot(Instance instance, Set<String> needs) {
+        Want want = matcher.match(
+                        demand(instance), false, cluster -> grid.providers.serves(cluster, instance.accountId))
+                .want();
+        return matcher.cheapest(want, clusters(instance, needs, want).toList()::contains)
+                .map(match -> freeGb(match.placements().getFirst().node))
+                .filter(freeGb -> freeGb < instance.diskGb)
+                .map(freeGb -> "no free node has room for a disk of " + instance.diskGb + " GB; the cheapest has "
+                        + freeGb + " GB left, so pass a smaller --disk")
+                .orElse("no provider that runs instances has " + want.units() + " " + want.model()
+                        + " free on one node; its agent must support " + String.join(", ", needs));
     }
 
     /** A node's disks, running or stopped, get as much space as its jobs. One that states none is left to refuse for itself. */
     private long freeGb(Node node) {
         long spaceMib = node.share().diskMib() * node.spec.units();
         long soldGb = grid.instances.open().stream()
-                .filter(each -> each.isKept() && each.nodeId == node.id)
+                .filter(each -> each.isPlaced() && each.nodeId == node.id)
                 .mapToLong(each -> each.diskGb)
                 .sum();
         return spaceMib == 0 ? Long.MAX_VALUE : Math.max(0, (long) (spaceMib * GB_PER_MIB) - soldGb);
@@ -92,7 +145,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
 
     private long disksAt(Cluster cluster) {
         return grid.instances.open().stream()
-                .filter(each -> each.isKept() && each.clusterId == cluster.id)
+                .filter(each -> each.isPlaced() && each.clusterId == cluster.id)
                 .count();
     }
 
@@ -204,8 +257,11 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         return Math.min(machinesEndS + instance.keepS() + DISK_STEP_S, maxDiskEndS(grid, instance));
     }
 
-    /** Asks the exchange to hold a new disk's rent up to a time. */
-    public Lease rentDisk(Instance instance, long endS) {
+    /** Asks the exchange to hold a new disk's rent, for the first hour at a place and the days after it. */
+    public void rentDisk(Instance instance, Place place) {
+        long endS = diskEndS(instance, place.quote().endS());
+        instance.diskId = instance.id << Instance.DISK_RANDOM_BITS
+                | ThreadLocalRandom.current().nextInt(1 << Instance.DISK_RANDOM_BITS);
         Node node = grid.nodes.get(instance.nodeId);
         Want want = new Want(
                 Lease.DISK_MODEL,
@@ -223,7 +279,19 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 Lease.Origin.DISK,
                 () -> new Match(want, node.cluster, List.of(placement), instance.diskPriceMicros, null));
         disk.instanceId = instance.id;
-        return disk;
+        instance.diskLeaseId = disk.id;
+        instance.leaseIds.add(disk.id);
+    }
+
+    /** Ends the lease of an instance's disk, unless the exchange has yet to hold its rent. */
+    public void endDisk(Instance instance, Lease disk, String reason) {
+        if (disk.isLive()) {
+            leases.end(disk, reason);
+            if (instance.jobId == 0) {
+                // No agent has heard of it, so no report will come.
+                disk.placements.getFirst().completeS = disk.endS;
+            }
+        }
     }
 
     /**

@@ -335,7 +335,7 @@ public final class Registry {
                     "node " + node.spec.name() + " has lease " + node.bookings.getFirst().lease.id);
         });
         for (Instance instance : grid.instances.open()) {
-            if (instance.isKept() && nodes.contains(grid.nodes.get(instance.nodeId))) {
+            if (instance.isPlaced() && nodes.contains(grid.nodes.get(instance.nodeId))) {
                 throw GridErrors.WRONG_STATE.because(
                         "node " + grid.nodes.get(instance.nodeId).spec.name() + " keeps a buyer's disk under lease "
                                 + instance.diskLeaseId + "; unlist it, and remove it when that lease has ended");

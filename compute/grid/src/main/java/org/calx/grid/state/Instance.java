@@ -43,7 +43,12 @@ public final class Instance extends Document {
     public int idleMinutes;
     public boolean isFilesOnly;
 
+    /** The region that its buyer asked for; null for any. */
+    public String wantedRegion;
+
+    /** Until its first job, this and the node are only those of its quote. */
     public long clusterId;
+
     public long nodeId;
 
     /** Its number followed by {@link #DISK_RANDOM_BITS}, since a restored store can give a number out again. */
@@ -99,6 +104,11 @@ public final class Instance extends Document {
     /** Whether it has a disk, or gets one at its first start. */
     public boolean isKept() {
         return goneS == 0;
+    }
+
+    /** Whether it takes space on its node. One that waits for its first start does not, and may go to another. */
+    public boolean isPlaced() {
+        return isKept() && jobId != 0;
     }
 
     /** For how long the disk is kept after a stop. */

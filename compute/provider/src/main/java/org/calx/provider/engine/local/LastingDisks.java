@@ -57,8 +57,7 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
         if (label.filter(found -> !found.tenant().equals(tenant)).isPresent()) {
             throw new InvalidJobException("disk " + order.diskId() + " is another tenant's");
         }
-        if (order.mustExist()
-                && (label.isEmpty() || !Files.exists(volume(order.diskId()).image()))) {
+        if (order.mustExist() && !isIntact(order.diskId())) {
             throw new InvalidJobException("disk " + order.diskId() + " is no longer on its node");
         }
         return label.filter(this::isAttached).isEmpty();
@@ -119,10 +118,10 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
                 .forEach(id -> volume(id).unmount());
     }
 
-    /** A label whose file system is gone is no disk, and must not be billed as one. */
+    /** A label whose file system is gone or emptied is no disk, and must not be billed as one. */
     List<StoredDisk> list() {
         return ids().stream()
-                .filter(id -> Files.exists(volume(id).image()))
+                .filter(this::isIntact)
                 .flatMap(id -> readableLabel(id).stream()
                         .map(label -> new StoredDisk(
                                 id,
@@ -136,10 +135,13 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
 
     /** The disks that {@link #list} leaves out. */
     List<Long> remains() {
-        return ids().stream()
-                .filter(id ->
-                        !Files.exists(volume(id).image()) || readableLabel(id).isEmpty())
-                .toList();
+        return ids().stream().filter(id -> !isIntact(id)).toList();
+    }
+
+    private boolean isIntact(long diskId) {
+        return readableLabel(diskId)
+                .filter(label -> volume(diskId).isIntact(label.sizeBytes()))
+                .isPresent();
     }
 
     /** @return false while a job runs on it */

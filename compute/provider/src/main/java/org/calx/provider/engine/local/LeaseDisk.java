@@ -1,5 +1,7 @@
 package org.calx.provider.engine.local;
 
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,6 +10,8 @@ import org.calx.provider.Tools;
 
 /** The file system of a lease's scratch folder. It has a fixed size, so that a tenant cannot fill the machine's disk. */
 record LeaseDisk(Tools tools, Path folder) {
+    private static final int EXT4_MAGIC_OFFSET = 1_080;
+    private static final int EXT4_MAGIC_BIG_ENDIAN = 0x53ef;
 
     /** Whether this machine can put one on its disk. */
     static boolean canUseDisk(Tools tools) {
@@ -27,6 +31,16 @@ record LeaseDisk(Tools tools, Path folder) {
 
     Path image() {
         return folder.resolveSibling("disk.img");
+    }
+
+    /** Whether the file is there, and has been neither cut short nor zeroed. */
+    boolean isIntact(long sizeBytes) {
+        try (RandomAccessFile file = new RandomAccessFile(image().toFile(), "r")) {
+            file.seek(EXT4_MAGIC_OFFSET);
+            return file.length() >= sizeBytes && file.readUnsignedShort() == EXT4_MAGIC_BIG_ENDIAN;
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /** What the sparse file takes of the machine's disk. */
