@@ -20,6 +20,9 @@ mkdir bin
 export XDG_CONFIG_HOME=$dir/config PYTHONPATH=$root/sdk/python/src PATH=$dir/bin:$PATH
 printf '#!/bin/sh\nexec env -u CLIENT_ID -u CLIENT_SECRET -u CALX_URL %s "$@"\n' "$root/calx compute" >bin/java-buyer
 printf '#!/bin/sh\nexec env -u CLIENT_ID -u CLIENT_SECRET -u CALX_URL %s "$@"\n' "$python -m calx.compute" >bin/python-buyer
+# OpenSSH finds the user's configuration by the password file, not by $HOME.
+printf '#!/bin/sh\nexec %s -F %s "$@"\n' "$(type -P ssh)" "$dir/ssh.conf" >bin/ssh
+printf 'Host *\n  ServerAliveInterval 60\n' >ssh.conf
 chmod +x bin/*
 start registry "$root/testing/compute/stock-image.sh" $((port + 1))
 
@@ -55,7 +58,10 @@ node "$root/ui/e2e/instance.mjs" "$CALX_URL/$link" "$image" $wheels ${shots:+"$s
 [ "$(stat -c %a config/calx/login.json)" = 600 ]
 python-buyer ssh-config box -i key >python.conf
 java-buyer ssh-config box -i key >java.conf
-in_box() { env -u CLIENT_ID -u CLIENT_SECRET -u CALX_URL ssh -n -F "$1.conf" calx-box "$2"; }
+in_box() { env -u CLIENT_ID -u CLIENT_SECRET -u CALX_URL ssh -n -F "$1.conf" box "$2"; }
+printf 'Host b?x\n  User me\n' >>ssh.conf
+for buyer in python-buyer java-buyer; do [ "$($buyer ssh-config box -i key | grep ^Host)" = 'Host calx-box' ]; done
+: >ssh.conf
 box='private/grid.get_instance?name=box'
 
 in_box java 'setsid sleep 86399 >/dev/null 2>&1 </dev/null &'
@@ -122,6 +128,38 @@ priced() {
     holds private/grid.get_leases 'all(.leases[]; .state != "running") and ([.leases[].held] | add) * 1e6 + 0.5 >= '"$owed"
 }
 await priced
+say "the disk is deleted; the usage is worth $owed micros, and the ledger holds $held until the dispute window ends"
+
+taken=$(python-buyer rent --model CPU --cores 2 --hours 0.1 --yes 2>/dev/null | jq .lease_id)
+if python-buyer start python --image "$image" --cores 1 --disk 1 --yes 2>run.log; then exit 1; fi
+grep -q 'no node has 1 CPU free.*--wait' run.log
+waiting=()
+for language in java python; do
+  $language-buyer start $language --image "$image" --cores 1 --disk 1 --wait --yes >>run.log 2>&1 &
+  waiting+=($!)
+done
+await holds private/grid.get_instances 'map(.state) == ["waiting", "waiting"]'
+python-buyer release "$taken" --yes >/dev/null 2>&1
+for pid in "${waiting[@]}"; do wait "$pid"; done
+holds private/grid.get_instances 'map(.state) == ["running", "running"]' >/dev/null
+say "first starts in a full market wait, and run once the cores are free"
+
+lease=$(api 'private/grid.get_instance?name=python' | jq .lease_id)
+await holds "private/grid.get_lease?lease_id=$lease" '.used_s > 0'
+for name in java python; do python-buyer stop $name >/dev/null; done
+read -r from to < <(api "private/grid.get_lease?lease_id=$lease" | jq -r '[.start_s, .end_s | todate] | join(" ")')
+python-buyer dispute "$lease" --from "$from" --to "$to" --reason 'it was slow' | jq -e .disputed >/dev/null
+say "the Python command disputes usage"
+
+await sh -c "! grep -q '$dir/agent/disks' /proc/mounts"
+disks=(agent/disks/*)
+rm -r "${disks[0]}"
+: >"${disks[1]}/disk.img"
+await holds private/grid.get_instances 'all(.message // "" | test("cannot find its disk"))'
+for name in java python; do
+  disk=$(python-buyer delete $name --yes --json 2>/dev/null | jq .disk_lease_id)
+  holds "private/grid.get_lease?lease_id=$disk" 'any(.notes[].text; test("not billed from"))' >/dev/null
+done
+say "a disk that its provider has removed or emptied is reported unasked, and is not billed"
 python-buyer logout >/dev/null
 [ ! -e config/calx/login.json ]
-say "the disk is deleted; the usage is worth $owed micros, and the ledger holds $held until the dispute window ends"

@@ -59,6 +59,8 @@ async function runInJupyter(code, printed) {
 async function story() {
   await logIn();
   await user.go('compute/instances');
+  // Until the templates have come, the name is "box" already, and typing it changes nothing.
+  await user.see('PyTorch with CUDA, to work in over SSH.');
   await user.fill(page.getByRole('form'), { Name: 'box', Image: image, 'Disk (GB)': 2 });
   await user.see('The disk is kept for 7 days, then deleted');
   await user.send('Start box');
