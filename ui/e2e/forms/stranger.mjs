@@ -5,7 +5,8 @@ import { once } from 'node:events';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { gatherCrowd } from './crowd.mjs';
+import { gatherCrowd, SMALL_CHANGE } from './crowd.mjs';
+import { LOGONS } from './logons.mjs';
 import { link, plugIn } from './passkeys.mjs';
 import { eventually, unique } from './stage.mjs';
 import { createUser } from './user.mjs';
@@ -14,8 +15,6 @@ const CALX = join(import.meta.dirname, '../../../calx');
 const CARD_ACCOUNT = 900;
 const PAID_CENTS = 5000;
 const INPUT_BYTES = 8 << 20;
-/** The dispute window of `calx init`, and a minute. */
-const DISPUTE_WINDOW_MS = 361 * 60_000;
 const TERMS = { 'I have read and accept the terms': true };
 
 const environment = (stage, key) => ({
@@ -29,11 +28,11 @@ const environment = (stage, key) => ({
 const calx = (stage, key, cwd, command) =>
   promisify(execFile)(CALX, command.split(' '), { cwd, env: environment(stage, key) });
 
-/** Rents out one core of this machine at 3.60 an hour. Returns what stops its agent. */
+/** Rents out two cores of this machine at 3.60 an hour each. Returns what stops its agent. */
 async function startProvider(stage) {
   const key = await stage.customer('provider');
   const { token } = await stage.call(key, 'private/grid.create_join_token');
-  await calx(stage, key, stage.folder, `provider join --url ${stage.url} --token ${token} --cores 1 --price 3.60`);
+  await calx(stage, key, stage.folder, `provider join --url ${stage.url} --token ${token} --cores 2 --price 3.60`);
   await stage.operate(`provider admit --account ${key.id}`);
   const options = { cwd: stage.folder, env: environment(stage, key), stdio: 'inherit' };
   const agent = spawn(CALX, ['provider', 'run', '--vacate'], options);
@@ -41,14 +40,20 @@ async function startProvider(stage) {
   return () => agent.kill() && ended;
 }
 
-const coreIsFree = (stage, key) =>
-  eventually(async () => assert.equal((await stage.call(key, 'public/grid.get_prices'))[0]?.available, 1));
+const coresAreFree = (stage, key, cores = 1) =>
+  eventually(async () => assert.equal((await stage.call(key, 'public/grid.get_prices'))[0]?.available, cores));
 
 /** No call is repeated: each must succeed at once. */
 async function tradeAndRunJob(stage, key) {
   const call = (method, params) => stage.callOnce(key, method, params);
-  const [{ instrument_name }] = await call('public/get_instruments', { kind: 'future' });
-  const { order } = await call('private/buy', { instrument_name, amount: 1, price: 2.5 });
+  for (const logOn of Object.values(LOGONS)) {
+    const { rejection, close } = await logOn(stage, key, '127.0.0.1', 0);
+    close();
+    assert.equal(rejection, null);
+  }
+  const { instrument_name } = (await call('public/get_instruments', { currency: 'H100', kind: 'future' })).at(-1);
+  const { mark_price } = await call('public/ticker', { instrument_name });
+  const { order } = await call('private/buy', { instrument_name, amount: 1, price: Number(mark_price.toFixed(2)) });
   assert.equal(order.order_state, 'open');
 
   const folder = join(stage.folder, unique('job'));
@@ -148,17 +153,19 @@ async function recover(user, stage, email, code) {
   await user.look('credentials');
 }
 
-async function refundAndClose(user, stage, passTime) {
+async function refundAndClose(user, stage) {
   const key = await user.key();
   await user.go('security/close');
   await user.see('dispute window');
   await user.look('closing');
   const credit = () => stage.call(key, 'private/grid.get_card_credit');
-  await passTime(DISPUTE_WINDOW_MS);
+  await user.row('Lease').getByRole('link', { name: 'Open' }).click();
+  await user.ask('Pay now');
   await eventually(async () => assert.equal((await credit()).held, 0));
   const { billed } = await stage.call(key, 'private/grid.get_spending');
   assert.ok(billed > 0 && billed < 7.2, `billed ${billed}`);
 
+  await user.go('security/close');
   await user.page.getByRole('link', { name: 'Card credit' }).click();
   await user.ask('Refund');
   await user.see('Refund to the card');
@@ -174,15 +181,9 @@ async function refundAndClose(user, stage, passTime) {
 /** An account's whole life without an operator, and a paying customer's work, while a crowd holds all that it can get. */
 export async function stranger(visitor, operated, options) {
   await operated.operate(`deposit --account ${CARD_ACCOUNT} --amount 2000`);
-  await operated.operate('fixing --product H100 --price 2.50 --final');
   const payer = await operated.customer('payer');
   const stopProvider = await startProvider(operated);
-  // From here on the operator does nothing. Only the rehearsal's clock is moved, in place of waiting.
   const stage = { ...operated, operate: undefined, customer: undefined };
-  const passTime = async (ms) => {
-    const { now_s } = await stage.call(payer, 'public/grid.get_info');
-    await operated.operate(`clock --set ${new Date(now_s * 1000 + ms).toISOString()}`);
-  };
   const url = stage.url.replace('127.0.0.1', 'localhost');
   const admin = createUser(visitor.page, url, options);
   const colleague = createUser(await visitor.page.context().newPage(), url, options);
@@ -190,10 +191,13 @@ export async function stranger(visitor, operated, options) {
   let crowd;
   try {
     crowd = await gatherCrowd(stage);
+    await operated.operate(`deposit --account ${crowd.renterId} --amount ${SMALL_CHANGE}`);
+    await stage.ask('dismiss-operator');
+    await coresAreFree(stage, payer, 2);
     await crowd.takeEverything();
-    await coreIsFree(stage, payer);
+    await coresAreFree(stage, payer);
     await crowd.callDuring(tradeAndRunJob(stage, payer));
-    console.log(`the crowd reached the limits ${[...crowd.reached].join(', ')}`);
+    crowd.reached.forEach((limit) => console.log(`the crowd reached ${limit}`));
     await admin.arrive(payer, 'compute/leases');
     await admin.see('Outputs of job');
     await admin.look('stored-files');
@@ -205,15 +209,16 @@ export async function stranger(visitor, operated, options) {
     const budget = { 'Monthly budget for leases; empty for no limit': 10 };
     await admin.ask('Invite', { 'E-mail address': colleagueEmail, Role: /renter/, ...budget });
     await sitDown(colleague);
-    await coreIsFree(stage, payer);
+    await coresAreFree(stage, payer);
     const key = await rentWithinBudget(colleague, stage, colleagueEmail);
     await admin.page.bringToFront();
     await remove(admin, stage, colleagueEmail, key);
     await colleague.page.getByTestId('log-in').waitFor();
     await device.replace();
     await recover(admin, stage, email, codes[0]);
-    await coreIsFree(stage, payer);
-    await refundAndClose(admin, stage, passTime);
+    await coresAreFree(stage, payer);
+    await refundAndClose(admin, stage);
+    assert.ok(crowd.isStillConnected());
   } finally {
     visitor.faults.push(...admin.faults, ...colleague.faults);
     crowd?.leave();

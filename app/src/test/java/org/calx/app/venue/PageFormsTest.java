@@ -1,6 +1,7 @@
 package org.calx.app.venue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.calx.app.venue.PageStage.Setup;
+import org.calx.support.internal.limits.Limit;
 import org.calx.testkit.process.ForeignProgram;
 import org.calx.testkit.process.Launcher;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PageFormsTest {
     private static final long LOG_RESERVE_BYTES = 1L << 30;
     private static final long ROOM_BYTES = 256L << 20;
+    private static final String REACHED = "the crowd reached ";
 
     @TempDir
     Path folder;
@@ -51,7 +54,7 @@ class PageFormsTest {
         play("--matrix");
     }
 
-    /** The disk is a tmpfs, and the provider is this machine. With {@code -Dcalx.shots=FOLDER} it takes pictures. */
+    /** The disk is a tmpfs that shrinks, and the provider is this machine. With {@code -Dcalx.shots=FOLDER} it takes pictures. */
     @Test
     @Tag("long")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -60,14 +63,22 @@ class PageFormsTest {
         Path disk = Files.createDirectory(folder.resolve("venue"));
         // The provider's jobs run as other users.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=3g,mode=700", "tmpfs", disk) == 0, "mounting needs root");
+        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=20g,mode=700", "tmpfs", disk) == 0, "mounting needs root");
         try (PageStage stage = new PageStage(folder, Setup.SELF_SERVICE)) {
             FileStore store = Files.getFileStore(disk);
-            long sizeBytes = store.getTotalSpace() - store.getUsableSpace() + LOG_RESERVE_BYTES + ROOM_BYTES;
-            assertThat(run("mount", "-o", "remount,size=" + sizeBytes, disk)).isZero();
+            stage.onShrinkDisk(() -> assertThatNoException().isThrownBy(() -> {
+                long sizeBytes = store.getTotalSpace() - store.getUsableSpace() + LOG_RESERVE_BYTES + ROOM_BYTES;
+                assertThat(run("mount", "-o", "remount,size=" + sizeBytes, disk))
+                        .isZero();
+            }));
             String shots = System.getProperty("calx.shots");
-            System.out.print(shots == null ? stage.play("stranger") : stage.play("stranger", "--shots", shots));
-            assertThat(store.getUsableSpace()).isGreaterThan(LOG_RESERVE_BYTES);
+            String output = shots == null ? stage.play("stranger") : stage.play("stranger", "--shots", shots);
+            System.out.print(output);
+            assertThat(output.lines()
+                            .filter(line -> line.startsWith(REACHED))
+                            .map(line -> line.substring(REACHED.length())))
+                    .containsAll(Stream.of(Limit.values()).map(Limit::key).toList());
+            assertThat(store.getUsableSpace()).isBetween(LOG_RESERVE_BYTES, LOG_RESERVE_BYTES + 2 * ROOM_BYTES);
         } finally {
             run("umount", "--lazy", disk);
         }

@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 import org.calx.app.InProcess;
 import org.calx.grid.client.AgentClient;
@@ -46,6 +47,8 @@ import org.calx.testkit.venue.InProcessVenue;
 final class PageStage implements AutoCloseable {
     static final Path UI = Launcher.root().resolve("ui");
 
+    private static final Path PUBLISHED_PRICES =
+            Launcher.root().resolve("analytics/index/src/main/resources/org/calx/index/gpu-prices.csv");
     private static final String PAGE_PROPERTY = "calx.ui";
     private static final int NODES = 8;
     private static final int CARD_ACCOUNT = 900;
@@ -61,23 +64,28 @@ final class PageStage implements AutoCloseable {
     private final StripeStandIn stripe = new StripeStandIn(InstantSource.system());
     private final List<InProcess> started = new ArrayList<>();
     private final ScheduledExecutorService agents = Executors.newSingleThreadScheduledExecutor();
+    private final String created;
     private final InProcessVenue venue;
     private final HttpRpc rpc;
     private final HttpServer server;
     private volatile PageChain chain;
+    private volatile boolean hasOperator = true;
+    private volatile Runnable shrinkDisk;
 
     /** What the operator adds to {@code venue.conf}. */
     enum Setup {
         /** All that any form needs, and first fixings. */
         EVERY_FORM,
-        /** Only the manual's keys for mail, sign-up and cards. */
+        /** Only the manual's keys for mail, sign-up and cards. The venue runs on real time, and starts from published prices. */
         SELF_SERVICE
     }
 
     PageStage(Path folder, Setup setup) throws IOException {
         this.folder = folder;
         Path home = folder.resolve("venue");
-        Calx.output("init", home, "--hours", "always", "--http", port, "--start", "2027-01-12T10:00:00Z");
+        created = setup == Setup.EVERY_FORM
+                ? Calx.output("init", home, "--hours", "always", "--http", port, "--start", "2027-01-12T10:00:00Z")
+                : Calx.output("init", home, "--hours", "always", "--http", port, "--prices", PUBLISHED_PRICES);
         String config = setup == Setup.EVERY_FORM ? everyFormConfig() : selfServiceConfig(home);
         Files.writeString(home.resolve("venue.conf"), config, StandardOpenOption.APPEND);
         venue = InProcessVenue.open(home);
@@ -139,6 +147,21 @@ final class PageStage implements AutoCloseable {
         }
     }
 
+    /** Sets what makes the venue's disk small, when the script asks for that. */
+    void onShrinkDisk(Runnable action) {
+        shrinkDisk = action;
+    }
+
+    /** An address that {@code calx init} has printed. */
+    private String createdAddress(String label) {
+        return Pattern.compile(label + ": (\\S+)\\.")
+                .matcher(created)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
     String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + path;
     }
@@ -167,6 +190,10 @@ final class PageStage implements AutoCloseable {
                         venue.url(),
                         "folder",
                         folder.toString(),
+                        "fixAddress",
+                        createdAddress("FIX"),
+                        "binaryAddress",
+                        createdAddress("market data"),
                         "oidcPort",
                         port + 1,
                         "brokerPort",
@@ -175,7 +202,18 @@ final class PageStage implements AutoCloseable {
                         port + 4,
                         "makerPort",
                         port + 5));
-            case "calx" -> Calx.output(words.toArray());
+            case "calx" -> {
+                assertThat(hasOperator).as("an operator is there for %s", words).isTrue();
+                yield Calx.output(words.toArray());
+            }
+            case "dismiss-operator" -> {
+                hasOperator = false;
+                yield "";
+            }
+            case "shrink-disk" -> {
+                shrinkDisk.run();
+                yield "";
+            }
             case "start" -> {
                 started.add(Calx.start(OutputStream.nullOutputStream(), System.err, words.toArray()));
                 yield "";
