@@ -51,6 +51,7 @@ public final class ExchangeLoop implements AutoCloseable {
     private final ExchangeClient client;
     private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
     private final Queue<Runnable> notes = new ConcurrentLinkedQueue<>();
+    private final Pauses pauses = new Pauses(System.nanoTime());
     private final LoopThread thread;
     private Runnable tick = () -> {};
     private volatile boolean running = true;
@@ -134,6 +135,11 @@ public final class ExchangeLoop implements AutoCloseable {
         return client.nextSequence() < COLD_COMMANDS;
     }
 
+    /** Whether the loop has just stood still, so that the requests of that time arrive at once. Any thread may ask. */
+    public boolean isCatchingUp() {
+        return pauses.isCatchingUp(roundNs);
+    }
+
     /** Code that is not compiled yet needs the CPU time of the services in this process, which can catch up later. */
     private boolean isColdAndBehind() {
         return client.unanswered() > BEHIND_COMMANDS && isCold();
@@ -145,7 +151,11 @@ public final class ExchangeLoop implements AutoCloseable {
         long workNs = taskNs;
         try {
             while (running) {
-                roundNs = System.nanoTime();
+                long nowNs = System.nanoTime();
+                if (roundNs - workNs <= QUIET_AFTER_NS) {
+                    pauses.onBusyRound(roundNs, nowNs);
+                }
+                roundNs = nowNs;
                 int work = client.poll();
                 thread.endBatch();
                 int tasksRun = runTasks();

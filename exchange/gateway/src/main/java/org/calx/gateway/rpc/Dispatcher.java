@@ -253,9 +253,14 @@ public final class Dispatcher {
                         failure == null ? envelope.result(node, call.afterAnswer()) : envelope.error(counted(failure)));
     }
 
-    /** Whether a busy connection should wait for a gateway that is still compiling, instead of running into rejections. */
+    /** Whether a busy connection should wait for a gateway that is still compiling or has just paused, instead of running into rejections. */
     public boolean shouldWait(boolean isConnectionFull) {
         return overload.shouldWait(isConnectionFull);
+    }
+
+    /** Whether connections should wait while the backlog of a pause drains, which is for two seconds at most. */
+    public boolean shouldWaitAfterPause() {
+        return overload.shouldWaitAfterPause();
     }
 
     /** Counts a request that its connection has rejected unread. */

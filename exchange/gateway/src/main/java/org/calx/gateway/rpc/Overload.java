@@ -19,7 +19,17 @@ record Overload(ExchangeClient client, ExchangeLoop loop) {
 
     /** See {@link Dispatcher#shouldWait}. In an overload nobody waits, so that cancels are read at once. */
     boolean shouldWait(boolean isConnectionFull) {
-        return (isConnectionFull || commandsPercent() >= ORDERS_PERCENT / 2) && !isOverloaded() && loop.isCold();
+        return (isConnectionFull || isFilling()) && !isOverloaded() && (loop.isCold() || loop.isCatchingUp());
+    }
+
+    /** See {@link Dispatcher#shouldWaitAfterPause}. */
+    boolean shouldWaitAfterPause() {
+        return loop.isCatchingUp() && isFilling() && !isOverloaded();
+    }
+
+    /** What waits for the loop counts too, since it may be orders. */
+    private boolean isFilling() {
+        return 100 * (client.unanswered() + loop.waiting()) / ExchangeClient.MAX_UNANSWERED >= ORDERS_PERCENT / 2;
     }
 
     /** @throws RpcException if the request must give way; it then has no effect */

@@ -22,10 +22,10 @@ import org.calx.model.SessionEnd;
 public final class Connection implements Subscriber {
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
 
-    /** In a connection's whole life. A backlog that lasts longer is an overload, and its orders are rejected. */
-    private static final int MAX_COLD_WAIT_MS = 2_000;
+    /** While a connection stays busy. A backlog that lasts longer is an overload, and its orders are rejected. */
+    private static final int MAX_WAIT_MS = 2_000;
 
-    private static final int COLD_STEP_MS = 10;
+    private static final int WAIT_STEP_MS = 10;
     private static final int BUSY_REQUESTS = 8;
 
     private final Dispatcher dispatcher;
@@ -41,7 +41,7 @@ public final class Connection implements Subscriber {
 
     private ConnectionCount.Place place;
     private Session session;
-    private int coldWaitMs;
+    private int waitedMs;
     private volatile Outbound outbound;
     private volatile String endReason;
 
@@ -121,16 +121,19 @@ public final class Connection implements Subscriber {
         });
         closeIfFlooding();
         dispatcher.pause(session);
-        awaitColdGateway();
+        awaitSlowGateway();
     }
 
-    private void awaitColdGateway() {
+    private void awaitSlowGateway() {
+        if (unanswered.get() < BUSY_REQUESTS) {
+            waitedMs = 0;
+        }
         try {
-            while (coldWaitMs < MAX_COLD_WAIT_MS
+            while (waitedMs < MAX_WAIT_MS
                     && unanswered.get() >= BUSY_REQUESTS
                     && dispatcher.shouldWait(unanswered.get() >= limits.maxUnanswered())) {
-                coldWaitMs += COLD_STEP_MS;
-                Thread.sleep(COLD_STEP_MS);
+                waitedMs += WAIT_STEP_MS;
+                Thread.sleep(WAIT_STEP_MS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The venue that the third release left when it was killed, and its backup, open with every service's data and work on. */
 class ThirdReleaseVenueTest extends KilledVenueBase {
     private static final int FIX_PORT = 78;
+    private static final Duration UPGRADE_TIMEOUT = Duration.ofMinutes(20);
     private static final String IBAN = "DE89370400440532013000";
 
     ThirdReleaseVenueTest() {
@@ -105,7 +107,7 @@ class ThirdReleaseVenueTest extends KilledVenueBase {
                 upgrade.awaitLine("checked a copy");
                 upgrade.awaitLine("migrated the stores");
                 VenueProcesses.failOnceOthersWork(folder, "service-analytics");
-                assertThat(upgrade.exitCode()).isEqualTo(ExitCode.FAILED);
+                assertThat(upgrade.exitCode(UPGRADE_TIMEOUT)).isEqualTo(ExitCode.FAILED);
                 assertThat(String.join("\n", upgrade.errors())).contains("back on its previous build, and runs");
             }
             withoutSupervision(calls).forEach(call -> softly.check(() -> assertAnswer(url, call)));
@@ -114,7 +116,9 @@ class ThirdReleaseVenueTest extends KilledVenueBase {
             configure("services.supervision.enabled = true");
             try (Running upgrade = Launcher.start(environment, "upgrade", folder.toString())) {
                 upgrade.awaitLine("checked a copy");
-                assertThat(upgrade.exitCode()).as("%s", upgrade.errors()).isZero();
+                assertThat(upgrade.exitCode(UPGRADE_TIMEOUT))
+                        .as("%s", upgrade.errors())
+                        .isZero();
                 assertThat(String.join("\n", upgrade.output()))
                         .containsSubsequence("replaced node-0", "migrated the stores", NEWEST_PROTOCOL);
             }

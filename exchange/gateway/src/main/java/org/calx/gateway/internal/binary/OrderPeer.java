@@ -187,7 +187,10 @@ final class OrderPeer extends Peer {
 
     @Override
     boolean mayRead() {
-        return stage != Stage.ACCEPTED || unanswered < MAX_UNANSWERED && host.lease.isValid(host.nowNs);
+        return stage != Stage.ACCEPTED
+                || unanswered < MAX_UNANSWERED
+                        && host.lease.isValid(host.nowNs)
+                        && !host.dispatcher.shouldWaitAfterPause();
     }
 
     @Override
