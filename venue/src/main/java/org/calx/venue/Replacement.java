@@ -1,5 +1,6 @@
 package org.calx.venue;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -47,22 +48,32 @@ final class Replacement {
     private boolean replaceEach(List<VenueProcess> all, Predicate<Admin> kinds) {
         List<VenueProcess> running = all.stream()
                 .filter(process -> kinds.test(process.kind()) && !started.contains(process.name()))
-                .filter(process -> Supervisor.pidFile(folder.run(), process.name())
-                        .running()
-                        .isPresent())
+                .filter(this::isRunning)
                 .sorted(Comparator.comparing(Replacement::leads))
-                .toList();
-        for (VenueProcess process : running) {
-            // With another node down, stopping this one would leave no majority.
-            if (process.kind() == Admin.NODE && !processes.await("the nodes", this::areNodesReady)) {
+                .collect(Collectors.toCollection(ArrayList::new));
+        while (!running.isEmpty()) {
+            // With another node down, stopping one would leave no majority. So an old node that has exited goes first.
+            if (running.getFirst().kind() == Admin.NODE
+                    && !processes.await(
+                            "the nodes",
+                            () -> areNodesReady() || !running.stream().allMatch(this::isRunning))) {
                 return false;
             }
+            VenueProcess process = running.stream()
+                    .filter(each -> !isRunning(each))
+                    .findFirst()
+                    .orElse(running.getFirst());
+            running.remove(process);
             processes.stopOrphans(process.name()::equals);
             if (!start(List.of(process), "replaced ")) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean isRunning(VenueProcess process) {
+        return Supervisor.pidFile(folder.run(), process.name()).running().isPresent();
     }
 
     private static boolean leads(VenueProcess process) {

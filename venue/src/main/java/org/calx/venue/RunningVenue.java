@@ -23,6 +23,7 @@ import org.calx.api.client.HostedNode;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.cluster.Fence;
+import org.calx.cluster.internal.LogGapException;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.service.supervisor.FreePorts;
 import org.calx.service.supervisor.ProcessSpec;
@@ -276,7 +277,7 @@ public final class RunningVenue implements AutoCloseable {
     private void report(Supervisor.Exit exit) {
         String cause = exit.lastLine().replaceFirst("^calx: ", "");
         boolean isConfiguration = exit.code() == ExitCode.USAGE || exit.code() == ExitCode.CONFLICT;
-        if (isStarting && isStrict) {
+        if (isStarting && isStrict && !LogGapException.hasEnded(cause)) {
             throw new UserError(ExitCode.FAILED, exit.name() + " cannot start: " + cause);
         }
         ready.remove(exit.name());

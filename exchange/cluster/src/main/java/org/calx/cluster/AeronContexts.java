@@ -12,6 +12,7 @@ import org.agrona.ErrorHandler;
 import org.calx.api.client.EventStream;
 import org.calx.api.client.SteadyClock;
 import org.calx.api.client.internal.Wakeups;
+import org.calx.cluster.internal.LogGapException;
 
 /** A member's configuration in the words of Aeron Cluster. */
 final class AeronContexts {
@@ -111,7 +112,7 @@ final class AeronContexts {
     private void onServiceError(Throwable error) {
         boolean hasGap = error instanceof ClusterException && error.getMessage().contains("log must be contiguous");
         if (hasGap) {
-            onEnd.accept(new IllegalStateException("the service has missed a part of the log", error));
+            onEnd.accept(new LogGapException(error));
         } else {
             onError.onError(error);
         }
