@@ -74,6 +74,9 @@ final class ProcessState {
                 // What belongs to one site or machine.
                 files("machines(/.*)?|machine\\.conf|live\\.json", BACKUP),
                 generated("deployment"),
+                // A standby site has other hosts. A restored host issues its own certificate again.
+                files("keys/host-authority\\.pem", BACKUP),
+                files("keys/host\\.pem|run/tls-endpoints", NOWHERE),
                 output("log", NOWHERE),
                 files(
                         "run/(backups|cold|cold-gaps|cold-scrub|launch|processes|targets|time-confirmed|upgrade|version)\\.json",

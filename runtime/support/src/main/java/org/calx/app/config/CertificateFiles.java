@@ -21,6 +21,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.pkcs.RSAPrivateKey;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
 /** A server's certificate and key, as PEM files that may be replaced while it runs. Thread-safe. */
 public final class CertificateFiles {
@@ -56,7 +63,7 @@ public final class CertificateFiles {
      * Reads nothing yet.
      *
      * @param certificate the server's certificate first, then the intermediate ones
-     * @param key an unencrypted RSA or EC key in PKCS #8
+     * @param key an unencrypted RSA or EC key in PKCS #8, PKCS #1 or SEC 1
      */
     public CertificateFiles(Path certificate, Path key) {
         this.certificate = certificate;
@@ -87,7 +94,7 @@ public final class CertificateFiles {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     certificate + " must hold PEM certificates, and " + key
-                            + " an unencrypted RSA or EC key that starts with BEGIN PRIVATE KEY",
+                            + " an unencrypted RSA or EC key (BEGIN PRIVATE KEY, BEGIN RSA PRIVATE KEY or BEGIN EC PRIVATE KEY)",
                     e);
         }
         if (!matches(identity.key(), identity.chain().getFirst())) {
@@ -139,13 +146,32 @@ public final class CertificateFiles {
     }
 
     private static PrivateKey privateKey(String pem) throws GeneralSecurityException {
-        PKCS8EncodedKeySpec spec =
-                new PKCS8EncodedKeySpec(blocks(pem, "PRIVATE KEY").getFirst());
+        PKCS8EncodedKeySpec spec = new PKCS8EncodedKeySpec(pkcs8(pem));
         try {
             return KeyFactory.getInstance("RSA").generatePrivate(spec);
         } catch (InvalidKeySpecException _) {
             return KeyFactory.getInstance("EC").generatePrivate(spec);
         }
+    }
+
+    /** The JDK reads only PKCS #8, which is either older format behind the name of its algorithm. */
+    private static byte[] pkcs8(String pem) {
+        try {
+            if (pem.contains("-BEGIN RSA PRIVATE KEY-")) {
+                var algorithm = new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
+                var key =
+                        RSAPrivateKey.getInstance(blocks(pem, "RSA PRIVATE KEY").getFirst());
+                return new PrivateKeyInfo(algorithm, key).getEncoded();
+            }
+            if (pem.contains("-BEGIN EC PRIVATE KEY-")) {
+                var key = ECPrivateKey.getInstance(blocks(pem, "EC PRIVATE KEY").getFirst());
+                var algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, key.getParametersObject());
+                return new PrivateKeyInfo(algorithm, key).getEncoded();
+            }
+        } catch (IOException | RuntimeException e) {
+            throw new IllegalArgumentException("the key is damaged or encrypted", e);
+        }
+        return blocks(pem, "PRIVATE KEY").getFirst();
     }
 
     private static boolean matches(PrivateKey key, X509Certificate certificate) {
