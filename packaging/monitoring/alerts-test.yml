@@ -268,3 +268,63 @@ tests:
         exp_alerts:
           - exp_labels: {severity: 'page'}
             exp_annotations: {summary: 'A service needs an operator', runbook: 'docs/operating/monitoring.md#calxserviceproblem'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_status_failing', values: 0 0 1x20}
+    alert_rule_test:
+      - {alertname: CalxStatusFailing, eval_time: 3m, exp_alerts: []}
+      - alertname: CalxStatusFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: 'ticket'}
+            exp_annotations: {summary: 'calx status fails', runbook: 'docs/operating/monitoring.md#calxstatusfailing'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_status_check_failing{check="backup"}', values: 0 0 1x20}
+    alert_rule_test:
+      - {alertname: CalxBackupFailing, eval_time: 3m, exp_alerts: []}
+      - alertname: CalxBackupFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {check: 'backup', severity: 'ticket'}
+            exp_annotations: {summary: 'A scheduled backup has failed or is overdue', runbook: 'docs/operating/monitoring.md#calxbackupfailing'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_status_check_failing{check="certificate"}', values: 0 0 1x20}
+    alert_rule_test:
+      - {alertname: CalxCertificateExpiring, eval_time: 3m, exp_alerts: []}
+      - alertname: CalxCertificateExpiring
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {check: 'certificate', severity: 'ticket'}
+            exp_annotations: {summary: 'The certificate expires soon', runbook: 'docs/operating/monitoring.md#calxcertificateexpiring'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_status_check_failing{check="copy"}', values: 0 0 1x20}
+    alert_rule_test:
+      - {alertname: CalxCopyCutOff, eval_time: 3m, exp_alerts: []}
+      - alertname: CalxCopyCutOff
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {check: 'copy', severity: 'ticket'}
+            exp_annotations: {summary: 'A copy of the venue runs, cut off from banks and providers', runbook: 'docs/operating/monitoring.md#calxcopycutoff'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_status_check_failing{check="disk_forecast"}', values: 0 0 1x20}
+    alert_rule_test:
+      - {alertname: CalxDiskFullInAWeek, eval_time: 3m, exp_alerts: []}
+      - alertname: CalxDiskFullInAWeek
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {check: 'disk_forecast', severity: 'ticket'}
+            exp_annotations: {summary: 'A disk will be full within a week', runbook: 'docs/operating/monitoring.md#calxdiskfullinaweek'}
+  - interval: 1m
+    input_series:
+      - {series: 'calx_status_check_failing{check="one_host"}', values: 0 0 1x20}
+    alert_rule_test:
+      - {alertname: CalxStateOnOneHost, eval_time: 3m, exp_alerts: []}
+      - alertname: CalxStateOnOneHost
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {check: 'one_host', severity: 'ticket'}
+            exp_annotations: {summary: 'Stores or files are on one host only', runbook: 'docs/operating/monitoring.md#calxstateononehost'}

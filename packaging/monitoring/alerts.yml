@@ -181,3 +181,45 @@ groups:
         annotations:
           summary: 'A service needs an operator'
           runbook: docs/operating/monitoring.md#calxserviceproblem
+      - alert: CalxStatusFailing
+        expr: 'calx_status_failing == 1'
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'calx status fails'
+          runbook: docs/operating/monitoring.md#calxstatusfailing
+      - alert: CalxBackupFailing
+        expr: 'calx_status_check_failing{check="backup"} == 1'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A scheduled backup has failed or is overdue'
+          runbook: docs/operating/monitoring.md#calxbackupfailing
+      - alert: CalxCertificateExpiring
+        expr: 'calx_status_check_failing{check="certificate"} == 1'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The certificate expires soon'
+          runbook: docs/operating/monitoring.md#calxcertificateexpiring
+      - alert: CalxCopyCutOff
+        expr: 'calx_status_check_failing{check="copy"} == 1'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A copy of the venue runs, cut off from banks and providers'
+          runbook: docs/operating/monitoring.md#calxcopycutoff
+      - alert: CalxDiskFullInAWeek
+        expr: 'calx_status_check_failing{check="disk_forecast"} == 1'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A disk will be full within a week'
+          runbook: docs/operating/monitoring.md#calxdiskfullinaweek
+      - alert: CalxStateOnOneHost
+        expr: 'calx_status_check_failing{check="one_host"} == 1'
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Stores or files are on one host only'
+          runbook: docs/operating/monitoring.md#calxstateononehost

@@ -45,6 +45,7 @@ import org.calx.app.venue.BackupCommand;
 import org.calx.app.venue.ConfirmTimeCommand;
 import org.calx.app.venue.GoLiveCommand;
 import org.calx.app.venue.InitCommand;
+import org.calx.app.venue.MoveCommand;
 import org.calx.app.venue.RestoreCommand;
 import org.calx.app.venue.SiteCommand;
 import org.calx.app.venue.UpCommand;
@@ -81,6 +82,7 @@ public final class Main implements Runnable {
             BackupCommand.class,
             RestoreCommand.class,
             GoLiveCommand.class,
+            MoveCommand.class,
             ConfirmTimeCommand.class,
             SiteCommand.class,
             RunCommand.class,

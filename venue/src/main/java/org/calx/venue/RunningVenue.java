@@ -28,6 +28,7 @@ import org.calx.service.supervisor.AdminClient;
 import org.calx.service.supervisor.FreePorts;
 import org.calx.service.supervisor.ProcessSpec;
 import org.calx.service.supervisor.Supervisor;
+import org.calx.venue.internal.MoveRecord;
 
 /** The processes of a venue on this machine, or threads in their place, from their start until they are stopped. One thread calls it, except for {@link #stop}. */
 public final class RunningVenue implements AutoCloseable {
@@ -51,6 +52,7 @@ public final class RunningVenue implements AutoCloseable {
     private Predicate<VenueProcess> selection = _ -> false;
     private final Set<String> ready = new HashSet<>();
     private final Set<String> failedServices = new HashSet<>();
+    private Optional<MoveRecord> pause = Optional.empty();
     private HostedNode host;
     private boolean isStarting = true;
     private boolean isStrict;
@@ -257,8 +259,10 @@ public final class RunningVenue implements AutoCloseable {
     private boolean superviseUntil(BooleanSupplier condition, Duration interval) {
         try {
             do {
+                pause = MoveRecord.pause(folder);
                 List<Supervisor.Exit> exits =
                         supervisor.run(processes().stream().map(specs).toList(), System.nanoTime());
+                pause.ifPresent(move -> move.confirmPause(folder));
                 // Ctrl-C reaches the whole process group, so an exit may precede our own signal.
                 if (!exits.isEmpty() && stopped.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                     return false;
@@ -301,6 +305,7 @@ public final class RunningVenue implements AutoCloseable {
                 .filter(process -> fence.isEmpty() || servesLog(process))
                 .filter(process -> localNodes.contains(process.node()))
                 .filter(selection)
+                .filter(process -> pause.isEmpty() || process.kind() != Deployment.Admin.SERVICE)
                 .toList();
     }
 

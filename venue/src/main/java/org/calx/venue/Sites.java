@@ -24,6 +24,8 @@ public record Sites(Site self, Site other, Pinned pinned) {
             "link",
             "jurisdiction",
             "nodes",
+            "database",
+            "files",
             "http",
             "tls",
             "fix",

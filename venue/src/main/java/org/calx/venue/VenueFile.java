@@ -57,6 +57,8 @@ public final class VenueFile {
             "keep-days",
             "backups",
             "cold",
+            "database",
+            "files",
             "max-downtime",
             "targets-file",
             "services");

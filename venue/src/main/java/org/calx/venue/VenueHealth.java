@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.service.supervisor.Supervisor;
-import org.calx.venue.internal.BackupSchedule;
-import org.calx.venue.internal.ColdMover;
 import org.calx.venue.internal.Isolation;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.LostStores;
+import org.calx.venue.internal.StatusCheck;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -29,9 +28,6 @@ public record VenueHealth(
         String venueTime,
         List<JsonNode> markets,
         List<String> problems) {
-    /** With less, a node cannot begin the next file of its log. */
-    private static final long FULL_DISK_BYTES = 64L << 20;
-
     /**
      * One process.
      *
@@ -65,22 +61,11 @@ public record VenueHealth(
             }
         }
         boolean running = processes.stream().anyMatch(process -> !"down".equals(process.state()));
-        fullDisk(folder).ifPresent(problems::add);
-        Isolation.notice(folder).ifPresent(problems::add);
-        ColdMover.problem(folder).filter(_ -> running).ifPresent(problems::add);
-        BackupSchedule.problem(folder, Instant.now()).filter(_ -> running).ifPresent(problems::add);
+        problems.addAll(StatusCheck.problems(folder, running, Instant.now()));
         boolean healthy = running
                 && processes.stream().allMatch(process -> "ready".equals(process.state()))
                 && problems.isEmpty();
         return new VenueHealth(running, healthy, processes, venueTime, markets, problems);
-    }
-
-    /** Asks the file system, because a node that has run out of room does not answer. */
-    private static Optional<String> fullDisk(VenueFolder folder) {
-        return folder.allNodeData().stream()
-                .filter(data -> data.toFile().getUsableSpace() < FULL_DISK_BYTES)
-                .findFirst()
-                .map(data -> "the disk of " + data + " is full; make room");
     }
 
     private static List<String> problems(VenueProcess process, JsonNode status) {

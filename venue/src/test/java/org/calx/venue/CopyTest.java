@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.supervisor.FreePorts;
@@ -148,6 +149,8 @@ class CopyTest {
 
     @Test
     void nodesGetThePruningKeysAndPrometheusEveryProcess() {
+        String supervisor = "127.0.0.1:"
+                + (Deployment.inForce(venue.folder).nodes().getFirst().basePort() + 4);
         assertThat(ConfigFile.readWithAnyKeys(venue.folder.runConfig("node-0")).text("keep-snapshots"))
                 .isEqualTo("3");
         for (Path file :
@@ -155,8 +158,10 @@ class CopyTest {
             assertThat(JsonMapper.shared().readTree(file).valueStream())
                     .map(group -> group.at("/labels/process").asString()
                             + group.at("/targets/0").asString())
-                    .isEqualTo(VenueProcess.all(venue.folder).stream()
-                            .map(process -> process.name() + process.admin())
+                    .isEqualTo(Stream.concat(
+                                    VenueProcess.all(venue.folder).stream()
+                                            .map(process -> process.name() + process.admin()),
+                                    Stream.of("supervisor-0" + supervisor))
                             .toList());
         }
     }

@@ -44,7 +44,7 @@ class RegisteredServiceTest {
 
         @Override
         public Set<String> configKeys() {
-            return Set.of("max-notes", "files-folder");
+            return Set.of("files", "max-notes", "files-folder");
         }
 
         @Override

@@ -19,10 +19,12 @@ import org.calx.venue.JavaCommand;
 import org.calx.venue.LocalVenue;
 import org.calx.venue.SiteStart;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueHealth;
 import org.calx.venue.internal.BackupSchedule;
 import org.calx.venue.internal.ColdMover;
 import org.calx.venue.internal.IdleStores;
 import org.calx.venue.internal.Release;
+import org.calx.venue.internal.StatusExporter;
 import org.calx.venue.internal.upgrade.Handover;
 import org.calx.venue.internal.upgrade.Launch;
 import org.calx.venue.internal.upgrade.Upgrade;
@@ -159,11 +161,14 @@ public final class UpCommand implements Callable<Integer> {
         Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);
         Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
         Runnable stopWatching = IdleStores.start(folder, UpCommand::notice);
+        Runnable stopExporting =
+                StatusExporter.start(folder, () -> VenueHealth.of(folder).healthy(), UpCommand::notice);
         venue.urls().forEach(url -> System.out.println("listening " + url));
         if (noGateway) {
             System.out.println("running without a gateway; stop it and run calx up again to let customers in");
         }
         return () -> {
+            stopExporting.run();
             stopWatching.run();
             stopMoving.run();
             stopBackups.run();

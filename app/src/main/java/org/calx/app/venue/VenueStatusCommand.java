@@ -7,6 +7,7 @@ import org.calx.app.ExitCode;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueHealth;
 import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.LocalState;
 import org.calx.venue.internal.Release;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,10 +35,12 @@ public final class VenueStatusCommand implements Callable<Integer> {
         Optional<String> version = Release.running(folder);
         if (json) {
             ObjectNode fields = JsonMapper.shared().valueToTree(health);
+            LocalState.notes(folder).forEach(fields.putArray("notes")::add);
             System.out.println(fields.put("version", version.orElse(null)).put("copy", LiveMark.isCopy(folder)));
         } else if (health.running()) {
             version.ifPresent(text -> System.out.println("calx " + text));
             health.lines().forEach(System.out::println);
+            LocalState.notes(folder).forEach(note -> System.out.println("note: " + note));
         } else {
             System.out.println("The venue is not running; start it with: calx up " + VenueFolder.quoted(path));
             health.problems().forEach(System.out::println);

@@ -45,6 +45,8 @@ import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Store;
 import org.calx.service.store.Vault;
 import org.calx.support.internal.limits.Limits;
+import org.calx.support.internal.s3.BucketMark;
+import org.calx.support.internal.s3.S3Folder;
 import org.calx.view.Detail;
 
 /** Registers the compute market as the service {@code grid}. */
@@ -52,7 +54,6 @@ public final class GridProvider implements ServiceProvider {
     private static final int DEFAULT_FILES_LIMIT_GIB = 50;
     private static final int MAX_FILES_LIMIT_GIB = 1_000_000;
     private static final String FILES_KEY = "files-folder";
-    private static final String FILES_FOLDER = "job-files";
 
     private final InstantSource clock;
 
@@ -93,7 +94,7 @@ public final class GridProvider implements ServiceProvider {
 
     @Override
     public Map<String, String> folderKeys() {
-        return Map.of(FILES_KEY, FILES_FOLDER);
+        return Map.of(FILES_KEY, FileStore.FOLDER_NAME);
     }
 
     @Override
@@ -132,6 +133,7 @@ public final class GridProvider implements ServiceProvider {
                 new CustomerCountries(config.beside(config.text("supervision-config", Settings.SUPERVISION_CONFIG)));
         Tickets tickets = new Tickets(
                 clock, () -> runtime.venue().keys(), runtime.makers().people()::isClosed);
+        BucketMark.check(filesFolder(config), S3Folder.ofFiles(config));
         FileStore files = files(config, tickets, runtime.shares());
         GridService service = new GridService(
                 new Grid(runtime, Settings.of(config), clock, countries),
@@ -264,14 +266,16 @@ public final class GridProvider implements ServiceProvider {
     }
 
     /** By default beside the SQLite store, whose folder the service can write to. */
-    private static FileStore files(ConfigFile config, Tickets tickets, FairShares shares) {
+    private static Path filesFolder(ConfigFile config) {
         String store = config.text("store", "grid.db");
-        Path folder = config.optionalPath(FILES_KEY)
-                .orElseGet(() ->
-                        config.beside(Store.isUrl(store) ? "grid.db" : store).resolveSibling(FILES_FOLDER));
+        return config.optionalPath(FILES_KEY).orElseGet(() -> config.beside(Store.isUrl(store) ? "grid.db" : store)
+                .resolveSibling(FileStore.FOLDER_NAME));
+    }
+
+    private static FileStore files(ConfigFile config, Tickets tickets, FairShares shares) {
         long limitGib = config.has(Limits.SECTION) && !config.has("files-limit-gib")
                 ? MAX_FILES_LIMIT_GIB
                 : config.whole("files-limit-gib", 1, MAX_FILES_LIMIT_GIB, DEFAULT_FILES_LIMIT_GIB);
-        return new FileStore(folder, limitGib << 30, tickets, shares);
+        return new FileStore(filesFolder(config), limitGib << 30, tickets, shares, S3Folder.ofFiles(config));
     }
 }

@@ -212,6 +212,7 @@ final class GridService implements Service, AutoCloseable {
             return null;
         });
         escrow.resume();
+        jobFiles.files().reload();
         cardDesk.onActive();
         forwards.refresh();
     }

@@ -30,7 +30,7 @@ public final class ColdMover {
         try {
             Optional<ColdBucket> bucket = Upkeep.bucket(folder);
             if (bucket.isPresent()) {
-                bucket.get().saveIn(root(folder));
+                bucket.get().saveIn(root(folder), !LiveMark.isCopy(folder));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.store.Store;
+import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.Deployment.Admin;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.Sites;
@@ -118,8 +119,9 @@ public final class Inventory {
     /** Whether a backup has this file or folder, given that it has the parent. */
     public boolean isBackedUp(Path path) {
         return reach(path) != Reach.NOWHERE
-                || customerFolders.values().stream()
-                        .anyMatch(own -> isInside(own) && (path.startsWith(own) || own.startsWith(path)));
+                || !path.endsWith(MoveRecord.RETIRED)
+                        && customerFolders.values().stream()
+                                .anyMatch(own -> isInside(own) && (path.startsWith(own) || own.startsWith(path)));
     }
 
     /** Whether a standby gets this file or folder as it is, given that it gets the parent and nothing is pinned. */
@@ -129,11 +131,14 @@ public final class Inventory {
 
     /** A warning for each folder of customers' files that backups leave out. */
     public List<String> backupWarnings() {
-        return customerFolders.entrySet().stream()
+        Stream<String> outside = customerFolders.entrySet().stream()
                 .filter(own -> !isInside(own.getValue()))
                 .map(own -> "%s (%s) is outside the venue's folder and not in the backup; copy it separately"
-                        .formatted(own.getValue(), own.getKey()))
-                .toList();
+                        .formatted(own.getValue(), own.getKey()));
+        Stream<String> inBucket = S3Folder.ofFiles(file).stream()
+                .map(bucket -> "customers' files in " + bucket.address("")
+                        + " are not in the backup; protect the bucket separately");
+        return Stream.concat(outside, inBucket).toList();
     }
 
     /** A warning for each folder of customers' files that a standby does not get. */

@@ -79,7 +79,7 @@ final class ProcessState {
                 files("keys/host\\.pem|run/tls-endpoints", NOWHERE),
                 output("log", NOWHERE),
                 files(
-                        "run/(backups|cold|cold-gaps|cold-scrub|launch|processes|targets|time-confirmed|upgrade|version)\\.json",
+                        "run/(backups|cold|cold-gaps|cold-scrub|disk|launch|move|move-pause|processes|targets|time-confirmed|upgrade|version)\\.json",
                         NOWHERE),
                 files("run/([^/]+\\.(pid|lock|socket)|no-gateway|stores-before-upgrade/.*)", NOWHERE));
     }

@@ -1,12 +1,15 @@
 package org.calx.venue.internal;
 
 import com.typesafe.config.ConfigUtil;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,6 +18,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.service.ServiceProvider;
 import org.calx.service.store.Store;
 import org.calx.support.internal.cold.ColdFiles;
+import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.internal.StateEntry.Reach;
 
 /**
@@ -33,6 +37,9 @@ public record ServiceState(ConfigFile file, String name) {
     /** What all services keep under its default name. */
     static List<StateEntry> entries() {
         List<StateEntry> entries = new ArrayList<>();
+        // What calx move has left behind, and the secrets that it has been given.
+        entries.add(StateEntry.files("(.*/)?[^/]*" + Pattern.quote(MoveRecord.RETIRED) + "(/.*)?", Reach.NOWHERE));
+        entries.add(StateEntry.keys("database\\.password|files\\.secret"));
         // Drafts, fetched copies and the bucket's address.
         entries.add(StateEntry.files(ColdFiles.KEY + "/(.*/)?\\..*", Reach.NOWHERE));
         entries.add(StateEntry.output(ColdFiles.KEY, Reach.BACKUP_AND_STANDBY));
@@ -60,8 +67,42 @@ public record ServiceState(ConfigFile file, String name) {
 
     /** Its store: an absolute path or a URL. */
     public String store() {
-        String store = file.text(key("store"), defaultStore(name));
+        String store = file.text(key("store"), database(file).orElse(defaultStore(name)));
         return store.contains(":") ? store : file.beside(store).toString();
+    }
+
+    /**
+     * The location of every store that its service's section does not name, if {@code venue.conf} has a {@code database}.
+     *
+     * @throws org.calx.app.UserError naming the key that is wrong
+     */
+    public static Optional<String> database(ConfigFile file) {
+        if (!file.has("database")) {
+            return Optional.empty();
+        }
+        file.refuseUnknown("database", Set.of("url", "password-file"));
+        String url = file.text("database.url");
+        if (!Store.isUrl(url)) {
+            throw file.wrong("database.url", "must be a URL such as jdbc:postgresql://host/database?user=calx");
+        }
+        return Optional.of(file.optionalPath("database.password-file")
+                .map(path -> url + (url.contains("?") ? "&" : "?") + "passwordFile="
+                        + URLEncoder.encode(path.toString(), StandardCharsets.UTF_8))
+                .orElse(url));
+    }
+
+    /** Its folders of customers' files that a bucket can replace, by their names there. */
+    public Map<String, Path> bucketFolders() {
+        Map<String, Path> folders = new TreeMap<>();
+        if (provider().filter(own -> own.configKeys().contains(S3Folder.FILES)).isPresent()) {
+            declared().forEach((key, folderName) -> folders.put(folderName, folder(key, folderName)));
+        }
+        return folders;
+    }
+
+    /** Whether its customers' files are in a bucket. */
+    public boolean usesBucket() {
+        return !bucketFolders().isEmpty() && (file.has(S3Folder.FILES) || file.has(key(S3Folder.FILES)));
     }
 
     /** The files of a SQLite store that the operator has named, which may have any ending. */

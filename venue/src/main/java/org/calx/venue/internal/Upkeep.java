@@ -2,6 +2,7 @@ package org.calx.venue.internal;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,6 +10,8 @@ import org.calx.app.config.ConfigFile;
 import org.calx.cluster.LogCopy;
 import org.calx.cluster.Retention;
 import org.calx.support.internal.cold.ColdBucket;
+import org.calx.support.internal.s3.S3Folder;
+import org.calx.venue.Deployment;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
@@ -77,6 +80,8 @@ public record Upkeep(
     /** The same from the file as it has been parsed. */
     public static Upkeep read(VenueFolder folder, ConfigFile file) {
         ColdBucket.of(file);
+        S3Folder.ofFiles(file);
+        ServiceState.database(file);
         return new Upkeep(
                 nodeText(file),
                 file.has("backups") ? Optional.of(backups(folder, file)) : Optional.empty(),
@@ -86,8 +91,10 @@ public record Upkeep(
 
     /** Writes the Prometheus targets. A copy leaves the live venue's alone. */
     public void writeTargets(VenueFolder folder, List<VenueProcess> processes) {
-        PrometheusTargets.write(folder.run().resolve(PrometheusTargets.FILE), processes);
-        targetsFile.filter(_ -> !LiveMark.isCopy(folder)).ifPresent(file -> PrometheusTargets.write(file, processes));
+        List<VenueProcess> targets = new ArrayList<>(processes);
+        targets.addAll(StatusExporter.targets(Deployment.inForce(folder)));
+        PrometheusTargets.write(folder.run().resolve(PrometheusTargets.FILE), targets);
+        targetsFile.filter(_ -> !LiveMark.isCopy(folder)).ifPresent(file -> PrometheusTargets.write(file, targets));
     }
 
     private static String nodeText(ConfigFile file) {

@@ -74,13 +74,23 @@ final class FileShares {
     /** Reads what the disk has, unless that is done. Call it before a file changes. */
     synchronized void load() {
         if (accounts == null) {
+            Map<Integer, Map<String, Long>> found = scan.get();
             accounts = new HashMap<>();
-            scan.get().forEach((accountId, spaces) -> spaces.forEach((space, bytes) -> add(accountId, space, bytes)));
+            found.forEach((accountId, spaces) -> spaces.forEach((space, bytes) -> add(accountId, space, bytes)));
         }
+    }
+
+    /** Makes the next use read the files again. */
+    synchronized void forget() {
+        accounts = null;
+        waiting.clear();
     }
 
     /** Counts bytes that are added, or deleted if they are negative. */
     synchronized void add(int accountId, String space, long bytes) {
+        if (accounts == null) {
+            return;
+        }
         Usage usage = accounts.computeIfAbsent(accountId, _ -> new Usage());
         usage.totalBytes += bytes;
         usage.bySpace.merge(space, bytes, Long::sum);

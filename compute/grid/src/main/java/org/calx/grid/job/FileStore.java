@@ -10,17 +10,13 @@ import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,20 +31,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.calx.grid.api.internal.Storage;
+import org.calx.grid.job.PieceStorage.Space;
+import org.calx.grid.job.PieceStorage.Stored;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Pieces.Piece;
 import org.calx.grid.state.Digests;
 import org.calx.service.internal.shares.FairShares;
+import org.calx.service.method.ApiException;
 import org.calx.service.method.DataHandler;
 import org.calx.support.internal.limits.Limit;
 import org.calx.support.internal.limits.LimitReachedException;
 import org.calx.support.internal.limits.Slots;
 import org.calx.support.internal.limits.TrustLevel;
+import org.calx.support.internal.s3.S3Folder;
 
-/** Jobs' folders and outputs, as {@link Pieces} in {@code ACCOUNT/folders} and {@code ACCOUNT/job-N} of a folder. Thread-safe. */
+/** Jobs' folders and outputs, as {@link Pieces} in {@code ACCOUNT/folders} and {@code ACCOUNT/job-N} of a folder or bucket. Thread-safe. */
 public final class FileStore implements DataHandler {
+    /** The default name of the folder, and its name in a bucket. */
+    public static final String FOLDER_NAME = "job-files";
+
     static final String FOLDERS = "folders";
     static final String OUTPUTS = "job-";
     static final String VOLUME = "volume-";
@@ -69,7 +71,7 @@ public final class FileStore implements DataHandler {
 
     final FileShares shares;
 
-    private final Path root;
+    private final PieceStorage storage;
     private final Tickets tickets;
     private final Slots transfers;
 
@@ -83,7 +85,12 @@ public final class FileStore implements DataHandler {
 
     /** The same within a service's limits by trust level. */
     public FileStore(Path root, long limitBytes, Tickets tickets, FairShares fairShares) {
-        this.root = root;
+        this(root, limitBytes, tickets, fairShares, Optional.empty());
+    }
+
+    /** The same with the pieces in a bucket, if there is one. The folder then holds only those that are being received. */
+    public FileStore(Path root, long limitBytes, Tickets tickets, FairShares fairShares, Optional<S3Folder> bucket) {
+        storage = bucket.isPresent() ? new BucketStorage(bucket.get(), root) : new FolderStorage(root);
         shares = new FileShares(root, limitBytes, fairShares, this::scan);
         transfers = new Slots(fairShares.levels(), Limit.TRANSFERS, MAX_TRANSFERS);
         this.tickets = tickets;
@@ -113,19 +120,22 @@ public final class FileStore implements DataHandler {
         if (!parts.matches()) {
             return Reply.of(HTTP_BAD_REQUEST, "the path must be pieces/SHA256 or has/SHA256");
         }
-        Path file = folder(grant.accountId(), grant.space()).resolve(parts.group(2));
-        if (isPut) {
-            return transfer(grant, file, body);
-        }
+        Space space = new Space(grant.accountId(), grant.space());
+        String name = parts.group(2);
         try {
-            Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
-            return "has".equals(parts.group(1)) ? Reply.of(HTTP_OK, "") : transfer(grant, file, null);
+            if (isPut) {
+                return transfer(grant, space, name, body);
+            }
+            storage.touch(space, name);
+            return "has".equals(parts.group(1)) ? Reply.of(HTTP_OK, "") : transfer(grant, space, name, null);
         } catch (NoSuchFileException e) {
             return Reply.of(HTTP_NOT_FOUND, "the venue no longer has these files");
+        } catch (ApiException e) {
+            return Reply.of(HTTP_UNAVAILABLE, e.getMessage());
         }
     }
 
-    private Reply transfer(Tickets.Grant grant, Path file, InputStream body) throws IOException {
+    private Reply transfer(Tickets.Grant grant, Space space, String name, InputStream body) throws IOException {
         Slots.Slot slot;
         try {
             // Agents move the files of paid work, which must not wait behind unfunded accounts' own transfers.
@@ -137,31 +147,30 @@ public final class FileStore implements DataHandler {
         }
         if (body != null) {
             try (slot) {
-                return store(grant.accountId(), file, body);
+                return store(space, name, body);
             }
         }
         try {
-            return new Reply(HTTP_OK, Files.size(file), new FilterInputStream(Files.newInputStream(file)) {
+            return new Reply(HTTP_OK, storage.bytes(space, name), new FilterInputStream(storage.open(space, name)) {
                 @Override
                 public void close() throws IOException {
                     slot.close();
                     super.close();
                 }
             });
-        } catch (IOException e) {
+        } catch (IOException | ApiException e) {
             slot.close();
             throw e;
         }
     }
 
     /** Each step is claimed before it is written, so that unfinished uploads stay within the limits too. */
-    private Reply store(int accountId, Path file, InputStream body) throws IOException {
+    private Reply store(Space space, String name, InputStream body) throws IOException {
         shares.load();
-        String space = file.getParent().getFileName().toString();
-        boolean isStored = Files.exists(file);
+        boolean isStored = storage.bytes(space, name) >= 0;
         MessageDigest digest = Digests.sha256();
         long claimedBytes = 0;
-        Path next = isStored ? null : temporaryBeside(file);
+        Path next = isStored ? null : storage.draft(space);
         try (FileChannel out = isStored ? null : FileChannel.open(next, StandardOpenOption.WRITE)) {
             long bytes = 0;
             byte[] step;
@@ -174,7 +183,7 @@ public final class FileStore implements DataHandler {
                 digest.update(step);
                 long moreBytes = Math.max(bytes, BLOCK_BYTES) - claimedBytes;
                 if (!isStored && moreBytes > 0) {
-                    Optional<String> obstacle = shares.claim(accountId, space, moreBytes);
+                    Optional<String> obstacle = shares.claim(space.accountId(), space.name(), moreBytes);
                     if (obstacle.isPresent()) {
                         return Reply.of(HTTP_INSUFFICIENT_STORAGE, obstacle.get());
                     }
@@ -182,28 +191,20 @@ public final class FileStore implements DataHandler {
                     write(out, step, moreBytes);
                 }
             } while (step.length == STEP_BYTES);
-            if (!HexFormat.of()
-                    .formatHex(digest.digest())
-                    .equals(file.getFileName().toString())) {
+            if (!HexFormat.of().formatHex(digest.digest()).equals(name)) {
                 return Reply.of(HTTP_BAD_REQUEST, "a piece is named by its SHA-256");
             }
             if (!isStored) {
                 out.force(true);
-                claimedBytes = commit(accountId, next, file) ? 0 : claimedBytes;
+                claimedBytes = commit(space, name, next) ? 0 : claimedBytes;
             }
             return Reply.of(HTTP_OK, "");
         } finally {
-            shares.add(accountId, space, -claimedBytes);
+            shares.add(space.accountId(), space.name(), -claimedBytes);
             if (next != null) {
                 Files.deleteIfExists(next);
             }
         }
-    }
-
-    private synchronized Path temporaryBeside(Path file) throws IOException {
-        Files.createDirectories(file.getParent());
-        // Only its owner can read a temporary file.
-        return Files.createTempFile(file.getParent(), ".", null);
     }
 
     private void write(FileChannel out, byte[] step, long claimedBytes) throws IOException {
@@ -217,40 +218,33 @@ public final class FileStore implements DataHandler {
     }
 
     /** @return false if the piece is there already, or its account was erased meanwhile */
-    private synchronized boolean commit(int accountId, Path next, Path file) throws IOException {
-        if (Files.exists(file) || erased.contains(accountId)) {
-            return false;
-        }
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        return true;
+    private boolean commit(Space space, String name, Path next) throws IOException {
+        // The account is checked afterwards, since it may be erased during the upload.
+        return storage.add(space, name, next) && !(erased.contains(space.accountId()) && storage.delete(space, name));
     }
 
     private Map<Integer, Map<String, Long>> scan() {
         Map<Integer, Map<String, Long>> accounts = new HashMap<>();
-        for (Path account : children(root)) {
-            for (Path space : accountId(account) < 0 ? List.<Path>of() : children(account)) {
-                accounts.computeIfAbsent(accountId(account), _ -> new HashMap<>())
-                        .put(
-                                space.getFileName().toString(),
-                                children(space).stream()
-                                        .mapToLong(FileStore::countedBytes)
-                                        .sum());
-            }
+        for (Space space : storage.spaces()) {
+            accounts.computeIfAbsent(space.accountId(), _ -> new HashMap<>())
+                    .put(
+                            space.name(),
+                            storage.list(space).stream()
+                                    .mapToLong(FileStore::countedBytes)
+                                    .sum());
         }
         return accounts;
     }
 
     /** A temporary file is counted by its upload. */
-    private static long countedBytes(Path piece) {
-        return piece.getFileName().toString().startsWith(".")
-                ? 0
-                : Math.max(piece.toFile().length(), BLOCK_BYTES);
+    private static long countedBytes(Stored piece) {
+        return piece.name().startsWith(".") ? 0 : Math.max(piece.bytes(), BLOCK_BYTES);
     }
 
-    /** -1 for a folder that is not an account's. */
-    private static int accountId(Path folder) {
-        String name = folder.getFileName().toString();
-        return name.matches("\\d{1,9}") ? Integer.parseInt(name) : -1;
+    /** Forgets what is known of the files, which the process that was active before may have changed. */
+    public void reload() {
+        storage.reload();
+        shares.forget();
     }
 
     /** How many more bytes of outputs and volumes an account may store; 0 while the disk is full. */
@@ -258,9 +252,9 @@ public final class FileStore implements DataHandler {
         return shares.resultBytesLeft(accountId);
     }
 
-    /** What the operator must know if paid work lacks room. */
+    /** What the operator must know if the bucket fails, or paid work lacks room. */
     public Optional<String> problem() {
-        return shares.problem();
+        return storage.problem().or(shares::problem);
     }
 
     /** Deletes up to {@link Storage#MAX_DELETED_PIECES} uploaded pieces that belong to none of these archives. */
@@ -269,102 +263,86 @@ public final class FileStore implements DataHandler {
         archives.forEach(archive ->
                 pieces(accountId, FOLDERS, archive).orElse(List.of()).forEach(piece -> kept.add(piece.sha256())));
         delete(
-                accountId,
-                folder(accountId, FOLDERS),
-                piece -> countedBytes(piece) > 0
-                        && !kept.contains(piece.getFileName().toString()),
+                new Space(accountId, FOLDERS),
+                piece -> countedBytes(piece) > 0 && !kept.contains(piece.name()),
                 Storage.MAX_DELETED_PIECES);
     }
 
     /** Deletes a space's pieces, except those of an archive, which may be null. */
     void retainArchive(int accountId, String space, String archive) {
-        Set<String> kept = new HashSet<>();
-        if (archive != null) {
-            kept.add(archive);
-            pieces(accountId, space, archive).orElse(List.of()).forEach(piece -> kept.add(piece.sha256()));
-        }
-        retain(accountId, space, kept);
+        tidy(() -> {
+            Set<String> kept = new HashSet<>();
+            if (archive != null) {
+                kept.add(archive);
+                pieces(accountId, space, archive).orElse(List.of()).forEach(piece -> kept.add(piece.sha256()));
+            }
+            retain(accountId, space, kept);
+        });
     }
 
     /** An archive's pieces; empty unless all of them are there. */
-    Optional<List<Piece>> pieces(int accountId, String space, String archive) {
-        Path folder = folder(accountId, space);
-        try {
-            return !archive.matches("[0-9a-f]{64}")
-                    ? Optional.empty()
-                    : Pieces.parse(Files.readAllBytes(folder.resolve(archive))).filter(pieces -> pieces.stream()
-                            .allMatch(piece ->
-                                    folder.resolve(piece.sha256()).toFile().length() == piece.bytes()));
-        } catch (IOException missing) {
-            return Optional.empty();
-        }
+    Optional<List<Piece>> pieces(int accountId, String spaceName, String archive) {
+        Space space = new Space(accountId, spaceName);
+        return !archive.matches("[0-9a-f]{64}")
+                ? Optional.empty()
+                : storage.readList(space, archive).flatMap(Pieces::parse).filter(pieces -> pieces.stream()
+                        .allMatch(piece -> Math.max(0, storage.bytes(space, piece.sha256())) == piece.bytes()));
     }
 
     /** Deletes a space's pieces, except those of these names. */
     void retain(int accountId, String space, Set<String> names) {
-        delete(
-                accountId,
-                folder(accountId, space),
-                piece -> !names.contains(piece.getFileName().toString()));
+        tidy(() -> delete(new Space(accountId, space), piece -> !names.contains(piece.name()), Long.MAX_VALUE));
     }
 
     /** Deletes all files of an account. */
     public void erase(int accountId) {
         erased.add(accountId);
-        children(root.resolve("" + accountId)).forEach(space -> delete(accountId, space, _ -> true));
+        tidy(() -> storage.spaces().stream()
+                .filter(space -> space.accountId() == accountId)
+                .forEach(space -> delete(space, _ -> true, Long.MAX_VALUE)));
     }
 
     /** Deletes what has not been used for long, and the uploads of accounts above their quota. @param busy accounts with open jobs, which keep their folders @param open those jobs' spaces */
     void prune(Set<Integer> busy, Set<String> open, Instant now) {
-        for (Path account : children(root)) {
-            int accountId = accountId(account);
-            for (Path space : accountId < 0 ? List.<Path>of() : children(account)) {
-                boolean isFolders = space.endsWith(FOLDERS);
-                long beforeMs = isFolders && shares.isOverQuota(accountId)
+        tidy(() -> storage.spaces().forEach(space -> {
+            if (erased.contains(space.accountId())) {
+                delete(space, _ -> true, Long.MAX_VALUE);
+            } else if (FOLDERS.equals(space.name())) {
+                long beforeMs = shares.isOverQuota(space.accountId())
                         ? Long.MAX_VALUE
-                        : now.minus(isFolders ? FOLDERS_KEPT : OUTPUTS_KEPT).toEpochMilli();
-                if (isFolders
-                        ? !busy.contains(accountId)
-                        : !open.contains(space.getFileName().toString())
-                                && !space.getFileName().toString().startsWith(VOLUME)) {
-                    delete(
-                            accountId,
-                            space,
-                            piece -> (isFolders ? piece : space).toFile().lastModified() < beforeMs);
+                        : now.minus(FOLDERS_KEPT).toEpochMilli();
+                if (!busy.contains(space.accountId())) {
+                    delete(space, piece -> piece.usedMs() < beforeMs, Long.MAX_VALUE);
                 }
+            } else if (!open.contains(space.name())
+                    && !space.name().startsWith(VOLUME)
+                    && storage.changedMs(space) < now.minus(OUTPUTS_KEPT).toEpochMilli()) {
+                delete(space, _ -> true, Long.MAX_VALUE);
             }
+        }));
+    }
+
+    /** A bucket that does not answer keeps its pieces, and must not fail work that is committed. */
+    private static void tidy(Runnable deletion) {
+        try {
+            deletion.run();
+        } catch (ApiException e) {
+            LOG.log(Level.WARNING, "cannot delete files: " + e.getMessage());
         }
     }
 
-    private void delete(int accountId, Path space, Predicate<Path> isOld) {
-        delete(accountId, space, isOld, Long.MAX_VALUE);
-    }
-
-    private synchronized void delete(int accountId, Path space, Predicate<Path> isOld, long maxPieces) {
+    private synchronized void delete(Space space, Predicate<Stored> isOld, long maxPieces) {
         shares.load();
-        try (Stream<Path> pieces = Files.list(space)) {
-            for (Path piece : pieces.filter(isOld).limit(maxPieces).toList()) {
-                long bytes = countedBytes(piece);
-                if (Files.deleteIfExists(piece)) {
-                    shares.add(accountId, space.getFileName().toString(), -bytes);
+        try {
+            for (Stored piece :
+                    storage.list(space).stream().filter(isOld).limit(maxPieces).toList()) {
+                if (storage.delete(space, piece.name())) {
+                    shares.add(space.accountId(), space.name(), -countedBytes(piece));
                 }
             }
-            Files.delete(space);
-        } catch (NoSuchFileException | DirectoryNotEmptyException _) {
-            // The space had no pieces, or keeps some.
-        } catch (IOException | UncheckedIOException e) {
+            storage.dropIfEmpty(space);
+        } catch (IOException e) {
             LOG.log(Level.WARNING, "cannot delete files in " + space + ": " + e);
         }
-    }
-
-    private Path folder(int accountId, String space) {
-        return root.resolve(Integer.toString(accountId)).resolve(space);
-    }
-
-    private static List<Path> children(Path folder) {
-        return Stream.ofNullable(folder.toFile().list())
-                .flatMap(Stream::of)
-                .map(folder::resolve)
-                .toList();
     }
 }

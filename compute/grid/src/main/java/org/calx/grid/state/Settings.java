@@ -48,6 +48,7 @@ public record Settings(
             "payment-interval",
             "release-fee-percent",
             "carbon-file",
+            "files",
             "prices-folder",
             "index-floors",
             Providers.ADMIT_KEY,

@@ -11,7 +11,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 
@@ -99,6 +101,26 @@ public final class Snapshot implements AutoCloseable {
             tables.forEach(table -> copy(table, transaction));
             return null;
         });
+    }
+
+    /** For each table, the number of its rows and a digest of them that depends neither on their order nor on the engine. */
+    public Map<String, String> digests() {
+        Map<String, String> digests = new TreeMap<>();
+        for (String table : Tables.of(reading)) {
+            try (Statement statement = connection.createStatement()) {
+                statement.setFetchSize(ROWS_AT_ONCE);
+                ResultSet row = statement.executeQuery("SELECT * FROM " + Tables.quote(table));
+                ResultSetMetaData columns = row.getMetaData();
+                TableDigest digest = new TableDigest();
+                while (row.next()) {
+                    digest.add(cells(row, columns));
+                }
+                digests.put(table, digest.toString());
+            } catch (SQLException e) {
+                throw new StoreException(table + " cannot be read: " + e.getMessage(), e);
+            }
+        }
+        return digests;
     }
 
     private void copy(String table, Transaction target) {

@@ -1,16 +1,29 @@
 package org.calx.service.store;
 
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
 /** Notices a PostgreSQL server that has gone without closing its connections, as in a failover. SQLite ignores these timeouts. */
 final class SocketTimeouts {
     /** Well above the wait for another process's transaction. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** For all hosts of a URL together. */
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(45);
+
+    /** An option of ours, which the driver ignores. */
+    private static final Pattern PASSWORD_FILE = Pattern.compile("[?&]passwordFile=([^&]+)");
 
     private SocketTimeouts() {}
 
@@ -19,7 +32,26 @@ final class SocketTimeouts {
         Properties settings = new Properties();
         settings.setProperty("tcpKeepAlive", "true");
         settings.setProperty("socketTimeout", Long.toString(TIMEOUT.toSeconds()));
+        settings.setProperty("loginTimeout", Long.toString(LOGIN_TIMEOUT.toSeconds()));
+        if (url.matches("[^?]*//[^/?]*,.*")) {
+            // By default the driver takes the first host that answers, even a read-only standby.
+            settings.setProperty("targetServerType", "primary");
+        }
+        Matcher passwordFile = PASSWORD_FILE.matcher(url);
+        if (passwordFile.find()) {
+            settings.setProperty("password", password(passwordFile.group(1)));
+        }
         return DriverManager.getConnection(url, settings);
+    }
+
+    /** Read for each connection, so that a new password needs no restart. */
+    private static String password(String encodedPath) throws SQLException {
+        Path file = Path.of(URLDecoder.decode(encodedPath, StandardCharsets.UTF_8));
+        try {
+            return Files.readString(file).replaceFirst("\\R\\z", "");
+        } catch (IOException e) {
+            throw new SQLException("its password file " + file + " cannot be read", e);
+        }
     }
 
     /** Runs statements whose duration grows with the store. */

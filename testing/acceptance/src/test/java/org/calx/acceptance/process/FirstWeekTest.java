@@ -37,7 +37,6 @@ import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.Running;
 import org.calx.venue.Deployment;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.VenueProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -210,8 +209,9 @@ class FirstWeekTest {
 
     private String scrape() throws IOException, InterruptedException {
         StringBuilder scraped = new StringBuilder();
-        for (VenueProcess process : VenueProcess.all(new VenueFolder(venue))) {
-            scraped.append(http(HttpRequest.newBuilder(URI.create("http://" + process.admin() + "/metrics"))));
+        for (JsonNode group : JsonMapper.shared().readTree(venue.resolve("run/targets.json"))) {
+            URI metrics = URI.create("http://" + group.at("/targets/0").asString() + "/metrics");
+            scraped.append(http(HttpRequest.newBuilder(metrics)));
         }
         return scraped.toString();
     }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -104,6 +105,10 @@ public final class ColdFiles {
         }
         ColdFile file = new ColdFile(name, Files.size(draft), sha256(draft));
         Path target = folder.resolve(file.path());
+        Optional<ColdBucket> bucket = ColdBucket.savedIn(folder.getParent()).filter(ColdBucket::copiesAtOnce);
+        if (bucket.isPresent()) {
+            bucket.get().copy(draft, folder.getParent().relativize(target).toString());
+        }
         Files.createDirectories(target.getParent());
         Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         // The two folders above the service's may be new as well.

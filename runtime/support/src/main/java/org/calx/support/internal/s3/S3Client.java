@@ -9,6 +9,8 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URLDecoder;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +55,18 @@ public final class S3Client implements AutoCloseable {
         void admit(String endpoint, String host) throws IOException;
     }
 
-    /** An object. Its ETag changes with its content, and is empty if the server gives none. */
-    public record Entry(String key, long bytes, String etag) {}
+    /**
+     * An object.
+     *
+     * @param etag changes with its content; empty if the server gives none
+     * @param modifiedMs when it was written, since 1970; 0 unless a listing states it
+     */
+    public record Entry(String key, long bytes, String etag, long modifiedMs) {
+        /** One whose time is unknown. */
+        public Entry(String key, long bytes, String etag) {
+            this(key, bytes, etag, 0);
+        }
+    }
 
     /** Objects in the order of their keys, and the token of the next page if there is one. */
     public record Page(List<Entry> entries, Optional<String> next) {}
@@ -106,7 +118,8 @@ public final class S3Client implements AutoCloseable {
             entries.add(new Entry(
                     isEncoded ? URLDecoder.decode(key, UTF_8) : key,
                     size(element(object, "Size"), request),
-                    etag(element(object, "ETag"))));
+                    etag(element(object, "ETag")),
+                    timeMs(element(object, "LastModified"))));
         }
         if (!"true".equals(element(page, "IsTruncated"))) {
             return new Page(entries, Optional.empty());
@@ -240,6 +253,14 @@ public final class S3Client implements AutoCloseable {
             throw new S3Exception(0, "S3 states no size for " + request.address());
         }
         return Long.parseLong(digits);
+    }
+
+    private static long timeMs(String text) {
+        try {
+            return Instant.parse(text).toEpochMilli();
+        } catch (DateTimeParseException _) {
+            return 0;
+        }
     }
 
     private static String etag(String header) {

@@ -1,0 +1,50 @@
+package org.calx.app.venue;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.move.Move;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code calx move}. */
+@Command(
+        name = "move",
+        description =
+                "Move a venue's stores to PostgreSQL and its customers' files to S3, so that any host can use them.",
+        footer = "It copies, compares and then changes venue.conf. If it is interrupted, run it again.")
+public final class MoveCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "FOLDER",
+            description =
+                    "The venue's folder. It may be running: services stop while their stores are copied, and trading goes on.")
+    private Path path;
+
+    @Option(
+            names = "--database",
+            paramLabel = "URL",
+            description =
+                    "An empty database, as postgresql://USER@HOST:PORT,HOST:PORT/NAME. The password may be in PGPASSWORD.")
+    private String database;
+
+    @Option(
+            names = "--files",
+            paramLabel = "URL",
+            description = "An empty folder, as s3://BUCKET/FOLDER. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,"
+                    + " and AWS_ENDPOINT_URL or AWS_REGION.")
+    private String files;
+
+    @Override
+    public Integer call() {
+        if (database == null && files == null) {
+            throw new UserError(ExitCode.USAGE, "give --database, --files or both");
+        }
+        new Move(VenueFolder.of(path), System.out::println)
+                .run(Optional.ofNullable(database), Optional.ofNullable(files), System.getenv());
+        return ExitCode.OK;
+    }
+}

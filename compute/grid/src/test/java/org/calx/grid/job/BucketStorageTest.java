@@ -1,0 +1,140 @@
+package org.calx.grid.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.calx.app.config.ConfigFile;
+import org.calx.grid.client.Archives;
+import org.calx.grid.client.DataLink;
+import org.calx.service.internal.shares.FairShares;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.DataHandler;
+import org.calx.support.internal.s3.BucketMark;
+import org.calx.support.internal.s3.S3Folder;
+import org.calx.testkit.process.MemoryBucket;
+import org.calx.testkit.process.Poll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BucketStorageTest {
+    private static final int ALICE = 1;
+    private static final String SPACE = FileStore.outputsOf(7);
+    private static final byte[] WEIGHTS = {1, 2, 3};
+
+    @TempDir
+    Path folder;
+
+    private MemoryBucket server;
+    private Optional<S3Folder> bucket;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = new MemoryBucket();
+        Files.writeString(folder.resolve("secret"), "secret");
+        bucket = S3Folder.ofFiles(ConfigFile.readWithAnyKeys(Files.writeString(
+                folder.resolve("grid.conf"),
+                "files { url = \"s3://files/v\", key-id = id, secret-file = secret, endpoint = \"%s\" }"
+                        .formatted(server.endpoint()))));
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    @Test
+    void anotherHostServesAndCountsWhatOneHasReceived() throws IOException {
+        FileStore standby = onHost("b");
+        assertThat(standby.shares.bySpace(ALICE)).isEmpty();
+        FileStore active = onHost("a");
+        String id = upload(active, WEIGHTS);
+
+        standby.reload();
+        archives(standby).download(id, folder.resolve("outputs"));
+
+        assertThat(folder.resolve("outputs")).hasBinaryContent(WEIGHTS);
+        assertThat(standby.shares.bySpace(ALICE)).isNotEmpty().isEqualTo(active.shares.bySpace(ALICE));
+        assertThat(folder.resolve("a")).isEmptyDirectory();
+    }
+
+    @Test
+    void aBucketThatFailsIsReportedAndLosesNothing() throws IOException {
+        FileStore store = onHost("a");
+        String id = upload(store, WEIGHTS);
+        server.deny(request -> request.startsWith("GET"));
+
+        assertThatThrownBy(() -> store.pieces(ALICE, SPACE, id)).isInstanceOf(ApiException.class);
+        store.retainArchive(ALICE, SPACE, id);
+        assertThat(store.problem().orElseThrow()).contains("s3://files/v/job-files/");
+
+        server.deny(_ -> false);
+        assertThat(store.pieces(ALICE, SPACE, id)).isPresent();
+        assertThat(store.problem()).isEmpty();
+    }
+
+    @Test
+    void aLateDeletionSparesWhatWasUploadedAgain() throws IOException {
+        FileStore store = onHost("a");
+        upload(store, WEIGHTS);
+        int objectsOfOneArchive = server.objects.size();
+        upload(store, new byte[] {4});
+        server.deny(request -> request.startsWith("DELETE"));
+        store.retainArchive(ALICE, SPACE, null);
+        String id = upload(store, WEIGHTS);
+
+        server.deny(_ -> false);
+        Poll.until("the other archive is deleted", () -> {
+            store.problem();
+            return server.objects.size() == objectsOfOneArchive;
+        });
+
+        assertThat(onHost("b").pieces(ALICE, SPACE, id)).isPresent();
+    }
+
+    @Test
+    void anEditHidesNeitherLocalFilesNorTheBucket() throws IOException {
+        Path used = folder.resolve("used");
+        upload(new FileStore(used, 1 << 20, new Tickets(Instant::now)), WEIGHTS);
+        assertThatThrownBy(() -> BucketMark.check(used, bucket)).hasMessageContaining("calx move");
+
+        BucketMark.check(folder.resolve("new"), bucket);
+        assertThatThrownBy(() -> BucketMark.check(folder.resolve("new"), Optional.empty()))
+                .hasMessageContaining("are in s3://files/v/");
+    }
+
+    private FileStore onHost(String name) {
+        return new FileStore(folder.resolve(name), 1 << 20, new Tickets(Instant::now), new FairShares(), bucket);
+    }
+
+    private static String upload(FileStore store, byte[] content) throws IOException {
+        return archives(store).upload(new ByteArrayInputStream(content));
+    }
+
+    private static Archives archives(FileStore store) {
+        DataLink link = (path, ticket, body) -> {
+            try {
+                DataHandler.Reply reply = store.handle(
+                        body == null ? "GET" : "PUT",
+                        path,
+                        ticket,
+                        new ByteArrayInputStream(body == null ? new byte[0] : body));
+                try (InputStream in = reply.body()) {
+                    return new DataLink.Answer(reply.status(), in.readAllBytes());
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        return new Archives(link.with(() -> store.ticket(ALICE, SPACE, true)), () -> {}, _ -> {});
+    }
+}

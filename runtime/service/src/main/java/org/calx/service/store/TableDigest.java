@@ -1,0 +1,46 @@
+package org.calx.service.store;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** The sum of the SHA-256 digests of a table's rows. A number counts by its value, since the engines return different types. */
+final class TableDigest {
+    private final MessageDigest row;
+    private BigInteger sum = BigInteger.ZERO;
+    private long rows;
+
+    TableDigest() {
+        try {
+            row = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    void add(Object[] cells) {
+        for (Object cell : cells) {
+            byte[] bytes = cell instanceof byte[] raw ? raw : text(cell).getBytes(StandardCharsets.UTF_8);
+            row.update(ByteBuffer.allocate(Integer.BYTES)
+                    .putInt(cell == null ? -1 : bytes.length)
+                    .array());
+            row.update(bytes);
+        }
+        sum = sum.add(new BigInteger(1, row.digest()));
+        rows++;
+    }
+
+    private static String text(Object cell) {
+        return cell instanceof Number number && Double.isFinite(number.doubleValue())
+                ? new BigDecimal(number.toString()).stripTrailingZeros().toPlainString()
+                : String.valueOf(cell);
+    }
+
+    @Override
+    public String toString() {
+        return "%d rows with the digest %x".formatted(rows, sum);
+    }
+}

@@ -1,0 +1,183 @@
+package org.calx.venue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.calx.service.ServiceHost;
+import org.calx.service.store.Store;
+import org.calx.support.internal.cold.ColdFile;
+import org.calx.support.internal.cold.ColdFiles;
+import org.calx.testkit.process.MemoryBucket;
+import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.MoveRecord;
+import org.calx.venue.internal.move.Move;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MoveTest {
+    private static final String PASSWORD = "pass-hunter2";
+    private static final String SECRET = "secret-hunter2";
+    private static final String PIECE = "v/attachments/7/piece";
+
+    private static EmbeddedPostgres postgres;
+
+    @TempDir
+    Path temp;
+
+    private MemoryBucket bucket;
+    private FolderVenue venue;
+    private Path store;
+
+    @BeforeAll
+    static void startPostgres() throws IOException {
+        postgres = EmbeddedPostgres.builder()
+                .setPGStartupWait(Duration.ofMinutes(2))
+                .start();
+    }
+
+    @AfterAll
+    static void stopPostgres() throws IOException {
+        postgres.close();
+    }
+
+    @BeforeEach
+    void create() throws IOException, SQLException {
+        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("DROP SCHEMA IF EXISTS notes CASCADE");
+        }
+        bucket = new MemoryBucket();
+        createVenue("venue");
+    }
+
+    private void createVenue(String name) throws IOException {
+        venue = new FolderVenue(temp.resolve(name));
+        venue.append("services.notes { store = \"services/own.sqlite\" }");
+        store = path("services/own.sqlite");
+        advance(5);
+        Files.writeString(
+                Files.createDirectories(path("services/attachments/7")).resolve("piece"), "outputs");
+    }
+
+    @AfterEach
+    void stop() {
+        bucket.close();
+    }
+
+    @Test
+    void storesFilesAndHistoryMoveAndTheOriginalsStay() throws IOException {
+        ColdFile old = ColdFiles.in(path("cold/notes")).put("old.txt", out -> out.write(1));
+
+        move(_ -> {});
+
+        assertThat(eventInUse()).isEqualTo(5);
+        assertThat(venue.settings("notes").getString("store"))
+                .startsWith("jdbc:postgresql:")
+                .doesNotContain(PASSWORD);
+        assertThat(venue.settings("notes").getString("files.url")).isEqualTo("s3://files/v");
+        assertThat(Files.readString(venue.folder.config())).doesNotContain(PASSWORD, SECRET);
+        assertThat(bucket.objects.get(PIECE)).asString(StandardCharsets.UTF_8).isEqualTo("outputs");
+        assertThat(bucket.objects).containsKey("v/cold/notes/" + old.path());
+        assertThat(Store.holdsData(store + ".before-move", "notes")).isTrue();
+        assertThat(path("services/attachments/.before-move/7/piece")).hasContent("outputs");
+        Inventory inventory = Inventory.read(venue.folder);
+        assertThat(inventory.isBackedUp(Path.of(store + ".before-move"))).isFalse();
+        assertThat(inventory.isBackedUp(path("services/attachments/.before-move")))
+                .isFalse();
+
+        String moved = Files.readString(venue.folder.config());
+        move(_ -> {});
+        assertThat(venue.folder.config()).hasContent(moved);
+    }
+
+    @Test
+    void aMoveThatFailsLeavesTheVenueAsItWasAndTheNextTakesLaterWork() throws IOException {
+        String before = Files.readString(venue.folder.config());
+        assertThatThrownBy(() -> move(_ -> bucket.deny(_ -> true))).hasMessageContaining("can be run again");
+        assertThat(venue.folder.config()).hasContent(before);
+        assertThat(MoveRecord.pause(venue.folder)).isEmpty();
+        assertThat(bucket.objects).containsKey(PIECE);
+
+        advance(6);
+        Files.move(path("services/attachments/7/piece"), path("services/attachments/7/later"));
+        bucket.deny(_ -> false);
+        move(_ -> {});
+
+        assertThat(eventInUse()).isEqualTo(6);
+        assertThat(bucket.objects).containsKey("v/attachments/7/later").doesNotContainKey(PIECE);
+    }
+
+    @Test
+    void aSwitchThatFailsKeepsServicesStoppedUntilItIsFinished() throws IOException {
+        Path obstacle = Files.createFile(path("services/attachments/.before-move"));
+        assertThatThrownBy(() -> move(_ -> {})).hasMessageContaining("can be run again");
+        assertThat(MoveRecord.read(venue.folder).isSwitching()).isTrue();
+
+        Files.delete(obstacle);
+        move(_ -> {});
+
+        assertThat(MoveRecord.pause(venue.folder)).isEmpty();
+        assertThat(eventInUse()).isEqualTo(5);
+        assertThat(Files.readString(venue.folder.config())).containsOnlyOnce("database {");
+    }
+
+    @Test
+    void anotherVenuesDataIsNotOverwritten() throws IOException {
+        move(_ -> {});
+        createVenue("other");
+        assertThatThrownBy(() -> move(_ -> {})).hasMessageContaining("already holds data of notes");
+        assertThatThrownBy(() ->
+                        new Move(venue.folder, _ -> {}).run(Optional.empty(), Optional.of("s3://files/v"), variables()))
+                .hasMessageContaining("already holds files");
+    }
+
+    @Test
+    void aLostStoreIsNotReplacedByAnEmptyOne() throws IOException {
+        Files.writeString(path("keys/service-notes.store"), "used");
+        Files.delete(store);
+        assertThatThrownBy(() -> move(_ -> {})).hasMessageContaining("notes has had a store");
+    }
+
+    private void move(Consumer<String> progress) {
+        String url = "postgresql://postgres:%s@127.0.0.1:%d/postgres".formatted(PASSWORD, postgres.getPort());
+        new Move(venue.folder, progress).run(Optional.of(url), Optional.of("s3://files/v/"), variables());
+    }
+
+    private Map<String, String> variables() {
+        return Map.of(
+                "AWS_ENDPOINT_URL", bucket.endpoint(), "AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", SECRET);
+    }
+
+    private void advance(long lastEvent) {
+        try (Store own = Store.sqlite(store)) {
+            ServiceHost.migrate(new RegisteredServiceTest.Notes(), own);
+            own.transact(sql -> sql.update("UPDATE calx_cursor SET last_event = ?", lastEvent));
+        }
+    }
+
+    private long eventInUse() {
+        try (Store used = Store.at(venue.settings("notes").getString("store"), "notes")) {
+            return used.transact(sql -> sql.number("SELECT last_event FROM calx_cursor"));
+        }
+    }
+
+    private Path path(String name) {
+        return venue.folder.path().resolve(name);
+    }
+}

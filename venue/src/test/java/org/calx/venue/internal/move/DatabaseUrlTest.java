@@ -1,0 +1,56 @@
+package org.calx.venue.internal.move;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Random;
+import org.calx.app.UserError;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DatabaseUrlTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        postgresql://u:p%40ss+1@db/calx | p@ss+1 | //db/calx?socketTimeout=40&user=u
+        postgres://u:a/b@c@[::1]:5432,db2/calx?sslmode=require | a/b@c | //[::1]:5432,db2/calx?socketTimeout=40&sslmode=require&user=u
+        postgresql://a,b/calx?target_session_attrs=read-write | | //a,b/calx?socketTimeout=40&targetServerType=primary
+        jdbc:postgresql://db/calx?user=u&password=a@b&socketTimeout=9 | a@b | //db/calx?socketTimeout=9&user=u
+        """)
+    void thePasswordIsKeptApart(String given, String password, String expected) {
+        DatabaseUrl url = DatabaseUrl.parse(given);
+        assertThat(url.jdbc()).isEqualTo("jdbc:postgresql:" + expected);
+        assertThat(url.password().orElse(null)).isEqualTo(password);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mysql://u:hunter2@db/calx",
+                "postgresql://u:hunter2@db",
+                "postgresql://u:hunter2%@db/calx",
+                "postgresql://db/calx?hunter2",
+                "postgresql://db/calx?passfile=hunter2",
+                "jdbc:postgresql://db/calx?sslpassword=hunter2"
+            })
+    void anErrorDoesNotRepeatThePassword(String given) {
+        assertThatThrownBy(() -> DatabaseUrl.parse(given))
+                .isInstanceOf(UserError.class)
+                .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void noPasswordReachesTheAddress() {
+        long seed = System.nanoTime();
+        Random random = new Random(seed);
+        String letters = "a1:@/?&=#+,[] ";
+        for (int round = 0; round < 2_000; round++) {
+            StringBuilder password = new StringBuilder();
+            random.ints(8, 0, letters.length()).forEach(at -> password.append(letters.charAt(at)));
+            DatabaseUrl url = DatabaseUrl.parse("postgresql://u:" + password + "@db/calx");
+            assertThat(url.password()).as("seed %d", seed).contains(password.toString());
+            assertThat(url.jdbc()).as("seed %d", seed).endsWith("//db/calx?socketTimeout=40&user=u");
+        }
+    }
+}
