@@ -32,6 +32,9 @@ record Departure(Grid grid) {
         grid.deployments.open().stream()
                 .filter(service -> service.accountId == accountId)
                 .forEach(service -> found.add("served model " + service.id));
+        grid.contracts.open().stream()
+                .filter(contract -> contract.buyer.involves(accountId) || contract.provider.involves(accountId))
+                .forEach(contract -> found.add("contract " + contract.id));
         Account account = grid.accounts.get(accountId);
         if (account != null) {
             account.orders.forEach(order -> found.add("lease order " + order.id));

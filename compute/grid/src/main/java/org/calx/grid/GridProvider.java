@@ -170,6 +170,7 @@ public final class GridProvider implements ServiceProvider {
         new BookMethods(service, methods).declare(api);
         new ConversionMethods(service, methods).declare();
         new HedgeRequestMethods(service.grid, service.hedgeRequests, methods).declare();
+        new ContractMethods(service.tenders, methods).declare();
         new BudgetMethods(service.grid, methods).declare(api);
         new ChartMethods(service, methods).declare();
         new CreditMethods(service, methods).declare();
@@ -215,6 +216,7 @@ public final class GridProvider implements ServiceProvider {
                         "cancel_order",
                         "cancel_basis",
                         "cancel_hedge_request",
+                        "cancel_tender",
                         "delete_outputs",
                         "delete_uploads",
                         "set_budget",

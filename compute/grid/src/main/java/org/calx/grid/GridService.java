@@ -29,6 +29,7 @@ import org.calx.grid.job.Tunnels;
 import org.calx.grid.market.Auctions;
 import org.calx.grid.market.BookViews;
 import org.calx.grid.market.Conversions;
+import org.calx.grid.market.FirmContracts;
 import org.calx.grid.market.Fleets;
 import org.calx.grid.market.Forwards;
 import org.calx.grid.market.InstanceRentals;
@@ -45,6 +46,7 @@ import org.calx.grid.market.Registry;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.market.Repairs;
 import org.calx.grid.market.Resales;
+import org.calx.grid.market.Tenders;
 import org.calx.grid.market.UsageHistory;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.BookTrades;
@@ -101,6 +103,7 @@ final class GridService implements Service, AutoCloseable {
     final BookViews bookViews;
     final Conversions conversions;
     final HedgeRequests hedgeRequests;
+    final Tenders tenders;
     final IndexFeed indexFeed;
     Consumer<BookDepth> depthSubscribers = _ -> {};
     final IdleLeases idleLeases;
@@ -156,6 +159,7 @@ final class GridService implements Service, AutoCloseable {
         bookViews = new BookViews(grid, matcher, book);
         conversions = new Conversions(grid, matcher, leases, escrow);
         hedgeRequests = new HedgeRequests(grid);
+        tenders = new Tenders(grid, matcher, new FirmContracts(grid, leases, escrow, bills));
         renewals = new Renewals(grid, leases, pricing);
         services = new Services(tasks, endpoints, renewals);
         InstanceRentals rentals = new InstanceRentals(grid, matcher, leases, settlement);
@@ -285,6 +289,7 @@ final class GridService implements Service, AutoCloseable {
             forwards.doWork();
             conversions.expire();
             hedgeRequests.doWork();
+            tenders.doWork();
         }
         book.doWork();
         bookViews.publish(depthSubscribers);

@@ -26,6 +26,7 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
+import org.calx.grid.internal.ContractValue;
 import org.calx.grid.job.JobQueue;
 import org.calx.grid.job.JobSpec;
 import org.calx.grid.market.Renewals;
@@ -78,12 +79,13 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                 query(
                         "get_renewal_allowance",
                         READ,
-                        "Returns the allowance that the account's renewals and waiting jobs need.",
+                        "Returns the allowance that the account's renewals, contracts and waiting jobs need.",
                         new NoParams(),
                         new RenewalAllowance(TOTAL)),
                 (caller, _) ->
                         new RenewalAllowance(Amounts.decimal(service.instances.allowanceMicros(caller.accountId())
-                                        + service.services.allowanceMicros(caller.accountId()))
+                                        + service.services.allowanceMicros(caller.accountId())
+ + ContractValue.allowanceMicros(service.grid, caller.accountId()))
                                 .add(JobQueue.maxTotal(service.grid, caller.accountId()))));
         methods.stored(
                 query(

@@ -29,11 +29,13 @@ import org.calx.grid.api.Hedging.QuoteBasis;
 import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Paging;
+import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Trading.CurveMonth;
 import org.calx.grid.api.Trading.GetCurve;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.Trading.OrderState;
 import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Health.NodeState;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentSpec;
@@ -79,6 +81,28 @@ class ConversionTest extends MarketTestBase {
         assertThat(market.list("get_curve", new GetCurve("H100"), CurveMonth.class))
                 .extracting(month -> month.futurePrice().orElseThrow().doubleValue())
                 .containsExactly(2.5, 2.4);
+    }
+
+    @Test
+    void aProviderThatReportsFailureAfterARisePaysTheDifferenceBeforeItSellsAgain() {
+        convert(ALICE, quote(SELLER, OrderSide.SELL, "0.10"), 8);
+        long leaseId = market.liveLeases(ALICE).getFirst().leaseId();
+        market.venue.done(market.venue.operator.setMark(FUTURE, 4_500_000));
+        market.allow(SELLER, 0);
+        market.clusters.getFirst().set("n1", NodeState.FAILED);
+        market.pass(Market.HOUR);
+        market.act(ALICE, "release", new LeaseId(leaseId));
+        market.clusters.getFirst().set("n1", NodeState.HEALTHY);
+        market.pass(Market.HOUR);
+        assertThatThrownBy(() -> market.rent(BOB, Market.h100(8, 1, Tier.STANDARD)))
+                .hasMessageContaining("no cluster");
+
+        BigDecimal before = market.gain(ALICE);
+        market.allow(SELLER, 100_000);
+        market.pass(Market.HOUR);
+        assertThat(market.gain(ALICE).subtract(before))
+                .as("4.60 less 3.35 on 5,840 hours")
+                .isEqualByComparingTo("7300");
     }
 
     private long quote(int account, OrderSide side, String basis) {

@@ -40,6 +40,11 @@ public record PaymentCause(Purpose purpose, String subject, long subjectId, long
         return new PaymentCause(purpose, "lease", leaseId, 0, 0, 0);
     }
 
+    /** A payment under a firm contract. */
+    public static PaymentCause ofContract(long contractId, Purpose purpose) {
+        return new PaymentCause(purpose, "contract", contractId, 0, 0, 0);
+    }
+
     /** A hold or a release for a bid in the lease book. */
     public static PaymentCause ofBid(long orderId) {
         return new PaymentCause(Purpose.RENT, "bid", orderId, 0, 0, 0);

@@ -343,6 +343,7 @@ public final class Conversions {
                                 Amounts.decimal(conversion.indexMicros),
                                 Amounts.decimal(conversion.basisMicros)));
         new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+        new ContractRules(grid).makeFirm(lease, conversion.basisMicros);
     }
 
     private void reject(Conversion conversion, String reason) {

@@ -19,6 +19,7 @@ import org.calx.grid.internal.Rentals;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.BookTrades;
+import org.calx.grid.money.ContractDamages;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.money.UserBudgets;
@@ -140,6 +141,7 @@ public final class Leases {
     void checkLimits(int buyer, long micros) {
         bills.checkBudget(buyer, micros);
         grid.cardCredit.requireNoDebt(buyer);
+        new ContractRules(grid).requireNoClaim(buyer);
         Account account = grid.accounts.get(buyer);
         if (account != null && account.leases.size() >= MAX_OPEN_PER_ACCOUNT) {
             throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_OPEN_PER_ACCOUNT + " open leases");
@@ -236,7 +238,7 @@ public final class Leases {
         Cluster cluster = grid.clusters.get(lease.clusterId);
         List<Placement> placements = lease.current(lease.endS);
         if (lease.origin == Lease.Origin.HEDGE) {
-            throw GridErrors.WRONG_STATE.because("a lease that was converted from futures cannot be extended");
+            throw GridErrors.WRONG_STATE.because("a converted lease, or a contract's month, cannot be extended");
         }
         if (lease.origin == Lease.Origin.DELIVERY
                 || lease.units == 0
@@ -292,6 +294,7 @@ public final class Leases {
         if (lease.origin == Lease.Origin.DELIVERY) {
             throw GridErrors.WRONG_STATE.because("the hours of a forward cannot be released");
         }
+        new ContractRules(grid).requireReleasable(lease);
         if ((lease.origin == Lease.Origin.RESALE || lease.origin == Lease.Origin.HEDGE) && !isUndelivered(lease)) {
             throw GridErrors.WRONG_STATE.because(
                     "resold or converted hours cannot be released while their nodes work; sell them in the lease book");
@@ -302,6 +305,7 @@ public final class Leases {
         }
         settlement.payFee(
                 lease, releaseFeeMicros(lease), Math.clamp(grid.nowS(), lease.startS, lease.endS), lease.endS);
+        new ContractDamages(grid, escrow, bills).compensateRest(lease);
         end(lease, "released");
     }
 

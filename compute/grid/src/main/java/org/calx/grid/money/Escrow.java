@@ -37,7 +37,8 @@ public final class Escrow {
         CLAIM,
         ORDER,
         CONVERSION,
-        CREDITS
+        CREDITS,
+        CONTRACT
     }
 
     /** @param rejected whether the exchange has rejected it before */
@@ -69,6 +70,11 @@ public final class Escrow {
         if (kind != Kind.LEASE || !routes.hold(reference, micros, cause.describe())) {
             payments.hold(grid.sql(), Subject.of(kind, reference), accountId, new Money(micros), cause.describe());
         }
+    }
+
+    /** Asks the exchange to hold an account's cash for the subject of a cause. */
+    public void hold(Kind kind, int accountId, long micros, PaymentCause cause) {
+        payments.hold(grid.sql(), Subject.of(kind, cause.subjectId()), accountId, new Money(micros), cause.describe());
     }
 
     /** Returns held cash, and stores why. */

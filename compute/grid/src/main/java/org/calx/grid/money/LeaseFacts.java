@@ -9,6 +9,10 @@ import java.util.Set;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.ContractApi.ContractSide;
+import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.FirmContract;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
@@ -78,15 +82,24 @@ public record LeaseFacts(Grid grid, Bills bills) {
                 .flatMap(lease -> grid.leases.find(lease.contract()))
                 .filter(lease -> lease.counterparty() == accountId)
                 .orElseThrow(() -> GridErrors.NOT_FOUND.because("you are not the provider of a lease " + leaseId));
-        if (!FINANCEABLE.contains(first.origin)
-                || first.tier == Tier.SPOT
-                || first.state == LeaseState.PENDING
-                || isRelated(first)) {
+        if (!isFinanceable(first)) {
             throw GridErrors.WRONG_STATE.because(
                     "only a standard or guaranteed lease that an unrelated account has paid for can be financed");
         }
         String text = ApiJson.MAPPER.writeValueAsString(contract(first.id).orElseThrow());
         return new SignedLease(text, grid.runtime.attest("grid.lease", text));
+    }
+
+    private boolean isFinanceable(Lease first) {
+        return grid.contracts
+                .find(first.id)
+                .map(firm -> firm.state != FirmContractState.PENDING
+                        && firm.state != FirmContractState.REJECTED
+                        && !bills.group(firm.accountId).equals(bills.group(first.seller)))
+                .orElseGet(() -> FINANCEABLE.contains(first.origin)
+                        && first.tier != Tier.SPOT
+                        && first.state != LeaseState.PENDING
+                        && !isRelated(first));
     }
 
     /** Empty if there is no such lease, as after a restore. */
@@ -102,6 +115,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
                     .mapToLong(lease -> lease.endS)
                     .max()
                     .orElse(first.endS);
+            Recourse recourse = grid.contracts.find(id).map(this::recourse).orElse(new Recourse(0, 0));
             return new Contract(
                     id,
                     first.seller,
@@ -110,14 +124,34 @@ public record LeaseFacts(Grid grid, Bills bills) {
                     grid.cluster(first.clusterId).simulated,
                     open.stream().mapToLong(lease -> lease.settledS).min().orElse(endS),
                     endS,
-                    parts.stream()
+                    recourse.dueMicros + parts.stream()
                             .mapToLong(lease -> earnedMicros(lease, first.seller))
                             .sum(),
-                    open.stream()
+                    recourse.comingMicros + open.stream()
                             .mapToLong(lease -> unpaidMicros(lease, first.seller))
                             .sum(),
-                    parts.stream().noneMatch(Lease::isOpen));
+                    recourse.comingMicros == 0 && parts.stream().noneMatch(Lease::isOpen));
         });
+    }
+
+    /** Rent that a firm contract will not pay, and that its provider still owes to a lender. */
+    private record Recourse(long dueMicros, long comingMicros) {}
+
+    /**
+     * Rent that the provider has lost by its own failure is due at once. After the buyer's default the provider has the damages and its
+     * nodes, and owes the cancelled rent as its time passes.
+     */
+    private Recourse recourse(FirmContract firm) {
+        long dueMicros = firm.recourseMicros;
+        long comingMicros = 0;
+        for (FirmContract.Month month : firm.months) {
+            if (month.cancelledBy == ContractSide.BUYER) {
+                long atS = Math.clamp(grid.nowS(), month.startS, month.endS);
+                dueMicros += ContractValue.valueMicros(month.priceMicros, firm.gpus * (atS - month.startS));
+                comingMicros += ContractValue.valueMicros(month.priceMicros, firm.gpus * (month.endS - atS));
+            }
+        }
+        return new Recourse(dueMicros, comingMicros);
     }
 
     private long earnedMicros(Lease lease, int provider) {

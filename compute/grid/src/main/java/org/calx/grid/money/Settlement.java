@@ -118,6 +118,9 @@ public final class Settlement {
             record.deliveredUnitS += unitS;
             record.lostUnitS += lostUnitS;
         });
+        if (kind == Bills.Kind.USAGE) {
+            new ContractDamages(grid, escrow, bills).onSettled(lease, fromS, lostUnitS);
+        }
         if (lease.tier == Tier.GUARANTEED) {
             PaymentCause credit = PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(fromS, lease.settledS, 0);
             bills.charge(

@@ -28,6 +28,9 @@ public final class Account extends Document {
     /** Refunds that it owes and whose hold was rejected. */
     public long owedMicros;
 
+    /** Whether damages under a firm contract have exceeded its security. It then rents nothing while it owes anything. */
+    public boolean hasContractClaims;
+
     /** The name that related accounts share; empty for none. */
     public String group = "";
 

@@ -19,9 +19,11 @@ import org.calx.grid.api.Renting.Note;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.CardCredit;
 import org.calx.grid.internal.DefaultImages;
+import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.HedgeRequest;
 import org.calx.grid.internal.Providers;
 import org.calx.grid.internal.Relations;
+import org.calx.grid.internal.Tender;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.model.AccountStatus;
 import org.calx.service.CustomerCountries;
@@ -69,6 +71,8 @@ public final class Grid {
     public final Table<BasisQuote> quotes = new Table<>(this, "basis_quote", BasisQuote.class);
     public final Table<Conversion> conversions = new Table<>(this, "conversion", Conversion.class);
     public final Table<HedgeRequest> hedgeRequests = new Table<>(this, "hedge_request", HedgeRequest.class);
+    public final Table<Tender> tenders = new Table<>(this, "tender", Tender.class);
+    public final Table<FirmContract> contracts = new Table<>(this, "firm_contract", FirmContract.class);
     public final Table<Instance> instances = new Table<>(this, "instance", Instance.class);
 
     /** Leases with standing offers that have changed since the book last looked. */
@@ -98,6 +102,8 @@ public final class Grid {
             quotes,
             conversions,
             hedgeRequests,
+            tenders,
+            contracts,
             instances);
     private final List<Runnable> loaders = new ArrayList<>();
     private final Set<Document> changed = new LinkedHashSet<>();

@@ -187,7 +187,7 @@ public final class Lease extends Document {
         /** The hours of a forward, for which the clearing house pays. */
         DELIVERY,
 
-        /** Converted from futures. */
+        /** Converted from futures, or a month of a firm contract. */
         HEDGE,
 
         /** Pays for an instance's disk, with a unit for each GB. It books no machines. */

@@ -131,7 +131,9 @@ public final class Schema {
             DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "instance"),
             DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "deployment"),
             CardCredit.MIGRATION,
-            LinkedDebts.MIGRATION);
+            LinkedDebts.MIGRATION,
+            DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "tender")
+                    + DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "firm_contract"));
 
     private Schema() {}
 }

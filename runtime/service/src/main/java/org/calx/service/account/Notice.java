@@ -51,7 +51,9 @@ public record Notice(
         /** The venue has changed what the account may do. */
         STANDING,
         /** A user, key or bank account has gained or lost access. Its subject is their id. */
-        ACCESS
+        ACCESS,
+        /** A tender is answered, or a firm contract is signed, has a deadline or is terminated. Its subject is their number. */
+        CONTRACT
     }
 
     /** With nothing else. */

@@ -72,6 +72,7 @@ final class MailTexts {
                         "竞价租约 {id} 已被抢占\n其机器已分配给标准租约。没有机器的时间不计费。");
             case MAINTENANCE -> maintenance(state);
             case RENTAL_ENDING -> rental(state);
+            case CONTRACT -> ContractTexts.of(state);
             case CARD -> card(state);
             case CASH -> AccountTexts.cash(state);
             case STANDING -> AccountTexts.standing(state);

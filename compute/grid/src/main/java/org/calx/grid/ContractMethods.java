@@ -1,0 +1,241 @@
+package org.calx.grid;
+
+import static org.calx.grid.Examples.NOW_S;
+import static org.calx.grid.Examples.PRICE;
+import static org.calx.grid.Examples.REQUEST;
+import static org.calx.grid.api.GridErrors.LIMIT_REACHED;
+import static org.calx.grid.api.GridErrors.NOT_FOUND;
+import static org.calx.grid.api.GridErrors.NO_CAPACITY;
+import static org.calx.grid.api.GridErrors.OVER_BUDGET;
+import static org.calx.grid.api.GridErrors.WRONG_STATE;
+import static org.calx.service.ServiceMethods.command;
+import static org.calx.service.ServiceMethods.query;
+import static org.calx.service.method.Access.READ;
+import static org.calx.service.method.Access.TRADE;
+
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.calx.grid.api.Renting.Paging;
+import org.calx.grid.internal.ContractApi.AcceptAnswer;
+import org.calx.grid.internal.ContractApi.AnswerTender;
+import org.calx.grid.internal.ContractApi.ContractGuarantee;
+import org.calx.grid.internal.ContractApi.ContractMonth;
+import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.calx.grid.internal.ContractApi.ContractSecurity;
+import org.calx.grid.internal.ContractApi.ContractSide;
+import org.calx.grid.internal.ContractApi.FirmContractId;
+import org.calx.grid.internal.ContractApi.FirmContractPage;
+import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.internal.ContractApi.FirmContractView;
+import org.calx.grid.internal.ContractApi.GuaranteeContract;
+import org.calx.grid.internal.ContractApi.PostTender;
+import org.calx.grid.internal.ContractApi.TenderId;
+import org.calx.grid.internal.ContractApi.TenderList;
+import org.calx.grid.internal.ContractApi.TenderTerms;
+import org.calx.grid.internal.ContractApi.TenderView;
+import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.Tender;
+import org.calx.grid.market.Tenders;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.service.ServiceMethods;
+import org.calx.service.method.NoParams;
+
+/** The methods of tenders and firm contracts. They need the scope {@code trade}, because they commit cash for years. */
+final class ContractMethods {
+    private static final int MAX_LISTED = 200;
+    private static final long START_S = NOW_S + FirmContract.LEAD_S;
+    private static final BigDecimal RENT = PRICE.multiply(BigDecimal.valueOf(8 * 744));
+    private static final TenderTerms TERMS =
+            new TenderTerms("H100", 8, START_S, 1, ContractPricing.FIXED, GradeClass.C, Optional.empty());
+    private static final TenderView TENDER = new TenderView(3, TERMS, true, true, START_S, List.of());
+    private static final FirmContractId ID = new FirmContractId(17);
+    private static final ContractSecurity SECURITY =
+            new ContractSecurity(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO, Optional.empty());
+    private static final FirmContractView CONTRACT = new FirmContractView(
+            17,
+            FirmContractState.PENDING,
+            ContractSide.BUYER,
+            "H100",
+            8,
+            "north",
+            false,
+            ContractPricing.FIXED,
+            PRICE,
+            List.of(new ContractMonth(START_S, START_S + 744 * 3_600, NOW_S, PRICE, RENT, Optional.empty())),
+            SECURITY,
+            SECURITY,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            BigDecimal.ZERO,
+            BigDecimal.ZERO,
+            Optional.empty(),
+            RENT,
+            "Machines: 8 H100 of north in DE, ...");
+
+    private final Grid grid;
+    private final Tenders tenders;
+    private final ContractViews views;
+    private final ServiceMethods<Grid> methods;
+
+    ContractMethods(Tenders tenders, ServiceMethods<Grid> methods) {
+        this.tenders = tenders;
+        this.methods = methods;
+        grid = tenders.grid();
+        views = new ContractViews(grid, tenders);
+    }
+
+    void declare() {
+        declareTenders();
+        declareContracts();
+        declareRemedies();
+    }
+
+    private void declareTenders() {
+        methods.stored(
+                command(
+                                "post_tender",
+                                TRADE,
+                                "Asks providers for a firm contract of up to 36 months. It does not bind, and lapses after 14 days.",
+                                new PostTender(REQUEST, TERMS),
+                                TENDER)
+                        .errors(WRONG_STATE, LIMIT_REACHED),
+                (caller, request) -> views.view(tenders.post(caller.accountId(), request), caller.accountId()));
+        methods.stored(
+                command("cancel_tender", TRADE, "Cancels a tender.", new TenderId(3), TENDER)
+                        .errors(NOT_FOUND),
+                (caller, id) -> {
+                    Tender tender = grid.changed(grid.tenders.owned(caller.accountId(), id.tenderId()));
+                    tender.isClosed = true;
+                    return views.view(tender, caller.accountId());
+                });
+        methods.stored(
+                command(
+                                "answer_tender",
+                                TRADE,
+                                "Answers a tender with a price that binds until it is withdrawn. Allow the service to hold the deposit.",
+                                new AnswerTender(3, Optional.of(PRICE)),
+                                TENDER)
+                        .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
+                (caller, request) -> views.view(tenders.answer(caller.accountId(), request), caller.accountId()));
+        methods.stored(
+                query(
+                        "get_tenders",
+                        READ,
+                        "Lists 200 open tenders: the account's own, those that it has answered, and then the newest.",
+                        new NoParams(),
+                        new TenderList(List.of(TENDER))),
+                (caller, _) -> list(caller.accountId()));
+    }
+
+    private TenderList list(int accountId) {
+        return new TenderList(grid.tenders.open().stream()
+                .sorted(Comparator.comparing((Tender tender) -> tender.accountId != accountId)
+                        .thenComparing(
+                                tender -> tender.answers.stream().noneMatch(answer -> answer.providerId() == accountId))
+                        .thenComparingLong(tender -> -tender.id))
+                .limit(MAX_LISTED)
+                .map(tender -> views.view(tender, accountId))
+                .toList());
+    }
+
+    private void declareContracts() {
+        methods.stored(
+                command(
+                                "accept_answer",
+                                TRADE,
+                                "Signs a firm contract. It is pending until the deposits and the first instalment are held.",
+                                new AcceptAnswer(3, 1),
+                                CONTRACT)
+                        .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
+                (caller, request) -> views.view(tenders.accept(caller.accountId(), request), caller.accountId()));
+        methods.stored(
+                query("get_contract", READ, "Returns a firm contract with its confirmation.", ID, CONTRACT)
+                        .errors(NOT_FOUND),
+                (caller, id) -> views.view(ofParty(caller.accountId(), id), caller.accountId()));
+        methods.stored(
+                query(
+                        "get_contracts",
+                        READ,
+                        "Lists the firm contracts in which the account buys or provides.",
+                        new Paging(100, Optional.empty()),
+                        new FirmContractPage(List.of(CONTRACT), Optional.empty())),
+                (caller, paging) -> {
+                    List<FirmContract> found = grid.contracts.ofParty(caller.accountId(), paging);
+                    return new FirmContractPage(
+                            found.stream()
+                                    .map(contract -> views.view(contract, caller.accountId()))
+                                    .toList(),
+                            paging.after(found, contract -> contract.id));
+                });
+    }
+
+    private void declareRemedies() {
+        methods.stored(
+                command(
+                                "pay_contract",
+                                TRADE,
+                                "Tries a missed instalment or call for security now, instead of within the hour.",
+                                ID,
+                                CONTRACT)
+                        .errors(NOT_FOUND),
+                (caller, id) -> {
+                    FirmContract contract = ofParty(caller.accountId(), id);
+                    tenders.contracts().retry(contract, caller.accountId());
+                    return views.view(contract, caller.accountId());
+                });
+        methods.stored(
+                command(
+                                "terminate_contract",
+                                TRADE,
+                                "Ends a firm contract at the cost of the other party, whose call for security is overdue.",
+                                ID,
+                                CONTRACT)
+                        .errors(NOT_FOUND, WRONG_STATE),
+                (caller, id) -> {
+                    FirmContract contract = ofParty(caller.accountId(), id);
+                    tenders.contracts().terminateForCall(contract, caller.accountId());
+                    return views.view(contract, caller.accountId());
+                });
+        methods.stored(
+                command(
+                                "guarantee_contract",
+                                TRADE,
+                                "Backs one party to a firm contract with the caller's cash until it ends.",
+                                new GuaranteeContract(17, ContractSide.BUYER, RENT),
+                                new ContractGuarantee(BigDecimal.ZERO, RENT))
+                        .errors(NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
+                (caller, request) -> tenders.contracts().guarantee(caller.accountId(), request));
+        methods.stored(
+                query(
+                        "get_guarantee",
+                        READ,
+                        "Returns what the caller guarantees of a firm contract.",
+                        ID,
+                        new ContractGuarantee(RENT, BigDecimal.ZERO)),
+                (caller, id) -> guarantee(caller.accountId(), id));
+    }
+
+    private ContractGuarantee guarantee(int accountId, FirmContractId id) {
+        return Stream.ofNullable(grid.contracts.get(id.contractId()))
+                .flatMap(contract -> Stream.of(contract.buyer, contract.provider))
+                .filter(party -> party.involves(accountId))
+                .findFirst()
+                .map(party -> new ContractGuarantee(
+                        Amounts.decimal(party.guaranteesMicros.getOrDefault(accountId, 0L)),
+                        Amounts.decimal(party.pendingGuaranteesMicros.getOrDefault(accountId, 0L))))
+                .orElse(new ContractGuarantee(BigDecimal.ZERO, BigDecimal.ZERO));
+    }
+
+    private FirmContract ofParty(int accountId, FirmContractId id) {
+        return grid.contracts
+                .find(id.contractId())
+                .filter(contract -> contract.accountId == accountId || contract.counterparty() == accountId)
+                .orElseThrow(() -> NOT_FOUND.because("you have no contract " + id.contractId()));
+    }
+}

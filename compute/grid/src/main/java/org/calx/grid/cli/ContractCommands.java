@@ -1,0 +1,259 @@
+package org.calx.grid.cli;
+
+import static org.calx.grid.cli.Terminal.table;
+import static org.calx.grid.cli.Terminal.text;
+import static org.calx.grid.cli.Terminal.time;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.api.Renting.Paging;
+import org.calx.grid.client.BuyerClient;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.internal.ContractApi.AcceptAnswer;
+import org.calx.grid.internal.ContractApi.AnswerTender;
+import org.calx.grid.internal.ContractApi.ContractGuarantee;
+import org.calx.grid.internal.ContractApi.ContractSecurity;
+import org.calx.grid.internal.ContractApi.FirmContractId;
+import org.calx.grid.internal.ContractApi.FirmContractPage;
+import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.internal.ContractApi.FirmContractView;
+import org.calx.grid.internal.ContractApi.GuaranteeContract;
+import org.calx.grid.internal.ContractApi.PostTender;
+import org.calx.grid.internal.ContractApi.TenderAnswer;
+import org.calx.grid.internal.ContractApi.TenderId;
+import org.calx.grid.internal.ContractApi.TenderList;
+import org.calx.grid.internal.ContractApi.TenderView;
+import org.calx.service.method.NoParams;
+
+/** The commands of tenders and firm contracts. */
+public final class ContractCommands {
+    private static final int PAGE_SIZE = 100;
+
+    private final Runnable pause;
+    private final BuyerClient client;
+    private final Terminal terminal;
+
+    /**
+     * Calls a venue.
+     *
+     * @param pause waits between two polls
+     */
+    public ContractCommands(Rpc rpc, Runnable pause, Terminal terminal) {
+        this.pause = pause;
+        this.terminal = terminal;
+        client = new BuyerClient(rpc, pause);
+    }
+
+    /** Posts a tender. */
+    public void post(PostTender request) {
+        show(client.call("post_tender", request, TenderView.class));
+    }
+
+    /** Cancels a tender. */
+    public void cancel(long tenderId) {
+        TenderView tender = client.call("cancel_tender", new TenderId(tenderId), TenderView.class);
+        terminal.result(tender, () -> "Tender " + tenderId + " is closed.");
+    }
+
+    /** Prints the open tenders, and the answers that the account may see. */
+    public void tenders() {
+        TenderList list = client.call("get_tenders", new NoParams(), TenderList.class);
+        terminal.result(list, () -> list.tenders().isEmpty() ? "No open tenders." : describe(list.tenders()));
+    }
+
+    private void show(TenderView tender) {
+        terminal.result(tender, () -> describe(List.of(tender)));
+    }
+
+    private static String describe(List<TenderView> tenders) {
+        StringBuilder text = new StringBuilder(table(
+                "TENDER,YOURS,GPUS,MODEL,START,MONTHS,PRICING,GRADE,REGION,LAPSES",
+                tenders,
+                tender -> List.of(
+                        tender.tenderId(),
+                        tender.own() ? "yes" : "no",
+                        tender.terms().gpus(),
+                        tender.terms().model(),
+                        time(tender.terms().startS()),
+                        tender.terms().months(),
+                        tender.terms().pricing(),
+                        tender.terms().grade(),
+                        tender.terms().region(),
+                        time(tender.expiresS()))));
+        tenders.stream()
+                .filter(tender -> !tender.answers().isEmpty())
+                .forEach(tender -> text.append("\n\nAnswers to tender " + tender.tenderId() + "\n")
+                        .append(table(
+                                "ANSWER,PROVIDER,PRICE,RENT,FIRST INSTALMENT,BUYER'S DEPOSIT,PROVIDER'S DEPOSIT",
+                                tender.answers(),
+                                answer -> List.of(
+                                        answer.answerId(),
+                                        Terminal.provider(answer.provider(), answer.simulated()),
+                                        answer.price(),
+                                        cents(answer.rent()),
+                                        cents(answer.firstInstalment()),
+                                        cents(answer.buyerDeposit()),
+                                        cents(answer.providerDeposit())))));
+        return text.toString();
+    }
+
+    private static BigDecimal cents(BigDecimal amount) {
+        return amount.setScale(2, RoundingMode.HALF_UP);
+    }
+
+    /** Answers a tender and allows the security to be held, or withdraws the answer. */
+    public void answer(AnswerTender request) {
+        TenderView tender = client.call("answer_tender", request, TenderView.class);
+        tender.answers().forEach(answer -> {
+            client.allow(answer.providerDeposit().add(answer.rent()));
+            terminal.err().println(answer.confirmation());
+        });
+        show(tender);
+    }
+
+    /** Shows an answer's terms, asks, and signs. Without a number it takes the cheapest answer. */
+    public void sign(long tenderId, Optional<Long> answerId) {
+        TenderAnswer answer = client.call("get_tenders", new NoParams(), TenderList.class).tenders().stream()
+                .filter(tender -> tender.own() && tender.tenderId() == tenderId)
+                .flatMap(tender -> tender.answers().stream())
+                .filter(each -> answerId.map(id -> id == each.answerId()).orElse(true))
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        ExitCode.NOT_FOUND,
+                        "you have no open tender " + tenderId + " with "
+                                + answerId.map(id -> "an answer " + id).orElse("an answer")));
+        terminal.confirm(
+                answer.confirmation() + "\nHeld now: the first instalment of " + cents(answer.firstInstalment())
+                        + ", and a deposit of " + cents(answer.buyerDeposit()) + ".",
+                "Sign?");
+        client.allow(answer.buyerDeposit().add(answer.rent().multiply(BigDecimal.TWO)));
+        FirmContractView contract =
+                client.call("accept_answer", new AcceptAnswer(tenderId, answer.answerId()), FirmContractView.class);
+        while (contract.state() == FirmContractState.PENDING) {
+            pause.run();
+            contract = call("get_contract", contract.contractId());
+        }
+        if (contract.state() == FirmContractState.REJECTED) {
+            throw new UserError(ExitCode.FAILED, contract.reason().orElseThrow());
+        }
+        show(contract);
+    }
+
+    private FirmContractView call(String method, long contractId) {
+        return client.call(method, new FirmContractId(contractId), FirmContractView.class);
+    }
+
+    /** Prints the account's contracts. */
+    public void contracts() {
+        List<FirmContractView> all = new ArrayList<>();
+        Optional<String> continuation = Optional.empty();
+        do {
+            FirmContractPage page =
+                    client.call("get_contracts", new Paging(PAGE_SIZE, continuation), FirmContractPage.class);
+            all.addAll(page.contracts());
+            continuation = page.continuation();
+        } while (continuation.isPresent());
+        terminal.result(
+                Map.of("contracts", all),
+                () -> all.isEmpty()
+                        ? "No contracts."
+                        : table(
+                                "CONTRACT,STATE,YOU ARE,GPUS,MODEL,START,MONTHS,PRICING,PRICE,DAMAGES",
+                                all,
+                                each -> List.of(
+                                        each.contractId(),
+                                        each.state(),
+                                        each.side(),
+                                        each.gpus(),
+                                        each.model(),
+                                        time(each.months().getFirst().startS()),
+                                        each.months().size(),
+                                        each.pricing(),
+                                        each.price(),
+                                        cents(each.damages()))));
+    }
+
+    /** Prints a contract's confirmation, security and instalments. */
+    public void contract(long contractId) {
+        show(call("get_contract", contractId));
+    }
+
+    /** Renews the allowance, and has what is overdue tried now. */
+    public void pay(long contractId) {
+        client.allow(BigDecimal.ZERO);
+        call("pay_contract", contractId);
+        pause.run();
+        contract(contractId);
+    }
+
+    /** Asks, and ends a contract whose other party has not met a call. */
+    public void terminate(long contractId) {
+        terminal.confirm(describe(call("get_contract", contractId)), "Terminate?");
+        show(call("terminate_contract", contractId));
+    }
+
+    /** Asks, and backs a party with the account's cash. */
+    public void guarantee(GuaranteeContract request) {
+        terminal.confirm(
+                text(request.amount()) + " is held until contract " + request.contractId() + " ends, and is lost if the "
+                        + text(request.side()) + " defaults and its own security does not suffice.",
+                "Guarantee?");
+        client.allow(request.amount());
+        ContractGuarantee guarantee = client.call("guarantee_contract", request, ContractGuarantee.class);
+        while (guarantee.pending().signum() > 0) {
+            pause.run();
+            guarantee = client.call("get_guarantee", new FirmContractId(request.contractId()), ContractGuarantee.class);
+        }
+        if (guarantee.held().compareTo(request.amount()) < 0) {
+            throw new UserError(ExitCode.FAILED, "the exchange cannot hold that much of your cash");
+        }
+        terminal.result(guarantee, () -> "You guarantee " + text(request.amount()) + ".");
+    }
+
+    private void show(FirmContractView contract) {
+        terminal.result(contract, () -> describe(contract));
+    }
+
+    private static String describe(FirmContractView contract) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Contract " + contract.contractId() + " is " + text(contract.state())
+                + contract.reason().map(why -> ": " + why).orElse("") + ". You are the " + text(contract.side()) + ".");
+        contract.paymentDueS().ifPresent(dueS -> lines.add("An instalment is missed, and due by " + time(dueS) + "."));
+        contract.cureDueS().ifPresent(dueS -> lines.add("An outage must be cured by " + time(dueS) + "."));
+        if (contract.damages().signum() > 0) {
+            lines.add("Credits and damages: " + cents(contract.damages()) + ", of which " + cents(contract.claimed())
+                    + " exceeded the security.");
+        }
+        lines.add("\n" + contract.confirmation() + "\n");
+        List<Map.Entry<String, ContractSecurity>> securities = Stream.of(
+                        Map.entry("buyer", contract.buyerSecurity()), Map.entry("provider", contract.providerSecurity()))
+                .toList();
+        lines.add(table(
+                "SECURITY,HELD,GUARANTEED,REQUIRED,CALL DUE",
+                securities,
+                each -> List.of(
+                        each.getKey(),
+                        cents(each.getValue().held()),
+                        cents(each.getValue().guaranteed()),
+                        cents(each.getValue().required()),
+                        each.getValue().callDueS().map(Terminal::time))));
+        lines.add("\n"
+                + table(
+                        "START,DUE,PRICE,RENT,LEASE",
+                        contract.months(),
+                        month -> List.of(
+                                time(month.startS()),
+                                time(month.dueS()),
+                                month.price(),
+                                cents(month.rent()),
+                                month.leaseId())));
+        return String.join("\n", lines);
+    }
+}

@@ -1,0 +1,170 @@
+package org.calx.grid.internal;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.calx.grid.internal.ContractApi.ContractSide;
+import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.state.Document;
+import org.calx.grid.state.Lease;
+
+/**
+ * A promise of GPUs for some months, which binds both parties. The account is the buyer.
+ *
+ * <p>Its number is that of the lease which sets its nodes aside, or which was converted from futures. So {@link Lease#contract} leads to
+ * it from each month's lease, and from each resold part.
+ */
+public final class FirmContract extends Document {
+    /** How long before its month an instalment is due. */
+    public static final long LEAD_S = Duration.ofDays(7).toSeconds();
+
+    /** The time to pay a missed instalment. */
+    public static final long PAYMENT_CURE_S = Duration.ofDays(5).toSeconds();
+
+    /** The time to meet a call for security, or to end an outage. */
+    public static final long CURE_S = Duration.ofDays(3).toSeconds();
+
+    /** The least credit for a lost hour, as a share of its price. */
+    public static final int MIN_CREDIT_PERCENT = 10;
+
+    public FirmContractState state = FirmContractState.PENDING;
+    public boolean isClosed;
+
+    /** 0 for a conversion, whose rent is prepaid and whose provider posts no security. */
+    public long tenderId;
+
+    public long clusterId;
+    public String model;
+    public int gpus;
+    public ContractPricing pricing = ContractPricing.FIXED;
+
+    /** Of a GPU-hour, or the basis. */
+    public long priceMicros;
+
+    /** What these machines cost above the curve; null while there has been no curve. */
+    public Long basisMicros;
+
+    public List<Month> months = new ArrayList<>();
+    public Party buyer = new Party();
+    public Party provider = new Party();
+
+    /** The deadline of a missed instalment; 0 for none. */
+    public long paymentDueS;
+
+    /** The deadline to cure an outage; 0 for none. */
+    public long cureDueS;
+
+    /** Whether an outage has lasted past that deadline. */
+    public boolean isUncured;
+
+    /** The first party to default; null for none. */
+    public ContractSide defaulter;
+
+    public String reason;
+    public long damagesMicros;
+    public long claimedMicros;
+
+    /** The rent of the hours that the provider has failed to deliver, which it still owes to a lender. */
+    public long recourseMicros;
+
+    /** One instalment. */
+    public static final class Month {
+        public long startS;
+        public long endS;
+
+        /** Null at the index until it is due. */
+        public Long priceMicros;
+
+        /** 0 until its rent is held. */
+        public long leaseId;
+
+        /** Whose default has cancelled it; null for none. */
+        public ContractSide cancelledBy;
+
+        /** Whether its rent is still to be held. */
+        public boolean isUnpaid() {
+            return leaseId == 0 && cancelledBy == null;
+        }
+    }
+
+    /** One side, and its security. */
+    public static final class Party {
+        public int accountId;
+
+        /** By its rating at signing. */
+        public int depositPercent;
+
+        public long heldMicros;
+
+        /** The cash of each guarantor. */
+        public Map<Integer, Long> guaranteesMicros = new TreeMap<>();
+
+        /** Guarantors' holds that the exchange has not answered. */
+        public Map<Integer, Long> pendingGuaranteesMicros = new TreeMap<>();
+
+        /** Its own hold that the exchange has not answered; 0 for none. */
+        public long pendingMicros;
+
+        /** The part of that hold which is an instalment. */
+        public long pendingRentMicros;
+
+        /** When a rejected instalment is tried again. */
+        public long rentRetryS;
+
+        /** When a call that is not met is tried again. */
+        public long callRetryS;
+
+        /** The deadline of that call; 0 for none. */
+        public long callDueS;
+
+        /** What guarantors have put up. */
+        public long guaranteedMicros() {
+            return guaranteesMicros.values().stream().mapToLong(Long::longValue).sum();
+        }
+
+        /** All that secures its promise. */
+        public long securityMicros() {
+            return heldMicros + guaranteedMicros();
+        }
+
+        /** Whether an account is this party or one of its guarantors. */
+        public boolean involves(int otherId) {
+            return otherId == accountId
+                    || guaranteesMicros.containsKey(otherId)
+                    || pendingGuaranteesMicros.containsKey(otherId);
+        }
+
+        /** Whether the exchange has yet to answer a hold. */
+        public boolean isWaiting() {
+            return pendingMicros > 0 || !pendingGuaranteesMicros.isEmpty();
+        }
+    }
+
+    /** The party on a side. */
+    public Party party(ContractSide side) {
+        return side == ContractSide.BUYER ? buyer : provider;
+    }
+
+    /** The side of an account that is a party. */
+    public ContractSide sideOf(int partyId) {
+        return partyId == accountId ? ContractSide.BUYER : ContractSide.PROVIDER;
+    }
+
+    /** Whether it comes from a tender, and so has deposits and calls. */
+    public boolean isSecured() {
+        return tenderId != 0;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return !isClosed;
+    }
+
+    @Override
+    public int counterparty() {
+        return provider.accountId;
+    }
+}

@@ -1,0 +1,133 @@
+package org.calx.grid.market;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.internal.ContractApi.ContractGuarantee;
+import org.calx.grid.internal.ContractApi.ContractSide;
+import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.internal.ContractApi.GuaranteeContract;
+import org.calx.grid.internal.ContractNotices;
+import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.FirmContract.Party;
+import org.calx.grid.internal.PaymentCause;
+import org.calx.grid.internal.PaymentCause.Purpose;
+import org.calx.grid.money.Escrow;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.service.method.ApiException;
+
+/** Keeps the security of firm contracts at what the curve requires. */
+record ContractSecurities(Grid grid, Escrow escrow) {
+    /** How long after a rejected hold the next one is tried. */
+    static final long RETRY_S = Amounts.HOUR_S;
+
+    /** A difference below one part in this many of the requirement moves no cash. */
+    private static final long MIN_TRANSFER_ONE_IN = 100;
+
+    private static final long MIN_GUARANTEE_MICROS = 100_000_000;
+    private static final int MAX_GUARANTORS = 100;
+
+    /** Asks for a party's cash, which may be an instalment, security, or both. */
+    void hold(FirmContract contract, Party party, long rentMicros, long securityMicros) {
+        grid.changed(contract);
+        party.pendingMicros = rentMicros + securityMicros;
+        party.pendingRentMicros = rentMicros;
+        escrow.hold(
+                Escrow.Kind.CONTRACT,
+                party.accountId,
+                party.pendingMicros,
+                PaymentCause.ofContract(contract.id, rentMicros > 0 ? Purpose.RENT : Purpose.BOND));
+    }
+
+    /** Calls for what is missing, or returns what is not needed. */
+    void adjust(FirmContract contract, ContractSide side, ContractValue value) {
+        Party party = contract.party(side);
+        if (party.pendingMicros > 0) {
+            return;
+        }
+        long requiredMicros = value.requiredMicros(side);
+        long missingMicros = requiredMicros - party.securityMicros();
+        if (missingMicros > requiredMicros / MIN_TRANSFER_ONE_IN) {
+            if (grid.nowS() >= party.callRetryS) {
+                hold(contract, party, 0, missingMicros);
+            }
+            return;
+        }
+        if (party.callDueS != 0) {
+            grid.changed(contract);
+            party.callDueS = 0;
+        }
+        if (-missingMicros > requiredMicros / MIN_TRANSFER_ONE_IN && party.heldMicros > 0) {
+            release(contract, party, Math.min(party.heldMicros, -missingMicros));
+        }
+    }
+
+    /** Gives notice of a call, and asks for half as much, so that it takes what cash there is, such as rent that comes in. */
+    void onRejectedCall(FirmContract contract, ContractSide side, long micros) {
+        Party party = contract.party(side);
+        party.callRetryS = grid.nowS() + RETRY_S;
+        if (party.callDueS == 0) {
+            party.callDueS = grid.nowS() + FirmContract.CURE_S;
+            String state = side == ContractSide.BUYER ? "buyer_called" : "provider_called";
+            new ContractNotices(grid).both(contract, state, micros, party.callDueS);
+        }
+        if (micros / 2 > new ContractValue(grid, contract).requiredMicros(side) / MIN_TRANSFER_ONE_IN) {
+            hold(contract, party, 0, micros / 2);
+        }
+    }
+
+    private void release(FirmContract contract, Party party, long micros) {
+        grid.changed(contract);
+        party.heldMicros -= micros;
+        escrow.release(party.accountId, micros, PaymentCause.ofContract(contract.id, Purpose.BOND));
+    }
+
+    /** Returns all security of both parties and their guarantors. */
+    void releaseAll(FirmContract contract) {
+        for (Party party : List.of(contract.buyer, contract.provider)) {
+            release(contract, party, party.heldMicros);
+            party.guaranteesMicros.forEach((accountId, micros) ->
+                    escrow.release(accountId, micros, PaymentCause.ofContract(contract.id, Purpose.BOND)));
+            party.guaranteesMicros.clear();
+            party.callDueS = 0;
+        }
+    }
+
+    /** Raises a third party's guarantee to an amount. A repeat changes nothing. */
+    ContractGuarantee guarantee(int accountId, GuaranteeContract request) {
+        FirmContract contract = Optional.ofNullable(grid.contracts.get(request.contractId()))
+                .filter(found -> found.isSecured() && found.state == FirmContractState.ACTIVE)
+                .orElseThrow(() -> GridErrors.NOT_FOUND.because("there is no active contract " + request.contractId()));
+        Party party = contract.party(request.side());
+        Party other = party == contract.buyer ? contract.provider : contract.buyer;
+        if (accountId == party.accountId || other.involves(accountId)) {
+            throw GridErrors.WRONG_STATE.because("a guarantor is a third party, and backs only one side");
+        }
+        long heldMicros = party.guaranteesMicros.getOrDefault(accountId, 0L);
+        long addedMicros = Amounts.micros("amount", request.amount()) - heldMicros;
+        if (addedMicros != party.pendingGuaranteesMicros.getOrDefault(accountId, 0L)) {
+            if (addedMicros < MIN_GUARANTEE_MICROS || party.pendingGuaranteesMicros.containsKey(accountId)) {
+                throw ApiException.invalid("amount", "must be at least 100 above your guarantee, once that is held");
+            }
+            if (heldMicros == 0 && party.guaranteesMicros.size() >= MAX_GUARANTORS) {
+                throw GridErrors.LIMIT_REACHED.because("a party has at most " + MAX_GUARANTORS + " guarantors");
+            }
+            grid.changed(contract);
+            party.pendingGuaranteesMicros.put(accountId, addedMicros);
+            escrow.hold(
+                    Escrow.Kind.CONTRACT, accountId, addedMicros, PaymentCause.ofContract(contract.id, Purpose.BOND));
+        }
+        return new ContractGuarantee(Amounts.decimal(heldMicros), Amounts.decimal(addedMicros));
+    }
+
+    /** Takes the exchange's answer to a guarantor's hold. */
+    void onGuarantee(FirmContract contract, int accountId, boolean isAccepted) {
+        Party party = contract.buyer.involves(accountId) ? contract.buyer : contract.provider;
+        long micros = party.pendingGuaranteesMicros.remove(accountId);
+        if (isAccepted) {
+            party.guaranteesMicros.merge(accountId, micros, Long::sum);
+        }
+    }
+}

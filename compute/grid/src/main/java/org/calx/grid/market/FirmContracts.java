@@ -1,0 +1,308 @@
+package org.calx.grid.market;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.internal.ContractApi.ContractGuarantee;
+import org.calx.grid.internal.ContractApi.ContractSide;
+import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.internal.ContractApi.GuaranteeContract;
+import org.calx.grid.internal.ContractNotices;
+import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.FirmContract.Month;
+import org.calx.grid.internal.FirmContract.Party;
+import org.calx.grid.internal.LeaseMoney;
+import org.calx.grid.internal.LeaseStates;
+import org.calx.grid.internal.Tender;
+import org.calx.grid.money.Bills;
+import org.calx.grid.money.ContractDamages;
+import org.calx.grid.money.Escrow;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+import org.calx.model.RejectReason;
+
+/** Runs firm contracts: signs them, turns each paid month into an ordinary lease, and ends them on a default. */
+public final class FirmContracts {
+    private final Grid grid;
+    private final Leases leases;
+    private final ContractSecurities securities;
+    private final ContractDamages damages;
+    private final ContractNotices notices;
+
+    /** Runs the contracts of this grid. */
+    public FirmContracts(Grid grid, Leases leases, Escrow escrow, Bills bills) {
+        this.grid = grid;
+        this.leases = leases;
+        securities = new ContractSecurities(grid, escrow);
+        damages = new ContractDamages(grid, escrow, bills);
+        notices = new ContractNotices(grid);
+        escrow.onAnswer(Escrow.Kind.CONTRACT, this::onHold);
+    }
+
+    /** Sets the nodes aside for the whole term, and asks for the buyer's cash. The provider's is asked for once that is held. */
+    FirmContract sign(FirmContract draft, Match match) {
+        ContractValue value = new ContractValue(grid, draft);
+        long rentMicros = value.rentMicros(draft.months.getFirst());
+        long depositMicros = buyerDepositMicros(draft, value);
+        leases.checkLimits(draft.accountId, rentMicros + depositMicros);
+        draft.id = leases.setAside(match, "a firm contract").id;
+        draft.userId = grid.actor.userOf(draft.accountId);
+        securities.hold(grid.contracts.add(draft), draft.buyer, rentMicros, depositMicros);
+        return draft;
+    }
+
+    /** The buyer's deposit at signing, which leaves out the first month because that is paid. */
+    public static long buyerDepositMicros(FirmContract contract, ContractValue value) {
+        return value.rentMicros(month -> month != contract.months.getFirst()) / 100 * contract.buyer.depositPercent;
+    }
+
+    private void onHold(Escrow.Movement hold, RejectReason reason) {
+        FirmContract contract = grid.changed(grid.contracts.get(hold.reference()));
+        boolean isAccepted = reason == RejectReason.NONE;
+        ContractSide side = contract.sideOf(hold.accountId());
+        Party party = contract.party(side);
+        if (party.accountId != hold.accountId()) {
+            securities.onGuarantee(contract, hold.accountId(), isAccepted);
+            advance(contract);
+            return;
+        }
+        long rentMicros = party.pendingRentMicros;
+        party.pendingMicros = 0;
+        party.pendingRentMicros = 0;
+        party.heldMicros += isAccepted ? hold.micros() : 0;
+        if (contract.state == FirmContractState.PENDING) {
+            onSigningHold(contract, side, hold.micros(), reason);
+        } else if (rentMicros > 0 && isAccepted) {
+            // A termination may have come between, and the cash then returns as surplus security.
+            nextUnpaid(contract).ifPresent(month -> roll(contract, month));
+        } else if (rentMicros > 0) {
+            onMissed(contract, rentMicros);
+        } else if (!isAccepted) {
+            securities.onRejectedCall(contract, side, hold.micros());
+        }
+        advance(contract);
+    }
+
+    private void onSigningHold(FirmContract contract, ContractSide side, long micros, RejectReason reason) {
+        if (reason != RejectReason.NONE) {
+            reject(contract, side, micros, reason);
+        } else if (side == ContractSide.BUYER) {
+            long depositMicros = new ContractValue(grid, contract).depositMicros(ContractSide.PROVIDER);
+            securities.hold(contract, contract.provider, 0, depositMicros);
+        } else {
+            contract.state = FirmContractState.ACTIVE;
+            roll(contract, contract.months.getFirst());
+            notices.both(contract, "signed", 0, 0);
+        }
+    }
+
+    /** The tender opens again, without the answer of a provider who cannot pay. */
+    private void reject(FirmContract contract, ContractSide side, long micros, RejectReason reason) {
+        contract.state = FirmContractState.REJECTED;
+        contract.reason = "the exchange cannot hold the " + (side == ContractSide.BUYER ? "buyer's " : "provider's ")
+                + Amounts.decimal(micros) + (side == ContractSide.BUYER ? ": " + reason.text() : "");
+        leases.free(grid.leases.get(contract.id));
+        close(contract);
+        Tender tender = grid.changed(grid.tenders.find(contract.tenderId).orElseThrow());
+        tender.isClosed = false;
+        tender.acceptedAnswerId = 0;
+        tender.answers.removeIf(
+                answer -> side == ContractSide.PROVIDER && answer.providerId() == contract.provider.accountId);
+    }
+
+    private void onMissed(FirmContract contract, long rentMicros) {
+        contract.buyer.rentRetryS = grid.nowS() + ContractSecurities.RETRY_S;
+        if (contract.paymentDueS == 0) {
+            contract.paymentDueS = grid.nowS() + FirmContract.PAYMENT_CURE_S;
+            notices.both(contract, "instalment_missed", rentMicros, contract.paymentDueS);
+        } else if (grid.nowS() >= contract.paymentDueS && nextUnpaid(contract).isPresent()) {
+            terminate(contract, ContractSide.BUYER, "the buyer has not paid an instalment");
+        }
+    }
+
+    private static Optional<Month> nextUnpaid(FirmContract contract) {
+        return contract.months.stream().filter(Month::isUnpaid).findFirst();
+    }
+
+    /** Moves a month's nodes, and its rent from the buyer's held cash, into a lease. */
+    private void roll(FirmContract contract, Month month) {
+        Lease lot = grid.changed(grid.leases.get(contract.id));
+        // Time that passed while the rent was late is neither delivered nor billed.
+        long fromS = Math.clamp(grid.nowS(), month.startS, month.endS - 1);
+        List<Placement> placements = lot.during(month.endS - 1, month.endS).stream()
+                .map(placement -> Placement.on(placement.node, placement.units, fromS, month.endS))
+                .toList();
+        Lease lease = new Match(
+                        Want.rest(lot, fromS).during(fromS, month.endS),
+                        grid.cluster(contract.clusterId),
+                        placements,
+                        month.priceMicros,
+                        null)
+                .lease(contract.accountId, Lease.Origin.HEDGE, null);
+        lease.grade = lot.grade;
+        lease.contractId = contract.id;
+        lease.userId = contract.userId;
+        long rentMicros = new ContractValue(grid, contract).rentMicros(month);
+        contract.buyer.heldMicros -= rentMicros;
+        new LeaseMoney(grid).confirmHold(lease, rentMicros);
+        new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+        leases.open(lease);
+        grid.note(lease, "month " + (contract.months.indexOf(month) + 1) + " of contract " + contract.id);
+        month.leaseId = lease.id;
+        contract.paymentDueS = 0;
+        if (month == contract.months.getLast()) {
+            leases.free(lot);
+        } else {
+            lot.begin(month.endS, month.priceMicros);
+            lot.placements.forEach(placement -> placement.fromS = Math.clamp(month.endS, placement.fromS, placement.toS));
+        }
+    }
+
+    /** Holds the instalments that are due, follows the curve, and ends the contracts whose time has come. */
+    public void doWork() {
+        if (!grid.contracts.open().isEmpty()) {
+            grid.transact(() -> {
+                List.copyOf(grid.contracts.open()).forEach(this::advance);
+                return null;
+            });
+        }
+    }
+
+    private void advance(FirmContract contract) {
+        if (contract.isClosed || contract.state == FirmContractState.PENDING) {
+            return;
+        }
+        ContractValue value = new ContractValue(grid, contract);
+        if (contract.basisMicros == null && value.hasCurve()) {
+            grid.changed(contract).basisMicros = value.basisMicros().orElseThrow();
+        }
+        if (contract.isUncured) {
+            terminate(contract, ContractSide.PROVIDER, "the provider has not cured an outage");
+        }
+        Optional<Month> unpaid = nextUnpaid(contract);
+        if (unpaid.isEmpty() && parts(contract).findAny().isEmpty()) {
+            if (!contract.buyer.isWaiting() && !contract.provider.isWaiting()) {
+                close(contract);
+            }
+            return;
+        }
+        if (contract.buyer.pendingMicros == 0 && grid.nowS() >= contract.buyer.rentRetryS) {
+            unpaid.filter(month -> grid.nowS() >= month.startS - FirmContract.LEAD_S)
+                    .ifPresent(month -> {
+                        month.priceMicros = value.priceMicros(month);
+                        securities.hold(contract, contract.buyer, value.rentMicros(month), 0);
+                    });
+        }
+        // Cash that is paid in for a missed instalment must not go to a call.
+        if (contract.paymentDueS == 0) {
+            securities.adjust(contract, ContractSide.BUYER, value);
+        }
+        // After its default, what is left of the provider's security waits for the credits of the last hours.
+        if (contract.months.stream().noneMatch(month -> month.cancelledBy == ContractSide.PROVIDER)) {
+            securities.adjust(contract, ContractSide.PROVIDER, value);
+        }
+    }
+
+    /** The leases of a contract that are not settled, whoever holds them. */
+    private Stream<Lease> parts(FirmContract contract) {
+        return Stream.concat(
+                        Stream.of(contract.id),
+                        grid
+                                .sql()
+                                .query("SELECT lease FROM lease_part WHERE contract = ?", row -> row.getLong(1), contract.id)
+                                .stream())
+                .map(grid.leases::get)
+                .filter(lease -> lease != null && lease.isOpen() && lease.origin != Lease.Origin.AUCTION);
+    }
+
+    private void close(FirmContract contract) {
+        securities.releaseAll(grid.changed(contract));
+        contract.isClosed = true;
+        contract.cureDueS = 0;
+        if (contract.state == FirmContractState.ACTIVE) {
+            contract.state = FirmContractState.COMPLETED;
+        }
+    }
+
+    /** Cancels the unpaid months, frees their nodes, and makes the defaulter pay the other party's loss. */
+    private void terminate(FirmContract contract, ContractSide defaulter, String reason) {
+        ContractValue value = new ContractValue(grid, grid.changed(contract));
+        boolean isBuyer = defaulter == ContractSide.BUYER;
+        long beforeMicros = contract.damagesMicros;
+        long riseMicros = value.riseMicros(Month::isUnpaid);
+        long lossMicros = value.isPriced() ? (isBuyer ? -riseMicros : riseMicros) : value.depositMicros(defaulter);
+        if (!isBuyer) {
+            contract.recourseMicros += value.rentMicros(Month::isUnpaid);
+            for (Lease lease : parts(contract).filter(Lease::isLive).toList()) {
+                damages.compensateRest(lease);
+                leases.end(lease, reason);
+            }
+        }
+        damages.pay(contract, defaulter, isBuyer ? contract.provider.accountId : contract.accountId, lossMicros);
+        if (nextUnpaid(contract).isPresent()) {
+            leases.free(grid.leases.get(contract.id));
+        }
+        for (Month month : contract.months) {
+            if (month.isUnpaid() || !isBuyer && month.cancelledBy == null && month.endS > grid.nowS()) {
+                month.priceMicros = value.priceMicros(month);
+                month.cancelledBy = defaulter;
+            }
+        }
+        if (contract.defaulter == null) {
+            contract.state = FirmContractState.TERMINATED;
+            contract.defaulter = defaulter;
+            contract.reason = reason;
+        }
+        contract.isUncured = false;
+        contract.cureDueS = 0;
+        contract.paymentDueS = 0;
+        contract.party(defaulter).callDueS = 0;
+        notices.both(
+                contract, isBuyer ? "buyer_defaulted" : "provider_defaulted", contract.damagesMicros - beforeMicros, 0);
+    }
+
+    /**
+     * Ends a contract whose other party has let a call for security lapse. A repeat changes nothing.
+     *
+     * @throws org.calx.service.method.ApiException if no call is overdue
+     */
+    public void terminateForCall(FirmContract contract, int accountId) {
+        ContractSide other = accountId == contract.accountId ? ContractSide.PROVIDER : ContractSide.BUYER;
+        if (contract.state == FirmContractState.TERMINATED) {
+            return;
+        }
+        long dueS = contract.party(other).callDueS;
+        if (dueS == 0 || grid.nowS() < dueS) {
+            throw GridErrors.WRONG_STATE.because(
+                    dueS == 0
+                            ? "the other party has met every call for security; sell unwanted hours in the lease book"
+                            : "the other party can meet its call until " + Instant.ofEpochSecond(dueS));
+        }
+        terminate(
+                contract,
+                other,
+                (other == ContractSide.BUYER ? "the buyer" : "the provider") + " has not met a call for security");
+        advance(contract);
+    }
+
+    /** Tries a party's missed instalment and call now, instead of within the hour. */
+    public void retry(FirmContract contract, int accountId) {
+        if (contract.isOpen()) {
+            Party party = grid.changed(contract).party(contract.sideOf(accountId));
+            party.rentRetryS = 0;
+            party.callRetryS = 0;
+            advance(contract);
+        }
+    }
+
+    /** Raises a third party's guarantee to an amount. A repeat changes nothing. */
+    public ContractGuarantee guarantee(int accountId, GuaranteeContract request) {
+        return securities.guarantee(accountId, request);
+    }
+}

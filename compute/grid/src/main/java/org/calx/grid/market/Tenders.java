@@ -1,0 +1,223 @@
+package org.calx.grid.market;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.ContractApi.AcceptAnswer;
+import org.calx.grid.internal.ContractApi.AnswerTender;
+import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.calx.grid.internal.ContractApi.PostTender;
+import org.calx.grid.internal.ContractApi.TenderTerms;
+import org.calx.grid.internal.ContractNotices;
+import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.Tender;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Texts;
+import org.calx.model.Rating;
+import org.calx.service.method.ApiException;
+
+/** Takes buyers' tenders and providers' answers, and makes an accepted answer a contract. */
+public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
+    private static final long LIFE_S = Duration.ofDays(14).toSeconds();
+    private static final int MAX_OPEN_PER_ACCOUNT = 10;
+    private static final long MIN_PRICE_MICROS = 10_000;
+    private static final Map<Rating, Integer> DEPOSIT_PERCENT =
+            Map.of(Rating.A, 10, Rating.B, 15, Rating.C, 20, Rating.D, 30);
+
+    /** Posts a tender. A repeated request returns the first one. */
+    public Tender post(int accountId, PostTender request) {
+        return grid.tenders.ofRequest(accountId, request.requestId()).orElseGet(() -> {
+            TenderTerms asked = request.terms();
+            if (asked.startS() <= grid.nowS() || asked.startS() > grid.nowS() + Want.MAX_AHEAD_S) {
+                throw ApiException.invalid("terms.start_s", "must be within the next 366 days");
+            }
+            if (grid.tenders.open().stream()
+                            .filter(each -> each.accountId == accountId)
+                            .count()
+                    >= MAX_OPEN_PER_ACCOUNT) {
+                throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_OPEN_PER_ACCOUNT + " tenders");
+            }
+            Tender tender = new Tender();
+            tender.accountId = accountId;
+            tender.requestId = request.requestId();
+            tender.expiresS = Math.min(asked.startS(), grid.nowS() + LIFE_S);
+            tender.terms = new TenderTerms(
+                    matcher.offeredName(Texts.line(asked.model())),
+                    asked.gpus(),
+                    asked.startS(),
+                    asked.months(),
+                    asked.pricing(),
+                    asked.grade(),
+                    asked.region().map(name -> Texts.line(name).toUpperCase(Locale.ROOT)));
+            if (asked.pricing() == ContractPricing.INDEX
+                    && draft(tender, new Tender.Answer(0, 0, 0, 0)).isEmpty()) {
+                throw noCurve(tender);
+            }
+            return grid.tenders.add(tender);
+        });
+    }
+
+    private static ApiException noCurve(Tender tender) {
+        return GridErrors.WRONG_STATE.because(tender.terms.model() + " has no index or future; ask for a fixed price");
+    }
+
+    /** Makes, changes or withdraws a provider's answer. It binds the provider, but books nothing until it is accepted. */
+    public Tender answer(int providerId, AnswerTender request) {
+        Tender tender = requireOpen(grid.tenders
+                .find(request.tenderId())
+                .orElseThrow(() -> GridErrors.NOT_FOUND.because("there is no tender " + request.tenderId())));
+        if (tender.accountId == providerId) {
+            throw GridErrors.WRONG_STATE.because("tender " + tender.id + " is your own");
+        }
+        Optional<Tender.Answer> answer = request.price().map(price -> {
+            long priceMicros = Amounts.micros("price", price);
+            if (tender.terms.pricing() == ContractPricing.FIXED && priceMicros < MIN_PRICE_MICROS) {
+                throw ApiException.invalid("price", "must be at least 0.01");
+            }
+            long clusterId = match(tender, providerId, priceMicros, 0).cluster().id;
+            Tender.Answer made = new Tender.Answer(tender.lastAnswerId + 1, providerId, clusterId, priceMicros);
+            // Rejects a contract that is worth more than a lease may be.
+            Amounts.valueMicros(
+                    Math.abs(priceMicros), tender.terms.gpus(), monthStartS(tender, tender.terms.months()) - grid.nowS());
+            return made;
+        });
+        if (answer.isPresent()
+                && tender.answers.stream()
+                        .anyMatch(old -> old.providerId() == providerId
+                                && old.clusterId() == answer.get().clusterId()
+                                && old.priceMicros() == answer.get().priceMicros())) {
+            return tender;
+        }
+        grid.changed(tender).answers.removeIf(old -> old.providerId() == providerId);
+        answer.ifPresent(made -> {
+            tender.lastAnswerId = made.id();
+            tender.answers.add(made);
+            new ContractNotices(grid).answered(tender, providerId);
+        });
+        return tender;
+    }
+
+    private Tender requireOpen(Tender tender) {
+        if (tender.isClosed || grid.nowS() >= tender.expiresS) {
+            throw GridErrors.WRONG_STATE.because("tender " + tender.id + " has ended");
+        }
+        return tender;
+    }
+
+    private static long monthStartS(Tender tender, int index) {
+        return Instant.ofEpochSecond(tender.terms.startS())
+                .atOffset(ZoneOffset.UTC)
+                .plusMonths(index)
+                .toEpochSecond();
+    }
+
+    /** The provider's nodes for the whole term: of one cluster, or of any if that is 0. */
+    private Match match(Tender tender, int providerId, long priceMicros, long clusterId) {
+        TenderTerms terms = tender.terms;
+        Want want = new Want(
+                matcher.offeredName(terms.model()),
+                terms.gpus(),
+                terms.startS(),
+                monthStartS(tender, terms.months()),
+                Tier.STANDARD,
+                terms.grade(),
+                terms.region().orElse(null),
+                Long.MAX_VALUE);
+        return matcher.cheapest(
+                        want,
+                        cluster -> cluster.accountId == providerId
+                                && (clusterId == 0 || cluster.id == clusterId)
+                                && grid.providers.serves(cluster, tender.accountId))
+                .map(found -> new Match(want, found.cluster(), found.placements(), priceMicros, null))
+                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
+                        "the provider has no %d %s free on one interconnect from %s to %s that the buyer may use"
+                                .formatted(
+                                        want.units(),
+                                        want.model(),
+                                        Instant.ofEpochSecond(want.fromS()),
+                                        Instant.ofEpochSecond(want.toS()))));
+    }
+
+    /** The contract that an answer would make now, not yet stored; empty if it is at the index and there is no curve. */
+    public Optional<FirmContract> draft(Tender tender, Tender.Answer answer) {
+        FirmContract contract = new FirmContract();
+        contract.accountId = tender.accountId;
+        contract.tenderId = tender.id;
+        contract.clusterId = answer.clusterId();
+        contract.model = tender.terms.model();
+        contract.gpus = tender.terms.gpus();
+        contract.pricing = tender.terms.pricing();
+        contract.priceMicros = answer.priceMicros();
+        contract.buyer = party(tender.accountId);
+        contract.provider = party(answer.providerId());
+        boolean isFixed = contract.pricing == ContractPricing.FIXED;
+        for (int index = 0; index < tender.terms.months(); index++) {
+            FirmContract.Month month = new FirmContract.Month();
+            month.startS = monthStartS(tender, index);
+            month.endS = monthStartS(tender, index + 1);
+            month.priceMicros = isFixed ? answer.priceMicros() : null;
+            contract.months.add(month);
+        }
+        ContractValue value = new ContractValue(grid, contract);
+        if (!isFixed && !value.hasCurve()) {
+            return Optional.empty();
+        }
+        contract.basisMicros = isFixed ? value.basisMicros().orElse(null) : Long.valueOf(answer.priceMicros());
+        contract.months.getFirst().priceMicros = value.priceMicros(contract.months.getFirst());
+        return Optional.of(contract);
+    }
+
+    private FirmContract.Party party(int accountId) {
+        FirmContract.Party party = new FirmContract.Party();
+        party.accountId = accountId;
+        party.depositPercent = DEPOSIT_PERCENT.get(grid.runtime
+                .venue()
+                .accounts()
+                .find(accountId)
+                .map(account -> account.risk().rating())
+                .orElse(Rating.D));
+        return party;
+    }
+
+    /** Signs the contract of an answer. A repeat returns the same contract. */
+    public FirmContract accept(int accountId, AcceptAnswer request) {
+        Tender tender = grid.tenders.owned(accountId, request.tenderId());
+        if (tender.acceptedAnswerId != 0 && tender.acceptedAnswerId == request.answerId()) {
+            return grid.contracts.find(tender.contractId).orElseThrow();
+        }
+        Tender.Answer answer = requireOpen(tender).answers.stream()
+                .filter(each -> each.id() == request.answerId())
+                .findFirst()
+                .orElseThrow(() -> GridErrors.NOT_FOUND.because("tender " + tender.id + " has no answer "
+                        + request.answerId() + "; its provider may have changed or withdrawn it"));
+        FirmContract draft = draft(tender, answer).orElseThrow(() -> noCurve(tender));
+        Match match = match(tender, answer.providerId(), draft.months.getFirst().priceMicros, answer.clusterId());
+        FirmContract contract = contracts.sign(draft, match);
+        grid.changed(tender).isClosed = true;
+        tender.acceptedAnswerId = answer.id();
+        tender.contractId = contract.id;
+        return contract;
+    }
+
+    /** Moves the contracts on, and ends the tenders whose time is over or whose account is stopped. */
+    public void doWork() {
+        contracts.doWork();
+        List<Tender> due = grid.tenders.open().stream()
+                .filter(tender -> tender.expiresS <= grid.nowS() || !grid.mayTrade(tender.accountId))
+                .toList();
+        if (!due.isEmpty()) {
+            grid.transact(() -> {
+                due.forEach(tender -> grid.changed(tender).isClosed = true);
+                return null;
+            });
+        }
+    }
+}

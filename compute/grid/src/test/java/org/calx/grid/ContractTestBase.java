@@ -1,0 +1,109 @@
+package org.calx.grid;
+
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.RIVAL;
+import static org.calx.grid.Market.SELLER;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.internal.ContractApi.AcceptAnswer;
+import org.calx.grid.internal.ContractApi.AnswerTender;
+import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.calx.grid.internal.ContractApi.FirmContractId;
+import org.calx.grid.internal.ContractApi.FirmContractView;
+import org.calx.grid.internal.ContractApi.PostTender;
+import org.calx.grid.internal.ContractApi.TenderTerms;
+import org.calx.grid.internal.ContractApi.TenderView;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.state.Amounts;
+import org.calx.model.Currency;
+import org.calx.model.Fixing;
+import org.calx.model.FixingStatus;
+import org.calx.testkit.venue.ClockedVenue;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Alice wants 8 H100 from 16 January 2027, and the seller has one node. Each account has a million. */
+abstract class ContractTestBase extends MarketTestBase {
+    static final long START_S = Instant.parse("2027-01-16T00:00:00Z").getEpochSecond();
+    static final long DAY = 24 * HOUR;
+    private static final BigDecimal ADDED = new BigDecimal("900000");
+
+    SimulatedCluster cluster;
+    long contractId;
+
+    @BeforeEach
+    void fund() {
+        for (int account = ALICE; account <= RIVAL; account++) {
+            market.venue.done(market.venue.operator.deposit(account, Currency.USD, Amounts.micros("", ADDED)));
+            market.allow(account, 5_000_000);
+        }
+        cluster = market.cluster(SELLER, 1, "2.50", 0);
+    }
+
+    /** Publishes today's index. No future is listed, so it is the whole curve. */
+    void fix(String price) {
+        int day = (int) LocalDate.ofEpochDay(market.nowS / DAY).toEpochDay();
+        long micros = Amounts.micros("", new BigDecimal(price));
+        market.venue.done(market.venue.operator.publishFixing(
+                new Fixing(ClockedVenue.PRODUCT, day, micros, 5, FixingStatus.FINAL)));
+        market.work();
+    }
+
+    long post(int months, ContractPricing pricing) {
+        TenderTerms terms = new TenderTerms("h100", 8, START_S, months, pricing, GradeClass.C, Optional.empty());
+        return market.call(ALICE, "post_tender", new PostTender(UUID.randomUUID().toString(), terms), TenderView.class)
+                .tenderId();
+    }
+
+    long answer(int provider, long tenderId, String price) {
+        AnswerTender request = new AnswerTender(tenderId, Optional.of(new BigDecimal(price)));
+        return market.call(provider, "answer_tender", request, TenderView.class)
+                .answers()
+                .getFirst()
+                .answerId();
+    }
+
+    FirmContractView accept(long tenderId, long answerId) {
+        contractId = market.call(ALICE, "accept_answer", new AcceptAnswer(tenderId, answerId), FirmContractView.class)
+                .contractId();
+        return contract();
+    }
+
+    FirmContractView sign(int months, ContractPricing pricing, String price) {
+        long tenderId = post(months, pricing);
+        return accept(tenderId, answer(SELLER, tenderId, price));
+    }
+
+    FirmContractView contract() {
+        market.work();
+        return act(ALICE, "get_contract");
+    }
+
+    FirmContractView act(int account, String method) {
+        return market.call(account, method, new FirmContractId(contractId), FirmContractView.class);
+    }
+
+    /** Lets time pass in steps that are shorter than the deadlines of reports and heartbeats. */
+    void passUntil(long untilS) {
+        while (market.nowS < untilS) {
+            market.pass(Math.min(20 * HOUR, untilS - market.nowS));
+        }
+    }
+
+    void passUntil(BooleanSupplier isDone) {
+        for (int step = 0; step < 100 && !isDone.getAsBoolean(); step++) {
+            market.pass(20 * HOUR);
+        }
+    }
+
+    /** What an account has gained, counting its held cash. */
+    BigDecimal gain(int account) {
+        return market.gain(account).add(market.held(account)).subtract(ADDED);
+    }
+}

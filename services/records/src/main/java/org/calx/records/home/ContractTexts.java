@@ -1,0 +1,53 @@
+package org.calx.records.home;
+
+/** The words for tenders and firm contracts. Both parties get the same text. */
+final class ContractTexts {
+    private static final String PAGE = "compute/contracts";
+
+    private ContractTexts() {}
+
+    static Text of(String state) {
+        return switch (state) {
+            case "tender_answered" ->
+                new Text(
+                        PAGE,
+                        "Tender {id} has an answer\nRead its terms, and sign it or wait for others.",
+                        "招标 {id} 收到报价\n请阅读条款，您可以签约或等待其他报价。");
+            case "instalment_missed" ->
+                new Text(
+                        PAGE,
+                        "Contract {id}: an instalment is missed\nThe buyer must pay in {amount} {currency}, and allow it to be held, by {due}. Otherwise the unpaid months are cancelled at its cost.",
+                        "合同 {id}：分期租金逾期\n买方须在 {due} 前存入 {amount} {currency} 并授权冻结，否则未付月份将被取消，损失由买方承担。");
+            case "buyer_called" ->
+                new Text(
+                        PAGE,
+                        "Contract {id}: the buyer must add security\nUnless {amount} {currency} can be held by {due}, the provider may terminate at the buyer's cost.",
+                        "合同 {id}：买方须追加担保\n如在 {due} 前无法冻结 {amount} {currency}，供应商可终止合同，损失由买方承担。");
+            case "provider_called" ->
+                new Text(
+                        PAGE,
+                        "Contract {id}: the provider must add security\nUnless {amount} {currency} can be held by {due}, the buyer may terminate at the provider's cost.",
+                        "合同 {id}：供应商须追加担保\n如在 {due} 前无法冻结 {amount} {currency}，买方可终止合同，损失由供应商承担。");
+            case "outage" ->
+                new Text(
+                        PAGE,
+                        "Contract {id}: machines are not delivered\nUnless they work again by {due}, the contract ends at the provider's cost.",
+                        "合同 {id}：机器未交付\n如在 {due} 前仍未恢复，合同将终止，损失由供应商承担。");
+            case "buyer_defaulted" ->
+                new Text(
+                        PAGE,
+                        "Contract {id}: the buyer has defaulted\nIts unpaid months are cancelled, and their machines are on offer again. The contract shows the damages.",
+                        "合同 {id}：买方违约\n未付月份已取消，相应机器已重新上架。赔偿金额见合同。");
+            case "provider_defaulted" ->
+                new Text(
+                        PAGE,
+                        "Contract {id}: the provider has defaulted\nIts leases have ended, and unused rent is returned. The contract shows the damages.",
+                        "合同 {id}：供应商违约\n相关租约已终止，未使用的租金已退还。赔偿金额见合同。");
+            default ->
+                new Text(
+                        PAGE,
+                        "Contract {id} is signed\nBoth deposits and the first instalment are held. The contract shows its confirmation.",
+                        "合同 {id} 已签订\n双方保证金和首期租金已冻结。确认书见合同。");
+        };
+    }
+}
