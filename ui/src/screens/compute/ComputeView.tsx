@@ -1,3 +1,4 @@
+import { lazy, Suspense } from 'react';
 import { Failure, Page, SignInFirst, usePolled } from '../../kit';
 import { useRoute } from '../../sections/useRoute';
 import { BookView } from './BookView';
@@ -10,6 +11,8 @@ import { LeasesPage } from './LeasesPage';
 import { RentPage } from './RentPage';
 import type { Info } from './types';
 import { useGrid } from './useGrid';
+
+const ContractsView = lazy(() => import('./ContractsView'));
 
 /** The compute market, for a buyer and for a provider. */
 export function ComputeView() {
@@ -32,6 +35,11 @@ export function ComputeView() {
       {page === 'rent' && <RentPage {...info} />}
       {page === 'book' && <BookView {...info} />}
       {page === 'requests' && <OpenRequests />}
+      {page === 'contracts' && (
+        <Suspense>
+          <ContractsView />
+        </Suspense>
+      )}
       {page === 'convert' && <ConvertView />}
     </Page>
   );

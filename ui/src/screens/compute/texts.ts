@@ -95,6 +95,10 @@ const en = {
       title: 'From hedge to machine',
       lead: 'Turn a month’s futures into a lease at the price that you locked in, plus a provider’s basis.',
     },
+    contracts: {
+      title: 'Firm contracts',
+      lead: 'GPUs for up to 36 months, paid monthly. A side that walks away pays the other’s loss.',
+    },
     requests: {
       title: 'Price requests',
       lead: 'Customers who want to fix the price of coming months. One lot is about one GPU for a month.',
@@ -232,6 +236,7 @@ const zh: typeof en = {
     leases: { title: '我的租约', lead: '打开租约即可运行作业、查看输出并连接机器。' },
     book: { title: '租约订单簿', lead: '按自己的价格求购未来时段，或卖出用不到的机时。' },
     convert: { title: '套保转租约', lead: '将某月的期货转为租约，价格为锁定价加服务商的基差。' },
+    contracts: { title: '长期合同', lead: '最长 36 个月的 GPU 租用，按月付款。违约一方赔偿对方的损失。' },
     requests: { title: '客户询价', lead: '希望锁定未来月份价格的客户。一手约为一张 GPU 一个月。' },
     provide: { title: '出租 GPU', lead: '出租您的机器。买方资金由交易场所冻结，并按计量时间支付给您。' },
   },

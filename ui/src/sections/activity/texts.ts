@@ -37,6 +37,7 @@ const WORDS: Record<string, [string, string]> = {
   prepayment: ['Prepayment', '提前还款'],
   principal: ['Principal', '本金'],
   hedge_line: ['Hedge line', '套保额度'],
+  contract: ['Contract', '合同'],
   bid: ['Bid', '出价'],
   receivable_price: ['Price', '价款'],
   receivable_payment: ['Payment', '回款'],

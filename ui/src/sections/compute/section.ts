@@ -10,6 +10,7 @@ export default {
     book: { en: 'Lease book', zh: '租约订单簿' },
     convert: { en: 'From hedge to machine', zh: '套保转租约' },
     requests: { en: 'Price requests', zh: '客户询价' },
+    contracts: { en: 'Contracts', zh: '长期合同' },
     provide: { en: 'Provide', zh: '出租' },
   },
   service: 'grid',

@@ -7,7 +7,8 @@ import static org.calx.grid.Market.SELLER;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -36,6 +37,7 @@ abstract class ContractTestBase extends MarketTestBase {
 
     SimulatedCluster cluster;
     long contractId;
+    private int fixings;
 
     @BeforeEach
     void fund() {
@@ -46,9 +48,9 @@ abstract class ContractTestBase extends MarketTestBase {
         cluster = market.cluster(SELLER, 1, "2.50", 0);
     }
 
-    /** Publishes today's index. No future is listed, so it is the whole curve. */
+    /** Publishes the next fixing. No future is listed, so it is the whole curve. */
     void fix(String price) {
-        int day = (int) LocalDate.ofEpochDay(market.nowS / DAY).toEpochDay();
+        int day = (int) (Market.START.getEpochSecond() / DAY) + fixings++;
         long micros = Amounts.micros("", new BigDecimal(price));
         market.venue.done(market.venue.operator.publishFixing(
                 new Fixing(ClockedVenue.PRODUCT, day, micros, 5, FixingStatus.FINAL)));
@@ -89,17 +91,22 @@ abstract class ContractTestBase extends MarketTestBase {
         return market.call(account, method, new FirmContractId(contractId), FirmContractView.class);
     }
 
-    /** Lets time pass in steps that are shorter than the deadlines of reports and heartbeats. */
     void passUntil(long untilS) {
         while (market.nowS < untilS) {
-            market.pass(Math.min(20 * HOUR, untilS - market.nowS));
+            step(untilS - market.nowS);
         }
     }
 
     void passUntil(BooleanSupplier isDone) {
         for (int step = 0; step < 100 && !isDone.getAsBoolean(); step++) {
-            market.pass(20 * HOUR);
+            step(DAY);
         }
+    }
+
+    /** Less than the deadlines of reports and heartbeats, and never past the hour before a month, in which the agent gets its lease. */
+    private void step(long maxS) {
+        long planS = Instant.ofEpochSecond(market.nowS).atOffset(ZoneOffset.UTC).withDayOfMonth(15).with(LocalTime.of(23, 30)).toEpochSecond();
+        market.pass(Math.min(Math.min(maxS, 20 * HOUR), planS > market.nowS ? planS - market.nowS : DAY));
     }
 
     /** What an account has gained, counting its held cash. */

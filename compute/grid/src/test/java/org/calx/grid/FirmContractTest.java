@@ -72,7 +72,7 @@ class FirmContractTest extends ContractTestBase {
         cluster.set("n1", NodeState.FAILED);
         passUntil(() -> contract().state() == FirmContractState.TERMINATED);
         market.restart();
-        passUntil(market.nowS + 2 * DAY);
+        passUntil(market.nowS + 5 * DAY);
 
         int deliveredHours = 8 * (10 * 24 + 1);
         assertThat(contract().defaulter()).contains(ContractSide.PROVIDER);
@@ -96,14 +96,14 @@ class FirmContractTest extends ContractTestBase {
         market.allow(ALICE, 0);
         passUntil(() -> contract().paymentDueS().isPresent());
         assertThat(contract().state()).isEqualTo(FirmContractState.ACTIVE);
-        passUntil(START_S + 33 * DAY);
+        passUntil(START_S + 36 * DAY);
 
         assertThat(contract().defaulter()).contains(ContractSide.BUYER);
         assertThat(contract().damages()).isEqualByComparingTo("134400");
         assertThat(gain(SELLER).doubleValue() + 1.50 * (HOURS - FIRST_HOURS)).isCloseTo(2.50 * HOURS, CENT);
         assertThat(gain(SELLER).add(gain(ALICE))).isZero();
         assertThat(market.held(ALICE).add(market.held(SELLER))).isZero();
-        assertThat(owedToLender()).isCloseTo(2.50 * 8 * 33 * 24, CENT);
+        assertThat(owedToLender()).isCloseTo(2.50 * 8 * 36 * 24, CENT);
         assertThat(statement().earnedMicros() + statement().unpaidMicros()).isEqualTo(350_880_000_000L);
         assertThat(market.rent(BOB, h100(8, 24 * 300, Tier.STANDARD)).state()).isEqualTo(LeaseState.RUNNING);
     }
@@ -121,7 +121,7 @@ class FirmContractTest extends ContractTestBase {
         market.crashAfter(1);
         assertThat(contract().paymentDueS()).isEmpty();
         market.allow(SELLER, 0);
-        passUntil(START_S + 61 * DAY);
+        passUntil(START_S + 64 * DAY);
 
         assertThat(contract().state()).isEqualTo(FirmContractState.COMPLETED);
         assertThat(gain(SELLER).doubleValue()).isCloseTo(2.60 * FIRST_HOURS + 3.10 * 8 * 28 * 24, CENT);
@@ -200,7 +200,7 @@ class FirmContractTest extends ContractTestBase {
         passUntil(START_S);
         fix("3.50");
         cluster.set("n1", NodeState.FAILED);
-        passUntil(START_S + 10 * DAY);
+        passUntil(START_S + 14 * DAY);
 
         assertThat(gain(BOB).doubleValue()).isCloseTo(800 * (3.50 - 2.80), CENT);
         assertThat(gain(ALICE).doubleValue()).isCloseTo((FIRST_HOURS - 800) * 1.00 + 800 * 0.30, CENT);
