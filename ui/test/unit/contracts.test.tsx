@@ -4,7 +4,13 @@ import ContractsView from '../../src/screens/compute/ContractsView';
 import { show } from './showWithAnswers';
 
 const terms = { model: 'H100', gpus: 8, start_s: 1_800_057_600, months: 24, pricing: 'fixed', grade: 'c' };
-const amounts = { price: 2.5, rent: 350_880, first_instalment: 14_880, buyer_deposit: 33_600, provider_deposit: 35_088 };
+const amounts = {
+  price: 2.5,
+  rent: 350_880,
+  first_instalment: 14_880,
+  buyer_deposit: 33_600,
+  provider_deposit: 35_088,
+};
 const answer = { answer_id: 2, provider: 'north', simulated: false, confirmation: 'Machines: 8 H100', ...amounts };
 const venue = {
   get_contracts: { contracts: [] },
@@ -55,7 +61,11 @@ it('a provider whose buyer has not met a call can terminate, and has nothing to 
     buyer_security: { ...security, call_due_s: terms.start_s },
     provider_security: security,
   };
-  const call = show(ContractsView, { ...venue, get_tenders: { tenders: [] }, get_contracts: { contracts: [contract] } });
+  const call = show(ContractsView, {
+    ...venue,
+    get_tenders: { tenders: [] },
+    get_contracts: { contracts: [contract] },
+  });
   fireEvent.click(await screen.findByText('Terminate'));
   expect(screen.queryByText('Pay now')).toBeNull();
   fireEvent.submit(screen.getByRole('form'));

@@ -64,7 +64,9 @@ function Summary({ tender }: { tender: Tender }) {
     <>
       <b>{machines(terms)}</b> · {c.term(terms.months)} <Time s={terms.start_s} />
       <div>
-        {[c.pricings[terms.pricing], `${c.grade} ${terms.grade.toUpperCase()}`, terms.region].filter(Boolean).join(' · ')}
+        {[c.pricings[terms.pricing], `${c.grade} ${terms.grade.toUpperCase()}`, terms.region]
+          .filter(Boolean)
+          .join(' · ')}
       </div>
       {tender.answers.map((answer) => (
         <Row key={answer.answer_id}>

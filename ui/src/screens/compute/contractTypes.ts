@@ -12,7 +12,15 @@ export interface TenderAnswer {
 
 export interface Tender {
   tender_id: number;
-  terms: { model: string; gpus: number; start_s: number; months: number; pricing: string; grade: string; region?: string };
+  terms: {
+    model: string;
+    gpus: number;
+    start_s: number;
+    months: number;
+    pricing: string;
+    grade: string;
+    region?: string;
+  };
   own: boolean;
   answers: TenderAnswer[];
 }

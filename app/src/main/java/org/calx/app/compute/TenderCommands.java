@@ -55,9 +55,10 @@ final class TenderCommands {
 
         @Override
         void run() {
-            boolean posts =
-                    Stream.of(model, gpus, start, months, atIndex, grade, region).anyMatch(Objects::nonNull);
-            if (posts && (cancel != null || Stream.of(model, gpus, start, months).anyMatch(Objects::isNull))) {
+            boolean posts = Stream.of(model, gpus, start, months, atIndex, grade, region)
+                    .anyMatch(Objects::nonNull);
+            if (posts
+                    && (cancel != null || Stream.of(model, gpus, start, months).anyMatch(Objects::isNull))) {
                 throw new UserError(
                         ExitCode.USAGE, "a tender needs a model, --gpus, --start and --months; --cancel stands alone");
             }

@@ -150,7 +150,8 @@ record ContractViews(Grid grid, Tenders tenders) {
                 contract.isSecured() ? ", and at least " + FirmContract.MIN_CREDIT_PERCENT + " % of its price" : "",
                 FirmContract.CURE_S / DAY_S,
                 value.isPriced()
-                        ? "the curve plus " + Amounts.decimal(contract.basisMicros).toPlainString()
+                        ? "the curve plus "
+                                + Amounts.decimal(contract.basisMicros).toPlainString()
                         : "unknown without a curve, so the deposit is forfeited instead");
     }
 }

@@ -59,7 +59,8 @@ abstract class ContractTestBase extends MarketTestBase {
 
     long post(int months, ContractPricing pricing) {
         TenderTerms terms = new TenderTerms("h100", 8, START_S, months, pricing, GradeClass.C, Optional.empty());
-        return market.call(ALICE, "post_tender", new PostTender(UUID.randomUUID().toString(), terms), TenderView.class)
+        return market.call(
+                        ALICE, "post_tender", new PostTender(UUID.randomUUID().toString(), terms), TenderView.class)
                 .tenderId();
     }
 
@@ -105,7 +106,11 @@ abstract class ContractTestBase extends MarketTestBase {
 
     /** Less than the deadlines of reports and heartbeats, and never past the hour before a month, in which the agent gets its lease. */
     private void step(long maxS) {
-        long planS = Instant.ofEpochSecond(market.nowS).atOffset(ZoneOffset.UTC).withDayOfMonth(15).with(LocalTime.of(23, 30)).toEpochSecond();
+        long planS = Instant.ofEpochSecond(market.nowS)
+                .atOffset(ZoneOffset.UTC)
+                .withDayOfMonth(15)
+                .with(LocalTime.of(23, 30))
+                .toEpochSecond();
         market.pass(Math.min(Math.min(maxS, 20 * HOUR), planS > market.nowS ? planS - market.nowS : DAY));
     }
 

@@ -87,20 +87,19 @@ public final class ContractCommands {
                         tender.terms().grade(),
                         tender.terms().region(),
                         time(tender.expiresS()))));
-        tenders.stream()
-                .filter(tender -> !tender.answers().isEmpty())
-                .forEach(tender -> text.append("\n\nAnswers to tender " + tender.tenderId() + "\n")
-                        .append(table(
-                                "ANSWER,PROVIDER,PRICE,RENT,FIRST INSTALMENT,BUYER'S DEPOSIT,PROVIDER'S DEPOSIT",
-                                tender.answers(),
-                                answer -> List.of(
-                                        answer.answerId(),
-                                        Terminal.provider(answer.provider(), answer.simulated()),
-                                        answer.price(),
-                                        cents(answer.rent()),
-                                        cents(answer.firstInstalment()),
-                                        cents(answer.buyerDeposit()),
-                                        cents(answer.providerDeposit())))));
+        tenders.stream().filter(tender -> !tender.answers().isEmpty()).forEach(tender -> text.append(
+                        "\n\nAnswers to tender " + tender.tenderId() + "\n")
+                .append(table(
+                        "ANSWER,PROVIDER,PRICE,RENT,FIRST INSTALMENT,BUYER'S DEPOSIT,PROVIDER'S DEPOSIT",
+                        tender.answers(),
+                        answer -> List.of(
+                                answer.answerId(),
+                                Terminal.provider(answer.provider(), answer.simulated()),
+                                answer.price(),
+                                cents(answer.rent()),
+                                cents(answer.firstInstalment()),
+                                cents(answer.buyerDeposit()),
+                                cents(answer.providerDeposit())))));
         return text.toString();
     }
 
@@ -202,8 +201,9 @@ public final class ContractCommands {
     /** Asks, and backs a party with the account's cash. */
     public void guarantee(GuaranteeContract request) {
         terminal.confirm(
-                text(request.amount()) + " is held until contract " + request.contractId() + " ends, and is lost if the "
-                        + text(request.side()) + " defaults and its own security does not suffice.",
+                text(request.amount()) + " is held until contract " + request.contractId()
+                        + " ends, and is lost if the " + text(request.side())
+                        + " defaults and its own security does not suffice.",
                 "Guarantee?");
         client.allow(request.amount());
         ContractGuarantee guarantee = client.call("guarantee_contract", request, ContractGuarantee.class);
@@ -233,7 +233,8 @@ public final class ContractCommands {
         }
         lines.add("\n" + contract.confirmation() + "\n");
         List<Map.Entry<String, ContractSecurity>> securities = Stream.of(
-                        Map.entry("buyer", contract.buyerSecurity()), Map.entry("provider", contract.providerSecurity()))
+                        Map.entry("buyer", contract.buyerSecurity()),
+                        Map.entry("provider", contract.providerSecurity()))
                 .toList();
         lines.add(table(
                 "SECURITY,HELD,GUARANTEED,REQUIRED,CALL DUE",

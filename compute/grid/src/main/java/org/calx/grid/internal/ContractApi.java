@@ -25,7 +25,8 @@ public final class ContractApi {
 
     /** What a buyer wants. */
     public record TenderTerms(
-            @Field(value = "The GPU model.", min = 1, max = 30) String model,
+            @Field(value = "The GPU model.", min = 1, max = 30)
+            String model,
 
             @Field(value = "GPUs, on one interconnect.", min = 1, max = 100_000)
             int gpus,
@@ -33,7 +34,8 @@ public final class ContractApi {
             @Field(value = "The start, within the next 366 days.", unit = "s")
             long startS,
 
-            @Field(value = "Calendar months.", min = 1, max = 36) int months,
+            @Field(value = "Calendar months.", min = 1, max = 36)
+            int months,
 
             @Field(value = "A fixed price, or the index plus a basis.", byDefault = "fixed")
             ContractPricing pricing,
@@ -58,7 +60,8 @@ public final class ContractApi {
     public record AnswerTender(
             @Field("The tender's number.") long tenderId,
 
-            @Field("The price of a GPU-hour, or the basis if the tender is at the index. Without it, the answer is withdrawn.")
+            @Field(
+                    "The price of a GPU-hour, or the basis if the tender is at the index. Without it, the answer is withdrawn.")
             Optional<BigDecimal> price) {}
 
     /** Signs a contract. */
@@ -77,7 +80,10 @@ public final class ContractApi {
             @Field("The rent of the whole term.") BigDecimal rent,
             @Field("The first instalment, held at signing.") BigDecimal firstInstalment,
             @Field("The buyer's deposit, held at signing.") BigDecimal buyerDeposit,
-            @Field("The provider's deposit, held at signing.") BigDecimal providerDeposit,
+
+            @Field("The provider's deposit, held at signing.")
+            BigDecimal providerDeposit,
+
             @Field("The contract's terms in plain English.") String confirmation) {}
 
     /** A tender, without its buyer. */
@@ -114,7 +120,9 @@ public final class ContractApi {
     public record ContractMonth(
             @Field(value = "Its start.", unit = "s") long startS,
             @Field(value = "Its end.", unit = "s") long endS,
-            @Field(value = "When its rent is held.", unit = "s") long dueS,
+
+            @Field(value = "When its rent is held.", unit = "s")
+            long dueS,
 
             @Field("The price of a GPU-hour; at the index, an estimate until it is due.")
             BigDecimal price,
@@ -124,7 +132,9 @@ public final class ContractApi {
 
     /** What secures one party's promise. */
     public record ContractSecurity(
-            @Field("The party's own cash that the exchange holds.") BigDecimal held,
+            @Field("The party's own cash that the exchange holds.")
+            BigDecimal held,
+
             @Field("The cash that guarantors have added.") BigDecimal guaranteed,
 
             @Field("Its deposit, plus what the other party would lose by its default.")
@@ -185,5 +195,7 @@ public final class ContractApi {
     /** A guarantor's stake. */
     public record ContractGuarantee(
             @Field("What is held, and not used up.") BigDecimal held,
-            @Field("What the exchange is still asked to hold.") BigDecimal pending) {}
+
+            @Field("What the exchange is still asked to hold.")
+            BigDecimal pending) {}
 }

@@ -114,7 +114,10 @@ public final class ContractValue {
 
     /** The whole rent of some months. */
     public long rentMicros(Predicate<Month> which) {
-        return contract.months.stream().filter(which).mapToLong(this::rentMicros).sum();
+        return contract.months.stream()
+                .filter(which)
+                .mapToLong(this::rentMicros)
+                .sum();
     }
 
     /** What the buyer would pay more for the coming hours of some months at the replacement price; negative if less. */
@@ -148,7 +151,8 @@ public final class ContractValue {
 
     /** What a party should let the service hold: its missing security, calls up to the remaining rent, and the buyer's rent itself. */
     public long allowanceMicros(ContractSide side) {
-        long missingMicros = Math.max(0, requiredMicros(side) - contract.party(side).securityMicros());
+        long missingMicros =
+                Math.max(0, requiredMicros(side) - contract.party(side).securityMicros());
         return !contract.isSecured() || contract.isClosed
                 ? 0
                 : missingMicros + rentMicros(atRisk(side)) * (side == ContractSide.BUYER ? 2 : 1);

@@ -160,7 +160,8 @@ public final class FirmContracts {
             leases.free(lot);
         } else {
             lot.begin(month.endS, month.priceMicros);
-            lot.placements.forEach(placement -> placement.fromS = Math.clamp(month.endS, placement.fromS, placement.toS));
+            lot.placements.forEach(
+                    placement -> placement.fromS = Math.clamp(month.endS, placement.fromS, placement.toS));
         }
     }
 
@@ -215,7 +216,10 @@ public final class FirmContracts {
                         Stream.of(contract.id),
                         grid
                                 .sql()
-                                .query("SELECT lease FROM lease_part WHERE contract = ?", row -> row.getLong(1), contract.id)
+                                .query(
+                                        "SELECT lease FROM lease_part WHERE contract = ?",
+                                        row -> row.getLong(1),
+                                        contract.id)
                                 .stream())
                 .map(grid.leases::get)
                 .filter(lease -> lease != null && lease.isOpen() && lease.origin != Lease.Origin.AUCTION);

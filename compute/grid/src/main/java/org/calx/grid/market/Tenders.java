@@ -86,7 +86,9 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
             Tender.Answer made = new Tender.Answer(tender.lastAnswerId + 1, providerId, clusterId, priceMicros);
             // Rejects a contract that is worth more than a lease may be.
             Amounts.valueMicros(
-                    Math.abs(priceMicros), tender.terms.gpus(), monthStartS(tender, tender.terms.months()) - grid.nowS());
+                    Math.abs(priceMicros),
+                    tender.terms.gpus(),
+                    monthStartS(tender, tender.terms.months()) - grid.nowS());
             return made;
         });
         if (answer.isPresent()

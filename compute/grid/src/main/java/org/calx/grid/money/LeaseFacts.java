@@ -124,12 +124,14 @@ public record LeaseFacts(Grid grid, Bills bills) {
                     grid.cluster(first.clusterId).simulated,
                     open.stream().mapToLong(lease -> lease.settledS).min().orElse(endS),
                     endS,
-                    recourse.dueMicros + parts.stream()
-                            .mapToLong(lease -> earnedMicros(lease, first.seller))
-                            .sum(),
-                    recourse.comingMicros + open.stream()
-                            .mapToLong(lease -> unpaidMicros(lease, first.seller))
-                            .sum(),
+                    recourse.dueMicros
+                            + parts.stream()
+                                    .mapToLong(lease -> earnedMicros(lease, first.seller))
+                                    .sum(),
+                    recourse.comingMicros
+                            + open.stream()
+                                    .mapToLong(lease -> unpaidMicros(lease, first.seller))
+                                    .sum(),
                     recourse.comingMicros == 0 && parts.stream().noneMatch(Lease::isOpen));
         });
     }
