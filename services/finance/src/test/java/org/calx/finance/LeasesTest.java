@@ -13,6 +13,7 @@ import java.time.Duration;
 import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.Leasing.LeaseReceivableView;
 import org.calx.finance.api.Leasing.SwapView;
+import org.calx.grid.protocol.Health.NodeState;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.testkit.venue.ClockedVenue;
@@ -159,6 +160,27 @@ class LeasesTest extends VenueTestBase {
         venue.minute();
         offer(1, "50");
         assertThat(sold().state()).isEqualTo(DealState.OFFERED);
+    }
+
+    @Test
+    void aLenderOfAFirmContractHasRecourseWhenTheProviderStops() {
+        venue.allowGrid(BORROWER);
+        String terms = "{'model': 'H100', 'gpus': 8, 'months': 24, 'start_s': " + (venue.nowS + 1_800) + "}";
+        venue.grid(CUSTOMER, "post_tender", "{'request_id': 'a', 'terms': " + terms + "}");
+        venue.grid(BORROWER, "answer_tender", "{'tender_id': 1, 'price': 2.50}");
+        venue.grid(CUSTOMER, "accept_answer", "{'tender_id': 1, 'answer_id': 1}");
+        venue.work();
+        venue.act(BORROWER, "offer_lease_receivable", "'terms': {" + signed(1) + ", 'face': 300000}, 'price': 280000");
+        venue.act(INVESTOR, "buy_lease_receivable", "'id': 1");
+        venue.cluster.set("n1", NodeState.FAILED);
+        for (int halfDay = 0; halfDay < 16; halfDay++) {
+            venue.cluster.tick();
+            venue.pass(Duration.ofHours(12));
+        }
+        run(1);
+
+        assertThat(sold().state()).isEqualTo(DealState.ENDED);
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("20000");
     }
 
     private void swap(int holder, String fields) {
