@@ -11,8 +11,12 @@ import static org.calx.grid.Market.terms;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.Month;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
@@ -27,6 +31,7 @@ import org.calx.grid.api.Hedging.Convert;
 import org.calx.grid.api.Hedging.PriceConversion;
 import org.calx.grid.api.Hedging.QuoteBasis;
 import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Renting.Tier;
@@ -36,6 +41,7 @@ import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.Trading.OrderState;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Health.NodeState;
+import org.calx.model.Currency;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentSpec;
@@ -200,6 +206,141 @@ class ConversionTest extends MarketTestBase {
         assertThat(Instant.ofEpochSecond(latest(ALICE).sum().startS()))
                 .as("730 hours after 1 February")
                 .isEqualTo("2027-03-03T10:00:00Z");
+    }
+
+    /** Lists a month of 2027, buys 8 lots of it and converts them. */
+    private ConversionSum convertMonth(Month month) {
+        ClockedVenue venue = market.venue;
+        int id = FUTURE + month.getValue();
+        int first = (int) LocalDate.of(2027, month, 1).toEpochDay();
+        int last = first + month.maxLength() - 1;
+        String name = "H100-" + month;
+        venue.done(venue.operator.listInstrument(
+                new InstrumentSpec(id, name, ClockedVenue.PRODUCT, first, last, last, 730, 2_500_000)));
+        venue.done(venue.operator.setMark(id, 2_500_000));
+        venue.done(venue.operator.setRiskArray(id, 1, new long[16]));
+        venue.done(venue.operator.submitOrder(OrderRequest.limit(SELLER, id, Side.SELL, 250, 8)));
+        venue.done(venue.operator.submitOrder(OrderRequest.limit(ALICE, id, Side.BUY, 250, 8)));
+        market.work();
+        QuoteBasis basis =
+                new QuoteBasis(name, name, OrderSide.SELL, 8, BigDecimal.ZERO, GradeClass.C, Optional.empty());
+        convert(
+                ALICE,
+                market.call(SELLER, "quote_basis", basis, BasisView.class).quoteId(),
+                8);
+        assertThat(latest(ALICE).state()).isEqualTo(ConversionState.DONE);
+        return latest(ALICE).sum();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"9 10 11", "11 10 9", "9 11 10"})
+    void convertedMonthsJoinInAnyOrder(String order) {
+        market.cluster(SELLER, 2, "9.50", 0);
+        Map<Integer, ConversionSum> sums = new TreeMap<>();
+        for (String month : order.split(" ")) {
+            sums.put(Integer.valueOf(month), convertMonth(Month.of(Integer.parseInt(month))));
+        }
+
+        assertThat(sums.get(10).startS()).isEqualTo(sums.get(9).endS());
+        assertThat(sums.get(11).startS()).isEqualTo(sums.get(10).endS());
+        assertThat(sums.values()).allSatisfy(sum -> {
+            assertThat(sum.futuresGain().orElseThrow()).isEqualByComparingTo("4380");
+            assertThat(sum.allInTotal().orElseThrow())
+                    .isEqualByComparingTo(sum.rent().subtract(new BigDecimal("4380")));
+        });
+    }
+
+    /** A lot needs 500 of margin, and the account keeps this much cash. */
+    private void leave(int account, long cash) {
+        ClockedVenue venue = market.venue;
+        venue.done(venue.operator.withdraw(
+                account,
+                Currency.USD,
+                (Market.DEPOSIT.add(market.gain(account)).longValue() - cash) * Currency.MICROS));
+        long[] losses = new long[16];
+        Arrays.setAll(losses, scenario -> (scenario % 2 == 0 ? 500 : -500) * Currency.MICROS);
+        venue.done(venue.operator.setRiskArray(FUTURE, 2, losses));
+        market.work();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 4, 6})
+    void theGainAndTheMarginOfTheFuturesPayForTheLease(int cycles) {
+        leave(ALICE, 15_200);
+        convert(ALICE, quote(SELLER, OrderSide.SELL, "0.10"), 8);
+        market.crashAfter(cycles);
+        assertThat(latest(ALICE).state()).isEqualTo(ConversionState.DONE);
+
+        market.venue.done(market.venue.operator.setMarketPhase(ClockedVenue.MARKET, TODAY, MarketPhase.CLOSED));
+        market.venue.done(market.venue.operator.settleInstrument(FUTURE, TODAY));
+        market.pass(Market.HOUR);
+
+        assertThat(market.held(ALICE)).isEqualByComparingTo("19564");
+        assertThat(market.lease(ALICE, latest(ALICE).leaseId()).state()).isEqualTo(LeaseState.RESERVED);
+    }
+
+    @Test
+    void aBuyerWhoLacksTheAllInCostKeepsItsFutures() {
+        leave(ALICE, 15_100);
+        convert(ALICE, quote(SELLER, OrderSide.SELL, "0.10"), 8);
+
+        assertThat(latest(ALICE).state()).isEqualTo(ConversionState.REJECTED);
+        assertThat(position(ALICE).lots()).isEqualTo(8);
+        assertThat(market.held(ALICE)).isZero();
+    }
+
+    @Test
+    void hoursThatAreNotPaidInTimeAreReleasedAtTheUsualFee() {
+        leave(ALICE, 18_000);
+        convert(ALICE, quote(SELLER, OrderSide.SELL, "0.10"), 8);
+        long leaseId = latest(ALICE).leaseId();
+        assertThat(market.lease(ALICE, leaseId).state()).isEqualTo(LeaseState.PENDING);
+        BigDecimal before = market.gain(SELLER);
+        market.allow(ALICE, 0);
+
+        market.pass(73 * Market.HOUR);
+
+        // About 1,564 is missing. An hour costs 26.80, and giving it up saves 21.44, so 73 hours go.
+        LeaseView lease = market.lease(ALICE, leaseId);
+        assertThat(lease.state()).isEqualTo(LeaseState.RESERVED);
+        assertThat((lease.endS() - lease.startS()) / Market.HOUR).isEqualTo(730 - 73);
+        assertThat(market.gain(SELLER).subtract(before)).isEqualByComparingTo("391.28");
+        assertThat(market.held(ALICE)).isEqualByComparingTo("17607.60");
+    }
+
+    private long bestQuote(int account) {
+        PriceConversion any = new PriceConversion(NAME, Optional.empty(), Optional.empty());
+        return market.call(account, "price_conversion", any, ConversionSum.class)
+                .quoteId();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQuoteWithoutMarginNoLongerHidesTheNext(boolean mayBeTheTaker) {
+        market.cluster(Market.RIVAL, 1, "9.00", 0);
+        leave(Market.RIVAL, 100);
+        long dead = quote(Market.RIVAL, OrderSide.SELL, "0.05");
+        long funded = quote(SELLER, OrderSide.SELL, "0.10");
+        if (mayBeTheTaker) {
+            market.venue.done(market.venue.operator.submitOrder(OrderRequest.limit(ALICE, FUTURE, Side.SELL, 255, 1)));
+        }
+        assertThat(bestQuote(ALICE)).isEqualTo(dead);
+
+        convert(ALICE, dead, 8);
+
+        assertThat(latest(ALICE).state()).isEqualTo(ConversionState.REJECTED);
+        assertThat(bestQuote(ALICE)).isEqualTo(funded);
+        assertThat(market.list("get_basis_quotes", new NoParams(), BasisView.class))
+                .hasSize(mayBeTheTaker ? 2 : 1);
+    }
+
+    @Test
+    void aQuoteToBuyAboveItsOwnersBudgetIsPassedOver() {
+        market.call(BOB, "set_budget", new SetBudget(Optional.of(BigDecimal.TEN)), Spending.class);
+        quote(BOB, OrderSide.BUY, "0.20");
+        long affordable = quote(Market.RIVAL, OrderSide.BUY, "0.10");
+
+        assertThat(bestQuote(SELLER)).isEqualTo(affordable);
     }
 
     @Test

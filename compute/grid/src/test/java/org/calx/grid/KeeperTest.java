@@ -78,6 +78,16 @@ class KeeperTest extends MarketTestBase {
     }
 
     @Test
+    void itTakesCheapHoursFromTheBookBeforeItRentsOrExtends() {
+        market.cluster(SELLER, 4, "2.00", 0);
+        market.offer(SELLER, 1, terms(8, 1, 2, "0.50"));
+
+        assertThat(step(8, 1_000).heldGpus()).isEqualTo(8);
+        assertThat(market.held(ALICE)).as("this hour at 2.00, the next at 0.50").isEqualByComparingTo("20");
+        assertThat(step(8, 1_000).actions()).isEmpty();
+    }
+
+    @Test
     void itStaysInsideTheBudget() {
         market.cluster(SELLER, 4, "2.00", 0);
         assertThat(step(24, 70).heldGpus()).as("a node costs 32 for two hours").isEqualTo(16);

@@ -89,7 +89,8 @@ class LeaseBookTest extends MarketTestBase {
     void anOfferKeepsItsNodesFromOtherSalesUntilItIsCancelled() {
         market.cluster(SELLER, 2, "3.00", 0);
         LeaseOrder offer = market.offer(SELLER, 1, terms(16, 2, 2, "2.00"));
-        Demand same = h100(8, 1, Tier.STANDARD).from(NOON_S + 3 * HOUR);
+        // It ends after the offer, which therefore cannot serve it.
+        Demand same = h100(8, 2, Tier.STANDARD).from(NOON_S + 3 * HOUR);
         assertThatThrownBy(() -> market.rent(BOB, same)).hasMessageContaining("no cluster has");
         assertThatThrownBy(() -> market.offer(SELLER, 1, terms(8, 3, 5, "2.00")))
                 .hasMessageContaining("has 0 nodes");

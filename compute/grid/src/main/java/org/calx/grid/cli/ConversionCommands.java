@@ -6,9 +6,11 @@ import static org.calx.grid.cli.Terminal.time;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.calx.app.ExitCode;
@@ -27,6 +29,7 @@ import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
 import org.calx.service.method.NoParams;
 
 /** The commands with which futures become leases. */
@@ -82,9 +85,23 @@ public final class ConversionCommands {
                         quote.region()));
     }
 
-    /** Shows the sum, asks, and converts. */
+    /** Shows the sum, asks, and converts. If the best quote cannot trade, it does the same with the next. */
     public void convert(PriceConversion request) {
-        ConversionSum sum = client.call("price_conversion", request, ConversionSum.class);
+        convert(request, client.call("price_conversion", request, ConversionSum.class), new HashSet<>());
+    }
+
+    private Optional<ConversionSum> untried(PriceConversion request, Set<Long> tried) {
+        try {
+            return Optional.of(client.call("price_conversion", request, ConversionSum.class))
+                    .filter(sum -> !tried.contains(sum.quoteId()));
+        } catch (RpcException _) {
+            // The caller reports why the last quote failed.
+            return Optional.empty();
+        }
+    }
+
+    private void convert(PriceConversion request, ConversionSum sum, Set<Long> tried) {
+        tried.add(sum.quoteId());
         terminal.confirm(describe(sum), "Convert?");
         if (sum.side() == OrderSide.BUY) {
             client.allow(sum.rent());
@@ -97,6 +114,11 @@ public final class ConversionCommands {
                     client.call("get_conversion", new ConversionId(conversion.conversionId()), ConversionView.class);
         }
         if (conversion.state() == ConversionState.REJECTED) {
+            Optional<ConversionSum> next = untried(request, tried);
+            if (next.isPresent()) {
+                convert(request, next.get(), tried);
+                return;
+            }
             throw new UserError(
                     ExitCode.FAILED, "your futures are unchanged, and there is no lease: " + text(conversion.reason()));
         }

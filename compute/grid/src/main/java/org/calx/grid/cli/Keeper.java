@@ -28,6 +28,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Running.JobPage;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Trading.BookDepth;
+import org.calx.grid.api.Trading.BookLevel;
 import org.calx.grid.api.Trading.GetBook;
 import org.calx.grid.api.Trading.LeaseOrder;
 import org.calx.grid.api.Trading.OrderId;
@@ -114,11 +115,13 @@ public final class Keeper {
                 .map(JobView::leaseId)
                 .collect(Collectors.toSet());
 
+        extend(model, wanted, busy, nowS, horizonS, true);
+        buyCheapHours(model, wanted, nowS, horizonS);
         List<LeaseView> leases = leases(model);
         rent(model, wanted - gpus(leases, nowS), nowS, horizonS, leases);
         // A new lease starts in the second in which it was rented, which can be later than the start of this step.
         nowS = client.info().nowS();
-        extend(model, wanted, busy, nowS, horizonS);
+        extend(model, wanted, busy, nowS, horizonS, false);
         leases = leases(model);
         List<LeaseOrder> orders = orders(model);
         for (long hourS = KeepRule.nextHourS(nowS); hourS < horizonS; hourS += HOUR_S) {
@@ -167,15 +170,50 @@ public final class Keeper {
                 .sum();
     }
 
+    /** Takes the standing offers that cost no more than providers' own prices, before anything is rented for their hours. */
+    private void buyCheapHours(String model, int wanted, long nowS, long horizonS) {
+        List<LeaseView> leases = leases(model);
+        for (long hourS = KeepRule.nextHourS(nowS + MIN_LEASE_S); hourS < horizonS; hourS += HOUR_S) {
+            int missingGpus = wanted - gpus(leases, hourS);
+            long startS = hourS;
+            if (missingGpus > 0) {
+                attempt(() -> buyCheapHour(model, startS, missingGpus));
+            }
+        }
+    }
+
+    private void buyCheapHour(String model, long hourS, int missingGpus) {
+        int nodeGpus = terms.rule.nodeGpus();
+        List<BookLevel> cheap =
+                rpc
+                        .call("public/grid.get_book", new GetBook(model, hourS, 1, nodeGpus), BookDepth.class)
+                        .offers()
+                        .stream()
+                        .takeWhile(level -> !level.automatic() && level.price().compareTo(terms.maxPrice) <= 0)
+                        .toList();
+        if (!cheap.isEmpty()) {
+            long offeredGpus = cheap.stream().mapToLong(BookLevel::gpus).sum();
+            int gpus = (int) Math.min(offeredGpus, Math.ceilDiv(missingGpus, nodeGpus) * nodeGpus);
+            LeaseOrder bid = placeBid(model, hourS, gpus, cheap.getLast().price());
+            if (bid.state() == OrderState.OPEN) {
+                client.call("cancel_order", new OrderId(bid.orderId()), LeaseOrder.class);
+            }
+            if (bid.filledGpus() > 0) {
+                actions.add("bought %d at %s in the lease book".formatted(bid.filledGpus(), time(hourS)));
+            }
+        }
+    }
+
     /** One lease for each node, so that each can be given up alone. It ends where leases that are already bought take over. */
     private void rent(String model, int missingGpus, long nowS, long horizonS, List<LeaseView> leases) {
-        for (int gpus = 0; gpus < missingGpus && setbacks.isEmpty(); gpus += terms.rule.nodeGpus()) {
+        boolean isRenting = true;
+        for (int gpus = 0; gpus < missingGpus && isRenting; gpus += terms.rule.nodeGpus()) {
             int heldGpus = gpus(leases, nowS) + gpus;
             long endS = LongStream.iterate(KeepRule.nextHourS(nowS + MIN_LEASE_S), hourS -> hourS + HOUR_S)
                     .filter(hourS -> hourS >= horizonS || gpus(leases, hourS) > heldGpus)
                     .findFirst()
                     .orElseThrow();
-            attempt(() -> {
+            isRenting = attempt(() -> {
                 long seconds = endS - client.info().nowS();
                 Demand demand = Demand.of(
                                 model,
@@ -194,18 +232,23 @@ public final class Keeper {
         }
     }
 
-    /** Jobs go on only on the same lease, so extending comes before buying, and leases with jobs come first. */
-    private void extend(String model, int wanted, Set<Long> busy, long nowS, long horizonS) {
+    /** Jobs go on only on the same lease, so those with jobs are extended before anything is bought, and idle ones only until bought hours take over. */
+    private void extend(String model, int wanted, Set<Long> busy, long nowS, long horizonS, boolean withJobs) {
         List<LeaseView> leases = leases(model);
-        int lastingGpus = gpus(leases, horizonS - 1);
         for (LeaseView lease : leases.stream()
-                .filter(each -> covers(each, nowS) && each.endS() < horizonS)
-                .sorted(Comparator.comparing((LeaseView each) -> !busy.contains(each.leaseId()))
-                        .thenComparing(LeaseView::price))
+                .filter(each ->
+                        covers(each, nowS) && each.endS() < horizonS && busy.contains(each.leaseId()) == withJobs)
+                .sorted(Comparator.comparing(LeaseView::price))
                 .toList()) {
-            if (lastingGpus < (busy.contains(lease.leaseId()) ? terms.rule.maxGpus() : wanted)
-                    && attempt(() -> extend(lease, horizonS))) {
-                lastingGpus += lease.gpus();
+            List<LeaseView> held = leases;
+            long endS = LongStream.iterate(lease.endS(), atS -> atS < horizonS, KeepRule::nextHourS)
+                    .filter(atS -> !withJobs && gpus(held, atS) >= wanted)
+                    .findFirst()
+                    .orElse(horizonS);
+            if (endS > lease.endS()
+                    && (!withJobs || gpus(held, horizonS - 1) < terms.rule.maxGpus())
+                    && attempt(() -> extend(lease, endS))) {
+                leases = leases(model);
             }
         }
     }
@@ -266,18 +309,18 @@ public final class Keeper {
     }
 
     private void bid(String model, long hourS, int gpus) {
-        requireBudget(terms.maxPrice.multiply(BigDecimal.valueOf(gpus)));
+        LeaseOrder bid = placeBid(model, hourS, gpus, terms.maxPrice);
+        actions.add("bid for %d at %s; %d filled".formatted(gpus, time(hourS), bid.filledGpus()));
+    }
+
+    private LeaseOrder placeBid(String model, long hourS, int gpus, BigDecimal price) {
+        requireBudget(price.multiply(BigDecimal.valueOf(gpus)));
         LeaseOrder bid = book.placeBid(new PlaceBuy(
-                UUID.randomUUID().toString(),
-                model,
-                hour(hourS, gpus, terms.maxPrice),
-                GradeClass.C,
-                Optional.empty(),
-                false));
+                UUID.randomUUID().toString(), model, hour(hourS, gpus, price), GradeClass.C, Optional.empty(), false));
         if (bid.state() == OrderState.REJECTED) {
             throw new RpcException("over_budget", bid.reason().orElseThrow());
         }
-        actions.add("bid for %d at %s; %d filled".formatted(gpus, time(hourS), bid.filledGpus()));
+        return bid;
     }
 
     private void offer(LeaseView lease, long hourS, int gpus) {

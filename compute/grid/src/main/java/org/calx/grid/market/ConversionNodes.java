@@ -1,6 +1,10 @@
 package org.calx.grid.market;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
@@ -17,9 +21,12 @@ import org.calx.view.InstrumentView;
 record ConversionNodes(Grid grid, Matcher matcher) {
     private static final long MAX_DELAY_S = 72 * Amounts.HOUR_S;
 
+    /** Lots of 730 hours stay within three days of the calendar, and drift from it by a day in each leap year. */
+    private static final long MAX_DRIFT_S = 240 * Amounts.HOUR_S;
+
     /**
-     * The lease starts with the future's month. A lot has more hours than a short month, so the nodes may still serve the month before; the
-     * lease then starts when that one ends.
+     * The lease joins the buyer's conversions of the months around it, or else starts with the future's month. A lot has more hours than a
+     * short month, so the nodes may still serve the month before; the lease then starts when that one ends.
      *
      * @throws ApiException if the provider has too few free
      */
@@ -38,7 +45,9 @@ record ConversionNodes(Grid grid, Matcher matcher) {
         Predicate<Cluster> serves = cluster -> cluster.accountId == conversion.seller
                 && underlying.covers(cluster.region)
                 && grid.providers.serves(cluster, conversion.buyer);
-        Match found = matcher.cheapest(want, serves)
+        Match found = joined(conversion, want, future)
+                .flatMap(period -> matcher.cheapest(period, serves))
+                .or(() -> matcher.cheapest(want, serves))
                 .or(() -> laterStarts(want.fromS(), serves)
                         .flatMap(startS -> matcher.cheapest(want.during(startS, startS + lengthS), serves).stream())
                         .findFirst())
@@ -56,6 +65,28 @@ record ConversionNodes(Grid grid, Matcher matcher) {
                 found.placements(),
                 conversion.indexMicros + conversion.basisMicros,
                 null);
+    }
+
+    /** The period that leaves no gap and no overlap. Between two converted months it has a few hours more or less than a lot. */
+    private Optional<Want> joined(Conversion conversion, Want month, InstrumentView future) {
+        long lengthS = month.toS() - month.fromS();
+        long monthEndS = Duration.ofDays(future.spec.lastFixingDay() + 1L).toSeconds();
+        List<Conversion> others = Stream.ofNullable(grid.accounts.get(conversion.buyer))
+                .flatMap(buyer -> buyer.leases.stream())
+                .filter(lease -> lease.origin == Lease.Origin.HEDGE && lease.model.equals(month.model()))
+                .flatMap(lease -> grid.conversions.find(lease.sourceId).stream())
+                .toList();
+        Optional<Long> fromS = others.stream()
+                .map(other -> other.endS)
+                .filter(endS -> Math.abs(endS - month.fromS()) <= MAX_DRIFT_S)
+                .max(Comparator.naturalOrder());
+        Optional<Long> toS = others.stream()
+                .map(other -> other.startS)
+                .filter(startS -> Math.abs(startS - monthEndS) <= MAX_DRIFT_S)
+                .min(Comparator.naturalOrder());
+        return fromS.or(() -> toS.map(endS -> endS - lengthS))
+                .filter(startS -> startS > grid.nowS())
+                .map(startS -> month.during(startS, toS.orElse(startS + lengthS)));
     }
 
     /** The ends of converted leases, and of their resold parts, that reach into the month. */

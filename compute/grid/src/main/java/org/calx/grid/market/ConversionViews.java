@@ -27,6 +27,8 @@ public record ConversionViews(Grid grid) {
         Cluster cluster = grid.cluster(conversion.clusterId);
         BigDecimal gpuHours =
                 BigDecimal.valueOf(conversion.lots * (conversion.endS - conversion.startS) / Amounts.HOUR_S);
+        BigDecimal lotHours =
+                conversion.lotHours == 0 ? gpuHours : BigDecimal.valueOf(conversion.lots * conversion.lotHours);
         BigDecimal index = Amounts.decimal(conversion.indexMicros);
         BigDecimal basis = Amounts.decimal(conversion.basisMicros);
         Optional<BigDecimal> hedge = Optional.ofNullable(
@@ -48,8 +50,20 @@ public record ConversionViews(Grid grid) {
                 index.add(basis),
                 index.add(basis).multiply(gpuHours),
                 hedge,
-                hedge.map(price -> (buys ? index.subtract(price) : price.subtract(index)).multiply(gpuHours)),
-                hedge.map(basis::add),
-                hedge.map(price -> price.add(basis).multiply(gpuHours)));
+                hedge.map(price -> (buys ? index.subtract(price) : price.subtract(index)).multiply(lotHours)),
+                Optional.ofNullable(buys ? conversion.buyerHedgeMicros : conversion.sellerHedgeMicros)
+                        .map(micros -> Amounts.decimal(allInMicros(conversion, micros))),
+                hedge.map(price -> index.add(basis)
+                        .multiply(gpuHours)
+                        .add(price.subtract(index).multiply(lotHours))));
+    }
+
+    /** The price of an hour with the futures' result spread over the lease, for a side that has hedged at this price. */
+    static long allInMicros(Conversion conversion, long hedgeMicros) {
+        long hours = (conversion.endS - conversion.startS) / Amounts.HOUR_S;
+        long lotHours = conversion.lotHours == 0 ? hours : conversion.lotHours;
+        return conversion.indexMicros
+                + conversion.basisMicros
+                + (hedgeMicros - conversion.indexMicros) * lotHours / hours;
     }
 }

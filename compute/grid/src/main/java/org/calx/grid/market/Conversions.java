@@ -12,10 +12,8 @@ import org.calx.grid.api.Hedging.ConversionSum;
 import org.calx.grid.api.Hedging.Convert;
 import org.calx.grid.api.Hedging.PriceConversion;
 import org.calx.grid.api.Hedging.QuoteBasis;
-import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.internal.LeaseMoney;
-import org.calx.grid.internal.LeaseStates;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.BasisQuote;
@@ -44,6 +42,7 @@ public final class Conversions {
     private final Matcher matcher;
     private final Leases leases;
     private final Escrow escrow;
+    private final ConversionRent rent;
     private boolean hasAnswers = true;
 
     private record Terms(Conversion conversion, Match match) {}
@@ -54,6 +53,7 @@ public final class Conversions {
         this.matcher = matcher;
         this.leases = leases;
         this.escrow = escrow;
+        rent = new ConversionRent(grid, leases, escrow, leases.settlement);
         escrow.onAnswer(Escrow.Kind.CONVERSION, this::onHold);
         grid.onLoad(() -> hasAnswers = true);
     }
@@ -140,10 +140,15 @@ public final class Conversions {
                         && request.quoteId()
                                 .map(id -> id == quote.id)
                                 .orElse(quote.side == side && quote.lots >= lots && quote.accountId != accountId))
-                .sorted(Comparator.comparingLong(quote -> Long.signum(position) * quote.basisMicros))
+                .sorted(Comparator.comparing((BasisQuote quote) -> quote.failedTakers.contains(accountId))
+                        .thenComparingLong(quote -> Long.signum(position) * quote.basisMicros))
                 .toList()) {
             try {
-                return new ConversionViews(grid).sum(terms(accountId, quote, lots).conversion, accountId);
+                Terms terms = terms(accountId, quote, lots);
+                if (quote.side == OrderSide.BUY) {
+                    checkLimits(terms, quote);
+                }
+                return new ConversionViews(grid).sum(terms.conversion, accountId);
             } catch (ApiException e) {
                 first = first == null ? e : first;
             }
@@ -158,7 +163,7 @@ public final class Conversions {
     private long closableLots(int accountId, InstrumentView future, long exceptId) {
         long lots = position(accountId, future).map(PositionView::lots).orElse(0L);
         long pending = grid.conversions.open().stream()
-                .filter(other -> other.isOpen()
+                .filter(other -> other.state == ConversionState.PENDING
                         && other.id != exceptId
                         && other.symbol.equals(future.spec.symbol())
                         && accountId == (lots > 0 ? other.buyer : other.seller))
@@ -206,6 +211,8 @@ public final class Conversions {
         Match match = new ConversionNodes(grid, matcher).find(conversion, quote, future);
         conversion.startS = match.want().fromS();
         conversion.endS = match.want().toS();
+        long lotHours = future.spec.unitsPerLot();
+        conversion.lotHours = conversion.endS - conversion.startS == lotHours * Amounts.HOUR_S ? 0 : lotHours;
         conversion.clusterId = match.cluster().id;
         conversion.grade = match.grade();
         return new Terms(conversion, match);
@@ -232,8 +239,9 @@ public final class Conversions {
             Lease lease = terms.match.lease(conversion.buyer, Lease.Origin.HEDGE, null);
             lease.isTraded = true;
             lease.userId = grid.actor.userOf(conversion.buyer);
-            lease.allInMicros =
-                    conversion.buyerHedgeMicros == null ? null : conversion.buyerHedgeMicros + conversion.basisMicros;
+            lease.allInMicros = conversion.buyerHedgeMicros == null
+                    ? null
+                    : ConversionViews.allInMicros(conversion, conversion.buyerHedgeMicros);
             new LeaseMoney(grid).requestHold(lease, terms.match.totalMicros());
             leases.open(lease);
             conversion.leaseId = lease.id;
@@ -263,8 +271,26 @@ public final class Conversions {
     private void onHold(Escrow.Movement hold, RejectReason reason) {
         Lease lease = grid.changed(grid.leases.get(hold.reference()));
         Conversion conversion = grid.conversions.get(lease.sourceId);
-        if (reason != RejectReason.NONE) {
+        if (reason == RejectReason.NONE) {
+            new LeaseMoney(grid).confirmHold(lease, hold.micros());
+        } else {
             new LeaseMoney(grid).dropHold(lease);
+        }
+        if (conversion.state == ConversionState.DONE) {
+            rent.review(conversion, lease);
+            return;
+        }
+        Optional<InstrumentView> future = grid.runtime
+                .venue()
+                .listings()
+                .bySymbol(conversion.symbol)
+                .filter(found -> hedgeMicros(conversion, conversion.accountId, found) != null);
+        if (reason == RejectReason.INSUFFICIENT_CASH
+                && future.isPresent()
+                && rent.holdDeposit(conversion, lease, future.get())) {
+            return;
+        }
+        if (reason != RejectReason.NONE) {
             // A quote to buy that cannot pay would otherwise keep its place.
             grid.changed(grid.quotes.find(conversion.quoteId).orElseThrow()).isWithdrawn |=
                     conversion.buyer != conversion.accountId;
@@ -274,12 +300,6 @@ public final class Conversions {
                             + (conversion.buyer == conversion.accountId ? ": " + reason.text() : ""));
             return;
         }
-        new LeaseMoney(grid).confirmHold(lease, hold.micros());
-        Optional<InstrumentView> future = grid.runtime
-                .venue()
-                .listings()
-                .bySymbol(conversion.symbol)
-                .filter(found -> hedgeMicros(conversion, conversion.accountId, found) != null);
         if (future.isEmpty() || grid.nowS() >= future.get().spec.firstFixingDay() * DAY_S) {
             reject(conversion, "the position has changed, or the month has begun");
             return;
@@ -329,6 +349,7 @@ public final class Conversions {
 
     private void finish(Conversion conversion, RejectReason reason) {
         if (reason != RejectReason.NONE) {
+            new DeadQuotes(grid).onRejected(conversion, reason);
             reject(conversion, "the exchange rejects the futures trade: " + reason.text());
             return;
         }
@@ -342,8 +363,7 @@ public final class Conversions {
                                 conversion.symbol,
                                 Amounts.decimal(conversion.indexMicros),
                                 Amounts.decimal(conversion.basisMicros)));
-        new LeaseStates(grid).move(lease, LeaseState.RESERVED);
-        new ContractRules(grid).makeFirm(lease, conversion.basisMicros);
+        rent.begin(conversion, lease);
     }
 
     private void reject(Conversion conversion, String reason) {
@@ -353,14 +373,16 @@ public final class Conversions {
         leases.reject(grid.leases.get(conversion.leaseId), reason);
     }
 
-    /** Withdraws the quotes whose month has begun, or whose account is stopped. */
+    /** Withdraws the quotes that can no longer trade, and collects rent that is due. */
     public void expire() {
-        List<BasisQuote> due = grid.quotes.open().stream()
-                .filter(quote -> quote.expiresS <= grid.nowS() || !grid.mayTrade(quote.accountId))
-                .toList();
-        if (!due.isEmpty()) {
+        List<BasisQuote> due =
+                grid.quotes.open().stream().filter(new DeadQuotes(grid)::isDead).toList();
+        List<Conversion> unpaid =
+                grid.conversions.open().stream().filter(rent::isDue).toList();
+        if (!due.isEmpty() || !unpaid.isEmpty()) {
             grid.transact(() -> {
                 due.forEach(quote -> grid.changed(quote).isWithdrawn = true);
+                unpaid.forEach(rent::collect);
                 return null;
             });
         }

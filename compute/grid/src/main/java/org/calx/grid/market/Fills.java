@@ -25,12 +25,13 @@ final class Fills implements OrderBook.Machines {
     private final Matcher matcher;
     private final Leases leases;
     private final LeaseParts parts;
+    private final OfferParts offerParts;
     private final Window window;
     private final Listener listener;
     private final Map<Pool, List<Placement>> free = new HashMap<>();
     private List<Order> automatic;
 
-    /** Learns of each fill, and of its leases, which have their part of the bid's money. */
+    /** Learns of each fill, and of its leases, which have their part of the bid's money. A rental has a null bid. */
     @FunctionalInterface
     interface Listener {
         void filled(Order bid, Order offer, List<Lease> bought);
@@ -38,10 +39,11 @@ final class Fills implements OrderBook.Machines {
 
     private record Pool(long clusterId, GradeClass grade) {}
 
-    Fills(Grid grid, Matcher matcher, LeaseParts parts, Window window, Listener listener) {
+    Fills(Grid grid, Matcher matcher, LeaseParts parts, OfferParts offerParts, Window window, Listener listener) {
         this.grid = grid;
         this.matcher = matcher;
         this.parts = parts;
+        this.offerParts = offerParts;
         this.window = window;
         this.listener = listener;
         leases = parts.leases();
@@ -111,45 +113,50 @@ final class Fills implements OrderBook.Machines {
     }
 
     @Override
+    public Fills of(Window other) {
+        return new Fills(grid, matcher, parts, offerParts, other, listener);
+    }
+
+    @Override
     public int available(Order bid, Order offer) {
+        return grid.mayTrade(bid.accountId) && grid.providers.serves(grid.cluster(offer.clusterId), bid.accountId)
+                ? Slices.nodes(offered(offer, bid.grade, offer.openNodes()), window)
+                : 0;
+    }
+
+    /** Up to so many nodes that an offer can give now, in this grade or better. */
+    List<Placement> offered(Order offer, GradeClass grade, int nodes) {
         Lease source = grid.leases.get(offer.leaseId);
         if (offer.isResale
                         && (source == null
                                 || source.pendingEndS > 0
                                 || LeaseParts.obstacle(source, window).isPresent())
-                || !grid.mayTrade(bid.accountId)
                 || offer.id != 0 && !grid.mayTrade(offer.accountId)
-                || !grid.maySell(offer.accountId)
-                || !grid.providers.serves(grid.cluster(offer.clusterId), bid.accountId)) {
-            return 0;
+                || !grid.maySell(offer.accountId)) {
+            return List.of();
         }
-        return Math.min(
-                offer.openNodes(),
-                Slices.nodes(
-                        placements(bid, offer).stream()
-                                .filter(placement -> suits(placement, bid))
-                                .toList(),
-                        window));
+        List<Placement> suitable = placements(grade, offer).stream()
+                .filter(placement -> suits(placement, grade))
+                .toList();
+        return Slices.of(suitable, window, Math.min(nodes, offer.openNodes())).taken();
     }
 
-    private boolean suits(Placement placement, Order bid) {
-        return placement.node.isSellable(bid.grade, grid)
-                && !placement.node.hasMaintenance(window.startS(), window.endS());
+    private boolean suits(Placement placement, GradeClass grade) {
+        return placement.node.isSellable(grade, grid) && !placement.node.hasMaintenance(window.startS(), window.endS());
     }
 
-    /** The offer's nodes, those that the bid can have first. */
-    private List<Placement> placements(Order bid, Order offer) {
+    /** The offer's nodes, those that the buyer can have first. */
+    private List<Placement> placements(GradeClass grade, Order offer) {
         return offer.leaseId == 0
-                ? free(offer.clusterId, bid.grade)
+                ? free(offer.clusterId, grade)
                 : grid.leases.get(offer.leaseId).during(window.startS(), window.endS()).stream()
-                        .sorted(Comparator.comparing(placement -> !suits(placement, bid)))
+                        .sorted(Comparator.comparing(placement -> !suits(placement, grade)))
                         .toList();
     }
 
     @Override
     public void execute(Order bid, Order offer, int nodes, long priceMicros) {
-        Slices slices = Slices.of(placements(bid, offer), window, nodes);
-        Lease source = grid.leases.get(offer.leaseId);
+        Slices slices = cut(offer, bid.grade, nodes);
         // Without an interconnect, each machine is a lease of its own.
         List<List<Placement>> groups = offer.oneInterconnect || offer.isResale
                 ? List.of(slices.taken())
@@ -165,16 +172,46 @@ final class Fills implements OrderBook.Machines {
             lease.isTraded = true;
             new LeaseMoney(grid).fundFromBid(bid, lease, match.totalMicros());
             if (offer.isResale) {
-                parts.sell(source, lease, slices.rest());
+                parts.sell(grid.leases.get(offer.leaseId), lease, slices.rest());
             }
             leases.open(lease);
             grid.note(lease, "bought with order " + bid.id);
             bought.add(lease);
         }
-        if (source != null && !offer.isResale && !slices.rest().isEmpty()) {
-            Slices.replace(grid, source, slices.rest());
-        }
         free.keySet().removeIf(pool -> pool.clusterId == offer.clusterId);
         listener.filled(bid, offer, bought);
+    }
+
+    /** Fills a rental, which is paid for and has no nodes yet, from a standing offer that has them. */
+    void rent(Order offer, Lease lease) {
+        int nodes = lease.units / window.nodeGpus();
+        grid.changed(offer).filledNodes += nodes;
+        Slices slices = cut(offer, lease.grade, nodes);
+        new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+        lease.placements.addAll(slices.taken());
+        if (offer.isResale) {
+            parts.sell(grid.leases.get(offer.leaseId), lease, slices.rest());
+        }
+        grid.attach(lease);
+        grid.note(lease, "rented from an offer in the lease book");
+        listener.filled(null, offer, List.of(lease));
+    }
+
+    /** Takes nodes that an offer already counts as filled, and keeps its other hours on offer. */
+    private Slices cut(Order offer, GradeClass grade, int nodes) {
+        List<Placement> placements = placements(grade, offer);
+        Slices slices = Slices.of(placements, window, nodes);
+        if (offer.isResale) {
+            if (!offer.window.equals(window)) {
+                offerParts.ofLease(offer, window, nodes);
+            }
+        } else if (offer.leaseId != 0) {
+            List<Placement> rest = Slices.of(placements, offer.window, nodes).rest();
+            if (!rest.isEmpty()) {
+                Slices.replace(grid, grid.leases.get(offer.leaseId), rest);
+            }
+            offerParts.ofProvider(offer, window, slices.taken());
+        }
+        return slices;
     }
 }

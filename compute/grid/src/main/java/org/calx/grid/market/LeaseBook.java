@@ -65,6 +65,7 @@ public final class LeaseBook {
         this.escrow = escrow;
         this.trades = trades;
         parts = new LeaseParts(grid, leases, settlement);
+        matcher.include(new BookRentals(grid, this));
         grid.onLoad(this::load);
         escrow.onAnswer(Escrow.Kind.ORDER, this::onHold);
     }
@@ -73,13 +74,21 @@ public final class LeaseBook {
         book = new OrderBook();
         expiring.clear();
         for (Order order : grid.orders.open()) {
-            attach(order);
             lastSequence = Math.max(lastSequence, order.sequence);
             if (order.state == OrderState.OPEN) {
-                book.rest(order);
-                expiring.add(order);
+                rest(order);
+            } else {
+                attach(order);
             }
         }
+    }
+
+    private void rest(Order order) {
+        order.state = OrderState.OPEN;
+        attach(order);
+        book.rest(order);
+        expiring.add(order);
+        changedWindows.add(order.window);
     }
 
     private void attach(Order order) {
@@ -262,24 +271,26 @@ public final class LeaseBook {
     }
 
     Fills fills(Window window) {
-        return new Fills(grid, matcher, parts, window, this::filled);
+        return new Fills(grid, matcher, parts, new OfferParts(grid, leases, this::rest), window, this::filled);
     }
 
     private void filled(Order bid, Order offer, List<Lease> bought) {
         bought.forEach(trades::add);
-        long surplusMicros = bid.heldMicros - bid.window.valueMicros(bid.priceMicros, bid.openNodes());
-        bid.heldMicros -= surplusMicros;
-        escrow.release(bid.accountId, surplusMicros, PaymentCause.ofBid(bid.id));
-        for (Order order : offer.id == 0 ? List.of(bid) : List.of(bid, offer)) {
+        if (bid != null) {
+            long surplusMicros = bid.heldMicros - bid.window.valueMicros(bid.priceMicros, bid.openNodes());
+            bid.heldMicros -= surplusMicros;
+            escrow.release(bid.accountId, surplusMicros, PaymentCause.ofBid(bid.id));
+        }
+        for (Order order : bid == null ? List.of(offer) : offer.id == 0 ? List.of(bid) : List.of(bid, offer)) {
+            changedWindows.add(order.window);
             bought.forEach(lease -> grid.changed(order).leaseIds.add(lease.id));
             if (order.openNodes() == 0) {
                 end(order, OrderState.FILLED, null);
             }
         }
-        changedWindows.add(bid.window);
     }
 
-    /** Ends an order's open part. */
+    /** Ends an order's open part, and the offers that were split off it. */
     public void cancel(Order order) {
         if (order.state == OrderState.PENDING) {
             throw GridErrors.WRONG_STATE.because("the exchange has yet to hold the bid's money; try again");
@@ -287,6 +298,9 @@ public final class LeaseBook {
         if (order.isOpen()) {
             end(order, OrderState.CANCELLED, null);
         }
+        List.copyOf(grid.account(order.accountId).orders).stream()
+                .filter(part -> part.partOf == order.id)
+                .forEach(part -> end(part, OrderState.CANCELLED, null));
     }
 
     private void end(Order order, OrderState state, String reason) {
@@ -340,6 +354,10 @@ public final class LeaseBook {
 
     /** Bids above the price of a cluster that is sold out are not looked at. */
     private void rematch(Window window) {
+        book.orders(window, OrderSide.SELL)
+                .findFirst()
+                .filter(offer -> offer.partOf != 0 && offer.userId != 0 && grid.ownership.hasMakerLeft(offer))
+                .ifPresent(part -> end(part, OrderState.CANCELLED, Ownership.MAKER_LEFT));
         Fills fills = fills(window);
         book.orders(window, OrderSide.BUY)
                 .findFirst()

@@ -39,10 +39,10 @@ public final class Leases {
     private static final int MAX_OPEN_PER_ACCOUNT = 10_000;
 
     private final Grid grid;
-    private final Matcher matcher;
+    final Matcher matcher;
 
     private final Escrow escrow;
-    private final Settlement settlement;
+    final Settlement settlement;
     private final Bills bills;
     private final LeaseMoney money;
 

@@ -41,7 +41,12 @@ public final class Lifecycle {
     /** Takes the exchange's answer to the hold of a lease. A bid that is paid for waits for its auction. */
     public void onHold(Escrow.Movement hold, RejectReason reason) {
         leases.onHold(hold, reason).ifPresent(lease -> {
-            if (lease.origin == Lease.Origin.RESALE) {
+            if (lease.offerId != 0) {
+                if (lease.state == LeaseState.PENDING
+                        && !leases.matcher.standing().take(lease)) {
+                    leases.reject(lease, "the offer was taken or withdrawn; rent again");
+                }
+            } else if (lease.origin == Lease.Origin.RESALE) {
                 resales.complete(lease);
             } else if (lease.state == LeaseState.PENDING && lease.origin != Lease.Origin.BID) {
                 new LeaseStates(grid).move(lease, LeaseState.RESERVED);

@@ -7,14 +7,22 @@ import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Order;
 import org.calx.grid.state.Placement;
 
 /**
  * Machines that satisfy a demand. Nothing is booked yet.
  *
  * @param resold the lease whose time this is; null if it comes from the provider
+ * @param offer null unless it comes from the lease book
  */
-record Match(Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold) {
+record Match(Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold, Offer offer) {
+    /** A standing offer, and the lease that has its nodes. */
+    record Offer(Order order, Lease source) {}
+
+    Match(Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold) {
+        this(want, cluster, placements, priceMicros, resold, null);
+    }
 
     long totalMicros() {
         return Amounts.valueMicros(priceMicros, want.units(), want.toS() - want.fromS());
@@ -56,7 +64,18 @@ record Match(Want want, Cluster cluster, List<Placement> placements, long priceM
         lease.seller = cluster.accountId;
         lease.begin(want.fromS(), priceMicros);
         lease.endS = want.toS();
-        lease.placements.addAll(placements);
+        if (offer == null) {
+            lease.placements.addAll(placements);
+        } else {
+            lease.offerId = offer.order.id;
+            lease.isTraded = true;
+            offer.order.renter = lease;
+            if (offer.order.isResale) {
+                lease.origin = Lease.Origin.RESALE;
+                lease.seller = offer.order.accountId;
+                lease.contractId = offer.source.contract();
+            }
+        }
         return lease;
     }
 }

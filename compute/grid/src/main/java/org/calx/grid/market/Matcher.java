@@ -25,7 +25,7 @@ import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Node;
 
-/** Finds the cheapest machines for a demand, among providers' clusters and resold leases. Changes nothing. */
+/** Finds the cheapest machines for a demand, among providers' clusters, resold leases and standing offers. Changes nothing. */
 public final class Matcher {
     /** A guaranteed lease commits this much of its value from the seller's bond. */
     private static final int COVER_PERCENT = 25;
@@ -40,6 +40,7 @@ public final class Matcher {
     private final Carbon carbon;
 
     private boolean isDelivering;
+    private BookRentals standing;
 
     private record Ask(Cluster cluster, long priceMicros) {}
 
@@ -108,12 +109,23 @@ public final class Matcher {
                         return new Match(want, brief.cluster(), brief.placements(), brief.priceMicros(), null);
                     });
         }
-        return Stream.concat(
+        Stream<Match> offered = !resold
+                ? Stream.empty()
+                : Stream.concat(
+                        Stream.ofNullable(standing).flatMap(book -> book.best(want, admits).stream()),
                         grid.resales.stream()
-                                .filter(lease -> resold && admits.test(grid.cluster(lease.clusterId)))
-                                .flatMap(lease -> Resales.match(grid, lease, want).stream()),
-                        direct.stream())
-                .min(Comparator.comparingLong(Match::priceMicros));
+                                .filter(lease -> admits.test(grid.cluster(lease.clusterId)))
+                                .flatMap(lease -> Resales.match(grid, lease, want).stream()));
+        return Stream.concat(offered, direct.stream()).min(Comparator.comparingLong(Match::priceMicros));
+    }
+
+    /** Makes rentals see the lease book. */
+    void include(BookRentals book) {
+        standing = book;
+    }
+
+    BookRentals standing() {
+        return standing;
     }
 
     /** The cheapest of some clusters that has the machines; of equal prices, the one that joined first. */

@@ -48,6 +48,11 @@ public final class Actor {
         return caller != null && grid.runtime.makers().people().isAdmin(grid.sql(), caller);
     }
 
+    /** Whether this account is calling. */
+    public boolean isAccount(int account) {
+        return caller != null && account == accountId;
+    }
+
     /** The user, if it is one of this account; otherwise 0. */
     public int userOf(int account) {
         return account == accountId ? userId : 0;

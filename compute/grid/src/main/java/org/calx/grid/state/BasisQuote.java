@@ -1,5 +1,7 @@
 package org.calx.grid.state;
 
+import java.util.Set;
+import java.util.TreeSet;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 
@@ -21,6 +23,9 @@ public final class BasisQuote extends Document {
     public long expiresS;
 
     public boolean isWithdrawn;
+
+    /** The accounts whose futures trade with it the exchange has rejected. */
+    public Set<Integer> failedTakers = new TreeSet<>();
 
     @Override
     public boolean isOpen() {

@@ -27,12 +27,21 @@ public final class Conversion extends Document {
     public long startS;
     public long endS;
 
+    /** The hours of a lot, where the lease has others because it joins two months; otherwise 0. */
+    public long lotHours;
+
+    /** The deadline for rent that is still to be held; 0 if there is none. */
+    public long dueByS;
+
+    /** When that rent is next asked for; 0 before the futures trade. */
+    public long collectS;
+
     /** Why it was rejected; null if it was not. */
     public String reason;
 
     @Override
     public boolean isOpen() {
-        return state == ConversionState.PENDING;
+        return state == ConversionState.PENDING || state == ConversionState.DONE && dueByS > 0;
     }
 
     @Override

@@ -129,6 +129,9 @@ public final class Lease extends Document {
     /** The lease that it is bought from, the auction that it bids in, or the delivery that pays for it. */
     public long sourceId;
 
+    /** The standing offer that it was rented from; 0 for none. */
+    public long offerId;
+
     /** The first lease of its hours, if it was resold or split off; otherwise 0. */
     public long contractId;
 

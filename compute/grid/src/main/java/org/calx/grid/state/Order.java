@@ -40,6 +40,12 @@ public final class Order extends Document {
     public long clusterId;
     public List<Long> leaseIds = new ArrayList<>();
 
+    /** The offer whose unsold hours these are; 0 for an order that its account placed. */
+    public long partOf;
+
+    /** The latest rental that has chosen this offer. */
+    public transient Lease renter;
+
     /** Why the service has ended it; null if it has not. */
     public String reason;
 

@@ -21,11 +21,12 @@ import org.calx.grid.state.Order.Window;
 
 /**
  * The standing orders of every window, in price-time priority. Each side has a queue for each grade and region, so a match never passes over
- * orders that differ in those.
+ * orders that differ in those. An offer also serves the windows within it, unless it fills only in full.
  */
 public final class OrderBook {
-    private static final Comparator<Order> LOWEST_FIRST =
-            Comparator.<Order>comparingLong(order -> order.priceMicros).thenComparingLong(order -> order.sequence);
+    private static final Comparator<Order> LOWEST_FIRST = Comparator.<Order>comparingLong(order -> order.priceMicros)
+            .thenComparingLong(order -> order.sequence)
+            .thenComparingLong(order -> order.id);
     private static final Comparator<Order> HIGHEST_FIRST =
             Comparator.<Order>comparingLong(order -> -order.priceMicros).thenComparingLong(order -> order.sequence);
     private static final Comparator<Window> EARLIEST_FIRST = Comparator.comparingLong(Window::startS)
@@ -35,8 +36,16 @@ public final class OrderBook {
 
     private final NavigableMap<Window, Sides> windows = new TreeMap<>(EARLIEST_FIRST);
 
+    /** The windows that have offers, by their seconds. Those of one length that contain a window start within a known range. */
+    private final NavigableMap<Long, NavigableSet<Window>> offered = new TreeMap<>();
+
     /** What the book cannot know or do itself. */
     public interface Machines {
+        /** The machines of another window, as they are now. */
+        default Machines of(Window window) {
+            return this;
+        }
+
         /** Providers' automatic offers that suit a bid at its price, cheapest first. */
         List<Order> automatic(Order bid);
 
@@ -71,6 +80,10 @@ public final class OrderBook {
                 .of(order.side)
                 .computeIfAbsent(Quality.of(order), _ -> new TreeSet<>(priority(order.side)))
                 .add(order);
+        if (order.side == OrderSide.SELL) {
+            offered.computeIfAbsent(lengthS(order.window), _ -> new TreeSet<>(EARLIEST_FIRST))
+                    .add(order.window);
+        }
     }
 
     /** Takes an order out, if it is in. */
@@ -80,6 +93,10 @@ public final class OrderBook {
             sides.of(order.side)
                     .computeIfPresent(
                             Quality.of(order), (_, queue) -> queue.remove(order) && queue.isEmpty() ? null : queue);
+            if (sides.offers.isEmpty()) {
+                offered.computeIfPresent(
+                        lengthS(order.window), (_, same) -> same.remove(order.window) && same.isEmpty() ? null : same);
+            }
             if (sides.bids.isEmpty() && sides.offers.isEmpty()) {
                 windows.remove(order.window);
             }
@@ -93,10 +110,19 @@ public final class OrderBook {
             fill(order, machines);
             return;
         }
-        List<NavigableSet<Order>> bids = queues(order.window, OrderSide.BUY, wanted -> wanted.takes(Quality.of(order)));
+        Window whole = order.window;
+        List<NavigableSet<Order>> bids = queues(
+                windows.subMap(startingAt(whole.startS()), startingAt(whole.endS())).keySet().stream()
+                        .filter(window -> window.endS() <= whole.endS() && hasSameNodes(window, whole))
+                        .filter(window -> !order.allOrNothing || window.equals(whole)),
+                OrderSide.BUY,
+                wanted -> wanted.takes(Quality.of(order)));
         Order bid = next(bids, null);
-        while (bid != null && bid.priceMicros >= order.priceMicros && order.openNodes() > 0) {
-            fill(bid, machines);
+        // After a bid for a shorter window, the offer may be filled while its other hours are still to be had.
+        boolean maySplit = false;
+        while (bid != null && bid.priceMicros >= order.priceMicros && (maySplit || order.openNodes() > 0)) {
+            maySplit |= !bid.window.equals(whole);
+            fill(bid, maySplit ? machines.of(bid.window) : machines);
             bid = next(bids, bid);
         }
     }
@@ -142,7 +168,7 @@ public final class OrderBook {
                 break;
             }
             int nodes = offer.accountId == bid.accountId ? 0 : Math.min(needed, machines.available(bid, offer));
-            boolean fits = (!offer.allOrNothing || nodes == offer.openNodes())
+            boolean fits = (!offer.allOrNothing || nodes == offer.openNodes() && offer.window.equals(bid.window))
                     && (!bid.oneInterconnect || nodes == needed && (offer.oneInterconnect || nodes == 1));
             if (nodes > 0 && fits) {
                 fills.add(new Fill(offer, nodes));
@@ -158,20 +184,55 @@ public final class OrderBook {
         return windows.navigableKeySet();
     }
 
-    /** One side of a window, best first. */
+    /** The bids for a window, or the offers that serve it, best first. */
     public Stream<Order> orders(Window window, OrderSide side) {
         List<NavigableSet<Order>> queues = queues(window, side, _ -> true);
+        return merge(queues).filter(order -> !order.allOrNothing || order.window.equals(window));
+    }
+
+    /** The offers of a model whose windows contain an interval, with nodes of any size, best first. */
+    public Stream<Order> offersAround(String model, long fromS, long toS) {
+        return merge(
+                queues(around(fromS, toS).filter(window -> window.model().equals(model)), OrderSide.SELL, _ -> true));
+    }
+
+    private Stream<Window> around(long fromS, long toS) {
+        return offered.tailMap(toS - fromS).entrySet().stream()
+                .flatMap(same ->
+                        same.getValue().subSet(startingAt(toS - same.getKey()), startingAt(fromS + 1)).stream());
+    }
+
+    /** Sorts before every window with this start. */
+    private static Window startingAt(long startS) {
+        return new Window("", 0, startS, Long.MIN_VALUE);
+    }
+
+    private static long lengthS(Window window) {
+        return window.endS() - window.startS();
+    }
+
+    private static boolean hasSameNodes(Window one, Window other) {
+        return one.nodeGpus() == other.nodeGpus() && one.model().equals(other.model());
+    }
+
+    private static Stream<Order> merge(List<NavigableSet<Order>> queues) {
         return Stream.iterate(next(queues, null), Objects::nonNull, order -> next(queues, order));
     }
 
     private List<NavigableSet<Order>> queues(Window window, OrderSide side, Predicate<Quality> suits) {
-        Sides sides = windows.get(window);
-        return sides == null
-                ? List.of()
-                : sides.of(side).entrySet().stream()
-                        .filter(queue -> suits.test(queue.getKey()))
-                        .map(Map.Entry::getValue)
-                        .toList();
+        return queues(
+                side == OrderSide.BUY
+                        ? Stream.of(window).filter(windows::containsKey)
+                        : around(window.startS(), window.endS()).filter(other -> hasSameNodes(other, window)),
+                side,
+                suits);
+    }
+
+    private List<NavigableSet<Order>> queues(Stream<Window> among, OrderSide side, Predicate<Quality> suits) {
+        return among.flatMap(window -> windows.get(window).of(side).entrySet().stream())
+                .filter(queue -> suits.test(queue.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /** The best order after another, which need not be in the book any more; null for none. */

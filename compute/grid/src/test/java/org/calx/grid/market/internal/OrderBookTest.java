@@ -17,8 +17,12 @@ import org.junit.jupiter.api.Test;
 
 /** Runs random orders through the book, and through a model that sorts one list of all orders for every decision. */
 class OrderBookTest {
-    private static final List<Window> WINDOWS =
-            List.of(new Window("H100", 8, 0, 3_600), new Window("H100", 8, 0, 7_200), new Window("H100", 4, 0, 3_600));
+    private static final List<Window> WINDOWS = List.of(
+            new Window("H100", 8, 0, 3_600),
+            new Window("H100", 8, 0, 7_200),
+            new Window("H100", 8, 3_600, 7_200),
+            new Window("H100", 8, 3_600, 10_800),
+            new Window("H100", 4, 0, 3_600));
 
     private final long seed = Long.parseLong(System.getenv().getOrDefault("CALX_SEED", "" + System.nanoTime()));
 
@@ -92,8 +96,17 @@ class OrderBookTest {
         return order;
     }
 
+    /** An automatic offer is made for one window, and one that fills only in full is not split. */
+    private static boolean serves(Order offer, Window window) {
+        return offer.id == 0 || offer.allOrNothing
+                ? offer.window.equals(window)
+                : offer.window.nodeGpus() == window.nodeGpus()
+                        && offer.window.startS() <= window.startS()
+                        && window.endS() <= offer.window.endS();
+    }
+
     private static boolean suits(Order bid, Order offer) {
-        return bid.window.equals(offer.window)
+        return serves(offer, bid.window)
                 && offer.priceMicros <= bid.priceMicros
                 && offer.grade.ordinal() <= bid.grade.ordinal()
                 && (bid.region == null || bid.region.equals(offer.region));
@@ -132,7 +145,8 @@ class OrderBookTest {
         /** The sort is stable, and the list is in order of arrival. */
         List<Order> side(Window window, OrderSide side) {
             return orders.stream()
-                    .filter(order -> order.side == side && order.window.equals(window) && order.openNodes() > 0)
+                    .filter(order -> order.side == side && order.openNodes() > 0)
+                    .filter(order -> side == OrderSide.BUY ? order.window.equals(window) : serves(order, window))
                     .sorted(Comparator.comparingLong(
                             order -> side == OrderSide.BUY ? -order.priceMicros : order.priceMicros))
                     .toList();
@@ -140,8 +154,17 @@ class OrderBookTest {
 
         void add(Order order) {
             orders.add(order);
-            for (Order bid : side(order.window, OrderSide.BUY)) {
-                if (bid == order || order.side == OrderSide.SELL && order.openNodes() > 0 && suits(bid, order)) {
+            if (order.side == OrderSide.BUY) {
+                fill(order);
+                return;
+            }
+            boolean hasOtherHours = false;
+            for (Order bid : orders.stream()
+                    .filter(bid -> bid.side == OrderSide.BUY && bid.openNodes() > 0 && suits(bid, order))
+                    .sorted(Comparator.comparingLong(bid -> -bid.priceMicros))
+                    .toList()) {
+                if (hasOtherHours || order.openNodes() > 0) {
+                    hasOtherHours |= !bid.window.equals(order.window);
                     fill(bid);
                 }
             }

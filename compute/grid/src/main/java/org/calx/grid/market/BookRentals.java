@@ -1,0 +1,72 @@
+package org.calx.grid.market;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Order;
+import org.calx.grid.state.Order.Window;
+import org.calx.grid.state.Placement;
+
+/** Lets a rental take a standing offer of the lease book. The offer changes only once the rent is held. */
+record BookRentals(Grid grid, LeaseBook book) {
+    /** The cheapest offer that has all of the machines, for a standard rental of whole hours. Changes nothing. */
+    Optional<Match> best(Want want, Predicate<Cluster> admits) {
+        if (want.tier() != Tier.STANDARD || want.fromS() % Amounts.HOUR_S != 0 || want.toS() % Amounts.HOUR_S != 0) {
+            return Optional.empty();
+        }
+        return book.book()
+                .offersAround(want.model(), want.fromS(), want.toS())
+                .takeWhile(offer -> offer.priceMicros <= want.maxPriceMicros())
+                .filter(offer -> !grid.actor.isAccount(offer.accountId)
+                        && (offer.renter == null || offer.renter.state != LeaseState.PENDING)
+                        && want.accepts(grid.cluster(offer.clusterId))
+                        && admits.test(grid.cluster(offer.clusterId)))
+                .flatMap(offer -> match(offer, want).stream())
+                .findFirst();
+    }
+
+    private Optional<Match> match(Order offer, Want want) {
+        Window window = window(offer, want.fromS(), want.toS());
+        int nodes = want.units() / window.nodeGpus();
+        if (want.units() % window.nodeGpus() != 0
+                || offer.expiresS <= grid.nowS()
+                || offer.allOrNothing && (nodes != offer.openNodes() || !window.equals(offer.window))) {
+            return Optional.empty();
+        }
+        List<Placement> taken = book.fills(window).offered(offer, want.grade(), nodes);
+        boolean fits = Slices.units(taken) == want.units()
+                && (taken.size() == 1 || offer.oneInterconnect)
+                && taken.stream()
+                                .filter(placement -> placement.units < placement.node.spec.units())
+                                .count()
+                        <= 1
+                && taken.stream().allMatch(placement -> placement.node.share().covers(want.minShare()));
+        Match.Offer source = new Match.Offer(offer, grid.leases.get(offer.leaseId));
+        return fits
+                ? Optional.of(new Match(want, grid.cluster(offer.clusterId), taken, offer.priceMicros, null, source))
+                : Optional.empty();
+    }
+
+    /** Gives a lease whose rent is held the nodes of its offer. Returns false if the offer no longer has them. */
+    boolean take(Lease lease) {
+        Order offer = grid.orders.get(lease.offerId);
+        if (offer == null
+                || !offer.isOpen()
+                || offer.accountId == lease.accountId
+                || match(offer, Want.rest(lease, 0)).isEmpty()) {
+            return false;
+        }
+        book.fills(window(offer, lease.startS, lease.endS)).rent(offer, lease);
+        return true;
+    }
+
+    private static Window window(Order offer, long fromS, long toS) {
+        return new Window(offer.window.model(), offer.window.nodeGpus(), fromS, toS);
+    }
+}
