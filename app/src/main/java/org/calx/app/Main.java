@@ -47,6 +47,7 @@ import org.calx.app.venue.GoLiveCommand;
 import org.calx.app.venue.InitCommand;
 import org.calx.app.venue.MoveCommand;
 import org.calx.app.venue.RestoreCommand;
+import org.calx.app.venue.RotateCommand;
 import org.calx.app.venue.SiteCommand;
 import org.calx.app.venue.UpCommand;
 import org.calx.app.venue.UpgradeCommand;
@@ -83,6 +84,7 @@ public final class Main implements Runnable {
             RestoreCommand.class,
             GoLiveCommand.class,
             MoveCommand.class,
+            RotateCommand.class,
             ConfirmTimeCommand.class,
             SiteCommand.class,
             RunCommand.class,

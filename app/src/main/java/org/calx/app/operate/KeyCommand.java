@@ -214,7 +214,7 @@ final class KeyCommand {
 
     /** @param master null for an Ed25519 key */
     private static Reply register(OperatorClient operator, MasterKey master, int account, int scopes, KeyTerms terms) {
-        ApiKey key = new ApiKey(DerivedKeys.newId(), account, scopes);
+        ApiKey key = new ApiKey(master == null ? DerivedKeys.newId() : DerivedKeys.newId(master), account, scopes);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("client_id", key.keyId());
         String text = "client_id      " + key.keyId();

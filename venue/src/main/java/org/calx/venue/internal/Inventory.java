@@ -165,7 +165,10 @@ public final class Inventory {
 
     /** The files that every machine and site starts from. */
     public static List<Path> seed(VenueFolder folder) {
-        return List.of(folder.config(), folder.masterKey());
+        Path laterKeys = KeyRotation.laterMasterKeys(folder);
+        return Files.exists(laterKeys)
+                ? List.of(folder.config(), folder.masterKey(), laterKeys)
+                : List.of(folder.config(), folder.masterKey());
     }
 
     /**

@@ -34,7 +34,7 @@ final class ProcessState {
             case GATEWAY ->
                 List.of(
                         output("fix", NOWHERE),
-                        keys("master\\.key|api-keys\\.sealed.*"),
+                        keys("master\\.key(\\.later)?|api-keys\\.sealed.*"),
                         generated("gateway-\\d+"),
                         files("run/gateway-\\d+\\.checkpoint", BACKUP_AND_STANDBY));
             case PUBLISHER -> List.of(generated("publisher-\\d+"));

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.ServiceProvider;
 import org.calx.service.store.Store;
+import org.calx.service.store.Vault;
 import org.calx.support.internal.cold.ColdFiles;
 import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.internal.StateEntry.Reach;
@@ -122,6 +123,11 @@ public record ServiceState(ConfigFile file, String name) {
                         KEY_ENDINGS.stream().map(ending -> file.beside("keys/service-" + name + ending)),
                         named.map(this::inRun))
                 .toList();
+    }
+
+    /** The key of its store's personal data. */
+    Path storeKey() {
+        return inRun(file.text(key(Vault.KEY_FILE), "../keys/service-" + name + ".key"));
     }
 
     /** The folder of the history that has left its store. */

@@ -3,6 +3,8 @@ package org.calx.gateway.auth;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * API keys whose secrets are derived from the master key and their random id. Every gateway that has the master key accepts a new key as soon as
@@ -11,6 +13,7 @@ import java.util.Optional;
 public final class DerivedKeys implements KeyStore {
     private static final String PREFIX = "ck-";
     private static final int ID_BYTES = 12;
+    private static final Pattern ROTATED_ID = Pattern.compile(PREFIX + "\\p{XDigit}{24}-([1-9]\\d{0,3})");
 
     private final MasterKey master;
     private final KeyStore stored;
@@ -28,14 +31,29 @@ public final class DerivedKeys implements KeyStore {
         return PREFIX + HexFormat.of().formatHex(bytes);
     }
 
+    /** The same for a secret from the newest master key in force. After a rotation the id ends in the number of that. */
+    public static String newId(MasterKey master) {
+        int rotations = master.rotations();
+        return rotations == 0 ? newId() : newId() + "-" + rotations;
+    }
+
     /** The secret of a key with a {@link #newId}. */
     public static String secretOf(MasterKey master, String keyId) {
-        return master.derive(keyId);
+        return derive(master, keyId).orElseThrow();
+    }
+
+    private static Optional<String> derive(MasterKey master, String keyId) {
+        Matcher rotated = ROTATED_ID.matcher(keyId);
+        return master.derive(rotated.matches() ? Integer.parseInt(rotated.group(1)) : 0, keyId);
+    }
+
+    @Override
+    public String idOfNewKey() {
+        return newId(master);
     }
 
     @Override
     public Optional<String> secret(String keyId) {
-        return stored.secret(keyId)
-                .or(() -> Optional.of(keyId).filter(id -> id.startsWith(PREFIX)).map(master::derive));
+        return stored.secret(keyId).or(() -> keyId.startsWith(PREFIX) ? derive(master, keyId) : Optional.empty());
     }
 }

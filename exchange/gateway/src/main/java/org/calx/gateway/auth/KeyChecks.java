@@ -127,6 +127,11 @@ public final class KeyChecks {
         }
     }
 
+    /** A random id for a key that is about to be created. */
+    public String idOfNew() {
+        return store.idOfNewKey();
+    }
+
     /** The secret of a new HMAC key with a {@link DerivedKeys#newId}; empty at a gateway without a master key. */
     public Optional<String> secretOfNew(String keyId) {
         return store.secret(keyId);

@@ -8,4 +8,9 @@ public interface KeyStore {
 
     /** The secret of a key. */
     Optional<String> secret(String keyId);
+
+    /** A random id for a key that is about to be created. */
+    default String idOfNewKey() {
+        return DerivedKeys.newId();
+    }
 }

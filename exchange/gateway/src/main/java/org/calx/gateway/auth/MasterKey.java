@@ -7,12 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.calx.support.internal.keys.LaterKeys;
 
 /** The key that seals secrets: 256 bits, AES-GCM with a random 96-bit nonce for each sealing. */
 public final class MasterKey {
@@ -23,9 +26,11 @@ public final class MasterKey {
 
     private final SecureRandom random = new SecureRandom();
     private final SecretKeySpec key;
+    private final LaterKeys<byte[]> laterKeys;
 
-    private MasterKey(byte[] bytes) {
+    private MasterKey(byte[] bytes, Path file) {
         key = new SecretKeySpec(bytes, "AES");
+        laterKeys = new LaterKeys<>(Path.of(file + LaterKeys.MASTER_ENDING), 0, later -> later);
     }
 
     /** Reads the key from a file that holds it in Base64; makes a new one, readable by its owner alone, if there is none. */
@@ -36,7 +41,7 @@ public final class MasterKey {
                 new SecureRandom().nextBytes(bytes);
                 OwnerFiles.write(file, Base64.getEncoder().encodeToString(bytes) + "\n");
             }
-            return new MasterKey(decode(file));
+            return new MasterKey(decode(file), file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -51,10 +56,18 @@ public final class MasterKey {
         return bytes;
     }
 
-    /** A secret that only the holders of this key can compute from a name: HMAC-SHA256 under a subkey, in hexadecimal. */
-    String derive(String name) {
-        String subkey = Signatures.sign(HexFormat.of().formatHex(key.getEncoded()), "calx api key secrets 1");
-        return Signatures.sign(subkey, name);
+    /** A secret that only the holders of this key can compute from a name: HMAC-SHA256 under a subkey, in hexadecimal. Empty if the key of that rotation is not here. */
+    Optional<String> derive(int rotations, String name) {
+        Optional<byte[]> bytes = rotations == 0
+                ? Optional.of(key.getEncoded())
+                : laterKeys.all().stream().skip(rotations - 1).findFirst();
+        return bytes.map(found -> Signatures.sign(HexFormat.of().formatHex(found), "calx api key secrets 1"))
+                .map(subkey -> Signatures.sign(subkey, name));
+    }
+
+    /** How many rotations are in force. */
+    int rotations() {
+        return laterKeys.inUse(Instant.now()).size();
     }
 
     /** Encrypts a secret and binds it to a name. @return nonce and ciphertext in Base64 */

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.calx.api.client.CommandOutcome;
-import org.calx.gateway.auth.DerivedKeys;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.auth.IpRanges;
 import org.calx.gateway.auth.KeyChecks;
@@ -197,7 +196,7 @@ final class KeyMethods {
 
     private CompletionStage<ObjectNode> issue(Issuer issuer, int scopes, KeyTerms terms, boolean replacesIssuer) {
         requireWithin(issuer, scopes, terms);
-        ApiKey key = new ApiKey(DerivedKeys.newId(), issuer.accountId(), scopes);
+        ApiKey key = new ApiKey(checks.idOfNew(), issuer.accountId(), scopes);
         ObjectNode answer = shape(key, terms);
         if (terms.kind() == KeyKind.HMAC) {
             answer.put(

@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -19,6 +21,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.Secrets;
+import org.calx.support.internal.keys.LaterKeys;
 
 /** Encrypts personal data with AES-256-GCM, and makes keyed digests by which it can be looked up. Thread-safe. */
 public final class Vault {
@@ -31,10 +34,17 @@ public final class Vault {
 
     private final SecretKeySpec cipherKey;
     private final byte[] indexKey;
+    private final LaterKeys<SecretKeySpec> laterKeys;
 
-    private Vault(byte[] key) {
-        cipherKey = new SecretKeySpec(hmac(key, "cipher"), "AES");
+    /** Digests stay with the first key, since the texts behind some are not stored. */
+    private Vault(byte[] key, Path keyFile) {
+        cipherKey = cipherKey(key);
         indexKey = hmac(key, "index");
+        laterKeys = new LaterKeys<>(keyFile, 1, Vault::cipherKey);
+    }
+
+    private static SecretKeySpec cipherKey(byte[] key) {
+        return new SecretKeySpec(hmac(key, "cipher"), "AES");
     }
 
     /** The file that a service's key {@code key-file} names; by default {@code service-NAME.key} beside its token or its configuration. */
@@ -57,11 +67,16 @@ public final class Vault {
         }
         Vault vault;
         try {
-            String hex = Files.readString(keyFile).strip();
+            String hex = Files.readString(keyFile)
+                    .strip()
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .strip();
             if (!hex.matches("\\p{XDigit}{64}")) {
                 throw new UserError(ExitCode.USAGE, keyFile + " must hold 64 hexadecimal digits");
             }
-            vault = new Vault(HexFormat.of().parseHex(hex));
+            vault = new Vault(HexFormat.of().parseHex(hex), keyFile);
         } catch (IOException e) {
             throw new UserError(
                     ExitCode.FAILED,
@@ -108,7 +123,8 @@ public final class Vault {
     /** As {@link #seal(String, String)}, for bytes. */
     public byte[] seal(String place, byte[] plain) {
         byte[] nonce = Secrets.randomBytes(NONCE_BYTES);
-        byte[] sealed = crypt(Cipher.ENCRYPT_MODE, place, nonce, plain);
+        List<SecretKeySpec> later = laterKeys.inUse(Instant.now());
+        byte[] sealed = crypt(later.isEmpty() ? cipherKey : later.getLast(), Cipher.ENCRYPT_MODE, place, nonce, plain);
         return ByteBuffer.allocate(NONCE_BYTES + sealed.length)
                 .put(nonce)
                 .put(sealed)
@@ -126,7 +142,15 @@ public final class Vault {
             throw new IllegalArgumentException(place + " is cut short");
         }
         byte[] text = Arrays.copyOfRange(sealed, NONCE_BYTES, sealed.length);
-        return crypt(Cipher.DECRYPT_MODE, place, Arrays.copyOf(sealed, NONCE_BYTES), text);
+        byte[] nonce = Arrays.copyOf(sealed, NONCE_BYTES);
+        for (SecretKeySpec key : laterKeys.all().reversed()) {
+            try {
+                return crypt(key, Cipher.DECRYPT_MODE, place, nonce, text);
+            } catch (IllegalArgumentException _) {
+                // It is older than this key.
+            }
+        }
+        return crypt(cipherKey, Cipher.DECRYPT_MODE, place, nonce, text);
     }
 
     /** A digest that is equal for equal texts of one kind, and says nothing without the key. */
@@ -134,10 +158,10 @@ public final class Vault {
         return HexFormat.of().formatHex(hmac(indexKey, kind + "\n" + text));
     }
 
-    private byte[] crypt(int mode, String place, byte[] nonce, byte[] text) {
+    private static byte[] crypt(SecretKeySpec key, int mode, String place, byte[] nonce, byte[] text) {
         try {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-            cipher.init(mode, cipherKey, new GCMParameterSpec(TAG_BITS, nonce));
+            cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
             cipher.updateAAD(place.getBytes(StandardCharsets.UTF_8));
             return cipher.doFinal(text);
         } catch (GeneralSecurityException e) {

@@ -1,0 +1,2 @@
+/** The rotation of keys that are kept in files. */
+package org.calx.support.internal.keys;

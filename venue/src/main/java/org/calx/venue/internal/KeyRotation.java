@@ -1,0 +1,52 @@
+package org.calx.venue.internal;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.ServiceProvider;
+import org.calx.support.internal.keys.LaterKeys;
+import org.calx.venue.VenueFolder;
+
+/** Adds a new key after a venue's master key and after each of its store keys. */
+public final class KeyRotation {
+    private KeyRotation() {}
+
+    /**
+     * Rotates the keys, which running processes notice by themselves.
+     *
+     * @param from when new data and new API keys begin to use them
+     * @param changed takes each file once it has its new key
+     * @throws UserError if the folder is a copy, or a file cannot be written
+     */
+    public static void rotate(VenueFolder folder, Instant from, Consumer<Path> changed) {
+        LiveMark.refuseCopy(folder, "rotate keys");
+        Inventory inventory = Inventory.read(folder);
+        List<Path> files = Stream.concat(
+                        Stream.of(laterMasterKeys(folder)),
+                        ServiceProvider.all().stream()
+                                .map(provider ->
+                                        inventory.service(provider.name()).storeKey())
+                                .filter(Files::exists))
+                .distinct()
+                .toList();
+        for (Path file : files) {
+            try {
+                LaterKeys.add(file, from);
+            } catch (IOException e) {
+                throw new UserError(ExitCode.FAILED, file + " cannot be written: " + e.getMessage(), e);
+            }
+            changed.accept(file);
+        }
+    }
+
+    /** The first master key stays in a file of its own, since it also identifies the venue. */
+    static Path laterMasterKeys(VenueFolder folder) {
+        return Path.of(folder.masterKey() + LaterKeys.MASTER_ENDING);
+    }
+}
