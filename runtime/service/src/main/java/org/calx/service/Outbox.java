@@ -91,6 +91,12 @@ final class Outbox {
         return due;
     }
 
+    /** Gives a row another command before it is sent. */
+    static Numbered replace(Transaction transaction, Numbered row, EncodedCommand command) {
+        transaction.update("UPDATE calx_outbox SET command = ? WHERE id = ?", command.bytes(), row.id());
+        return new Numbered(row.id(), command, row.sequence());
+    }
+
     /** Marks every command as unsent. A log that has lost a takeover gives its epoch out again, with other commands under these numbers. */
     static void forgetNumbers(Transaction transaction) {
         transaction.update("UPDATE calx_outbox SET epoch = NULL, sequence = NULL");

@@ -105,6 +105,7 @@ public final class ServiceHost {
             AccountQuestions.declare(api, runtime, service);
             prepare(provider, store, file);
             runtime.start(service, store);
+            LostCommits.checkTimeline(provider, store);
         }
     }
 

@@ -89,7 +89,8 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     /** Sets the service and its store, which the caller closes. Standbys of one service share one store. */
     public void start(Service started, Store store) {
         service = started;
-        stream = new StoredStream(store, connection, client, standby, started, makers);
+        stream = new StoredStream(store, connection, client, standby, started, makers, () -> venue.venue()
+                .protocolVersion());
     }
 
     @Override

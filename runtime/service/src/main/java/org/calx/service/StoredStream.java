@@ -2,9 +2,11 @@ package org.calx.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.EncodedCommand;
@@ -32,6 +34,7 @@ final class StoredStream implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger("org.calx.service");
     private static final int BATCHES_PER_POLL = 64;
 
+    private static final long CONSENT_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETAIN_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETAIN_FOR_NS = TimeUnit.DAYS.toNanos(7);
     static final List<String> MIGRATIONS = List.of(
@@ -43,7 +46,8 @@ final class StoredStream implements AutoCloseable {
             Notices.TABLE,
             StampCheck.MIGRATION,
             PaymentLinks.MIGRATION,
-            Makers.MIGRATION);
+            Makers.MIGRATION,
+            LostCommits.MIGRATION);
 
     private record Event(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {}
 
@@ -54,6 +58,7 @@ final class StoredStream implements AutoCloseable {
     private final Service service;
     private final Makers makers;
     private final Outbox outbox;
+    private final LostCommits lostCommits;
     private final List<Event> unstored = new ArrayList<>();
     private final PaymentLinks paymentLinks = new PaymentLinks();
     private final CommitSize commitSize = new CommitSize();
@@ -69,6 +74,7 @@ final class StoredStream implements AutoCloseable {
     private Event placeholder;
 
     private long retainAtNs;
+    private long sendAtNs;
     private CompletableFuture<CommandOutcome> probe;
     private volatile long cursor;
 
@@ -78,7 +84,8 @@ final class StoredStream implements AutoCloseable {
             ExchangeClient client,
             Standby standby,
             Service service,
-            Makers makers) {
+            Makers makers,
+            IntSupplier protocolVersion) {
         this.makers = makers;
         this.store = store;
         this.connection = connection;
@@ -86,6 +93,7 @@ final class StoredStream implements AutoCloseable {
         this.standby = standby;
         this.service = service;
         outbox = new Outbox(client);
+        lostCommits = new LostCommits(client.senderId(), protocolVersion);
         store.migrate("runtime", MIGRATIONS);
     }
 
@@ -159,13 +167,18 @@ final class StoredStream implements AutoCloseable {
             if (transaction.update("UPDATE calx_cursor SET owner = ? WHERE owner < ?", owner, owner) == 0) {
                 throw new NotActiveException();
             }
-            return transaction.number("SELECT COALESCE(last_event, -1) FROM calx_cursor");
+            long lastEvent = transaction.number("SELECT COALESCE(last_event, -1) FROM calx_cursor");
+            if (lastEvent < 0) {
+                LostCommits.onNewStore(transaction, owner);
+            }
+            return lastEvent;
         });
         cursor = stored < 0 ? connection.firstEvent() - 1 : stored;
         feed = connection.feed(store.transact(transaction -> service.resume(transaction, cursor)));
         makers.onActive();
         outbox.begin(standby.epoch());
         retainAtNs = nowNs;
+        sendAtNs = nowNs;
     }
 
     /** The store has a later owner. After a takeover the exchange rejects a heartbeat; if it does not, the store is not ours. */
@@ -200,8 +213,12 @@ final class StoredStream implements AutoCloseable {
             client.retainEvents(service.neededAfter(cursor), RETAIN_FOR_NS);
             work++;
         }
-        if (isCaughtUp() && outbox.mayHaveDue()) {
-            work += outbox.send(transact(outbox::numberDue));
+        if (isCaughtUp() && outbox.mayHaveDue() && nowNs - sendAtNs >= 0) {
+            Optional<List<Outbox.Numbered>> due = transact(sql -> LostCommits.isUndecided(sql)
+                    ? Optional.empty()
+                    : Optional.of(lostCommits.withoutRepeats(sql, outbox.numberDue(sql))));
+            sendAtNs = due.isPresent() ? sendAtNs : nowNs + CONSENT_CHECK_NS;
+            work += due.map(outbox::send).orElse(0);
         }
         return work;
     }
@@ -256,12 +273,15 @@ final class StoredStream implements AutoCloseable {
             Event each = unstored.get(count - 1);
             makers.onEvent(transaction, each.event());
             service.onEvent(transaction, each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event());
+            Optional<String> tag = Optional.empty();
             if (each.event() instanceof ExchangeEvent.CommandResult result) {
-                outbox.remove(transaction, result).ifPresent(tag -> {
-                    paymentLinks.onResult(transaction, tag);
-                    service.onResult(transaction, tag, result);
-                });
+                tag = outbox.remove(transaction, result);
+                if (tag.isPresent()) {
+                    paymentLinks.onResult(transaction, tag.get());
+                    service.onResult(transaction, tag.get(), result);
+                }
             }
+            lostCommits.onEvent(transaction, each.sequence(), each.event(), tag.isPresent());
             paymentLinks.onEvent(each.sequence(), each.event());
             if (count >= CommitSize.MIN_EVENTS && each.lastOfCommand() && System.nanoTime() - deadlineNs > 0) {
                 return count;

@@ -124,6 +124,7 @@ public final class LostStores {
                 ServiceHost.migrate(ServiceProvider.named(name).orElseThrow(), store);
                 store.transact(sql -> {
                     StoredProblems.resolve(sql, StoreMark.REWIND_SUBJECT);
+                    StoredProblems.resolve(sql, StoreMark.LOST_COMMITS_SUBJECT);
                     return sql.update("UPDATE calx_cursor SET rewind_event = last_event");
                 });
             }

@@ -22,6 +22,9 @@ public final class StoreMark {
     /** The subject of the stored problem that reports a rewind until an operator accepts it. */
     public static final String REWIND_SUBJECT = "store rewind";
 
+    /** The same for a database that has lost commits. */
+    public static final String LOST_COMMITS_SUBJECT = "lost commits";
+
     private static final System.Logger LOG = System.getLogger("org.calx.service");
     private static final String NEW = "new";
     private static final String USED = "used";

@@ -205,7 +205,8 @@ public final class Transaction {
         afterCommit.add(action);
     }
 
-    boolean isSqlite() {
+    /** Whether the store is a SQLite file, and not in PostgreSQL. */
+    public boolean isSqlite() {
         try {
             return "SQLite".equals(connection.getMetaData().getDatabaseProductName());
         } catch (SQLException e) {
