@@ -2,16 +2,15 @@ package org.calx.service;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
-import java.util.stream.IntStream;
 import org.calx.api.client.EncodedCommand;
 import org.calx.api.client.ExchangeCommands;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.HoldChanged;
 import org.calx.api.event.ExchangeEvent.Posted;
-import org.calx.model.Currency;
 import org.calx.model.Decimals;
 import org.calx.model.JournalKind;
 import org.calx.service.internal.StoreMark;
@@ -29,15 +28,21 @@ final class LostCommits {
         CREATE TABLE calx_failover (id INTEGER PRIMARY KEY, first_event BIGINT NOT NULL, timeline TEXT);
         INSERT INTO calx_failover VALUES (1, 0, NULL);
         CREATE TABLE calx_lost_payment (event BIGINT PRIMARY KEY, is_hold BOOLEAN NOT NULL, account INTEGER NOT NULL,
-            to_account INTEGER NOT NULL, currency TEXT NOT NULL, micros BIGINT NOT NULL);
+            to_account INTEGER NOT NULL, micros BIGINT NOT NULL);
         """;
+
+    /** A payment's id is the tag of its command. References do not count, since the store may number things differently the second time. */
+    private static final String DELETE_EQUAL_PAYMENT = """
+        DELETE FROM calx_lost_payment WHERE event = (
+            SELECT MIN(lost.event) FROM calx_outbox sent
+            JOIN calx_payment again ON again.id = CASE WHEN sent.tag ~ '^[0-9]{1,18}$' THEN CAST(sent.tag AS BIGINT) END
+            JOIN calx_lost_payment lost ON lost.account = again.account AND lost.micros = again.micros
+                AND lost.is_hold = (again.step <> 'PAY') AND (lost.is_hold OR lost.to_account = again.to_account)
+            WHERE sent.id = ?)""";
 
     private static final System.Logger LOG = System.getLogger("org.calx.service");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MICRO_DIGITS = 6;
-
-    private record Payment(
-            long event, boolean isHold, int accountId, int toAccountId, Currency currency, long micros) {}
 
     private final int senderId;
     private final IntSupplier protocolVersion;
@@ -109,12 +114,11 @@ final class LostCommits {
     private void add(Transaction sql, long sequence) {
         boolean isHold = entry.debitAccountId() == hold.accountId();
         sql.update(
-                "INSERT INTO calx_lost_payment VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+                "INSERT INTO calx_lost_payment VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
                 sequence,
                 isHold,
                 hold.accountId(),
                 isHold ? hold.accountId() : entry.creditAccountId(),
-                entry.currency().name(),
                 entry.amountMicros());
         LOG.log(
                 System.Logger.Level.ERROR,
@@ -145,56 +149,17 @@ final class LostCommits {
 
     /** Replaces each command whose payment the log has already by a heartbeat, whose result the service takes for the payment's. */
     List<Outbox.Numbered> withoutRepeats(Transaction sql, List<Outbox.Numbered> due) {
-        if (sql.isSqlite() || due.isEmpty()) {
+        if (sql.isSqlite() || due.isEmpty() || sql.number("SELECT COUNT(*) FROM calx_lost_payment") == 0) {
             return due;
         }
-        List<Payment> made = new ArrayList<>(sql.query(
-                "SELECT * FROM calx_lost_payment ORDER BY event",
-                row -> new Payment(
-                        row.getLong(1),
-                        row.getBoolean(2),
-                        row.getInt(3),
-                        row.getInt(4),
-                        Currency.valueOf(row.getString(5)),
-                        row.getLong(6))));
-        List<Outbox.Numbered> commands = new ArrayList<>(due);
-        commands.replaceAll(row -> made.stream()
-                .filter(payment -> isRepeat(row.command(), payment))
-                .findFirst()
-                .map(payment -> {
-                    made.remove(payment);
-                    sql.update("DELETE FROM calx_lost_payment WHERE event = ?", payment.event());
-                    return Outbox.replace(
-                            sql, row, EncodedCommand.of(protocolVersion.getAsInt(), ExchangeCommands::heartbeat));
-                })
-                .orElse(row));
+        EncodedCommand heartbeat = EncodedCommand.of(protocolVersion.getAsInt(), ExchangeCommands::heartbeat);
+        List<Outbox.Numbered> commands = new ArrayList<>();
+        for (Outbox.Numbered row : due) {
+            // A row that was replaced before a crash must not count twice.
+            boolean isRepeat = !Arrays.equals(row.command().bytes(), heartbeat.bytes())
+                    && sql.update(DELETE_EQUAL_PAYMENT, row.id()) > 0;
+            commands.add(isRepeat ? Outbox.replace(sql, row, heartbeat) : row);
+        }
         return commands;
-    }
-
-    /** The reference does not count, since the store may number its payments differently the second time. */
-    private boolean isRepeat(EncodedCommand command, Payment payment) {
-        byte[] bytes = command.bytes();
-        byte[] zeros = encode(payment, 0);
-        byte[] ones = encode(payment, -1);
-        return bytes.length == zeros.length
-                && IntStream.range(0, bytes.length).allMatch(at -> bytes[at] == zeros[at] || zeros[at] != ones[at]);
-    }
-
-    private byte[] encode(Payment payment, long reference) {
-        return EncodedCommand.of(protocolVersion.getAsInt(), commands -> {
-                    if (payment.isHold()) {
-                        commands.holdFunds(payment.accountId(), payment.micros(), payment.currency(), reference);
-                    } else if (payment.toAccountId() == payment.accountId()) {
-                        commands.releaseFunds(payment.accountId(), payment.micros(), payment.currency(), reference);
-                    } else {
-                        commands.payFunds(
-                                payment.accountId(),
-                                payment.toAccountId(),
-                                payment.micros(),
-                                payment.currency(),
-                                reference);
-                    }
-                })
-                .bytes();
     }
 }

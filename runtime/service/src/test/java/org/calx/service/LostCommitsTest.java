@@ -8,18 +8,24 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.calx.api.client.ExchangeCommands;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
 import org.calx.model.JournalKind;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 import org.calx.service.internal.StoreMark;
+import org.calx.service.money.Payment;
+import org.calx.service.money.Payments;
 import org.calx.service.store.Engine;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
+import org.calx.support.Money;
+import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.ClockedVenue;
 import org.calx.view.Detail;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +63,10 @@ class LostCommitsTest implements Service {
         venue.done(venue.operator.openAccount(BUYER, "buyer"));
         venue.done(venue.operator.openAccount(SELLER, "seller"));
         venue.done(venue.operator.deposit(BUYER, Currency.USD, 1_000));
-        venue.done(venue.exchange.client(GATEWAY, 1).setAllowance(BUYER, SENDER, 1_000, Currency.USD));
+        ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
+        CompletableFuture<CommandOutcome> allowance = gateway.setAllowance(BUYER, SENDER, 1_000, Currency.USD);
+        Poll.until("the allowance is set", () -> gateway.poll() >= 0 && allowance.isDone());
+        venue.done(allowance);
         venue.operator.addReader((_, _, _, event) -> {
             if (event instanceof ExchangeEvent.Posted entry
                     && List.of(JournalKind.HOLD, JournalKind.HOLD_PAYMENT).contains(entry.kind())) {
@@ -67,6 +76,8 @@ class LostCommitsTest implements Service {
         store = Engine.POSTGRESQL.open(folder);
         lagging = Engine.SQLITE.open(folder);
         lagging.migrate("runtime", StoredStream.MIGRATIONS);
+        lagging.migrate("test", List.of(Payments.MIGRATION));
+        store.migrate("test", List.of(Payments.MIGRATION));
     }
 
     @AfterEach
@@ -91,7 +102,7 @@ class LostCommitsTest implements Service {
         start();
         results.clear();
         rent(8);
-        send(commands -> commands.payFunds(BUYER, SELLER, 30, Currency.USD, 8));
+        send(sql -> payments().pay(sql, lease(8), BUYER, SELLER, new Money(30)));
         assertThat(store.transact(StoredProblems::all))
                 .singleElement()
                 .asString()
@@ -110,7 +121,7 @@ class LostCommitsTest implements Service {
     @Test
     void aCommandWhoseSendingWasLostIsNotSentAgain() {
         start();
-        enqueue(commands -> commands.holdFunds(BUYER, 100, Currency.USD, 7));
+        enqueue(sql -> payments().hold(sql, lease(7), BUYER, new Money(100)));
         copy(store, lagging);
         run();
 
@@ -134,20 +145,28 @@ class LostCommitsTest implements Service {
         assertThat(moved).hasSize(6);
     }
 
-    private void rent(long reference) {
-        send(commands -> commands.holdFunds(BUYER, 100, Currency.USD, reference));
-        send(commands -> commands.payFunds(BUYER, SELLER, 30, Currency.USD, reference));
-        send(commands -> commands.releaseFunds(BUYER, 20, Currency.USD, reference));
+    private void rent(long id) {
+        send(sql -> payments().hold(sql, lease(id), BUYER, new Money(100)));
+        send(sql -> payments().pay(sql, lease(id), BUYER, SELLER, new Money(30)));
+        send(sql -> payments().release(sql, lease(id), BUYER, new Money(20)));
     }
 
-    private void send(Consumer<ExchangeCommands> command) {
-        enqueue(command);
+    private Payments payments() {
+        return new Payments(runtime, Currency.USD, () -> 0, Payments.Reference.SUBJECT);
+    }
+
+    private static Payment.Subject lease(long id) {
+        return new Payment.Subject("LEASE", id, 0);
+    }
+
+    private void send(Consumer<Transaction> order) {
+        enqueue(order);
         run();
     }
 
-    private void enqueue(Consumer<ExchangeCommands> command) {
+    private void enqueue(Consumer<Transaction> order) {
         runtime.transact(sql -> {
-            runtime.enqueue(sql, "", command);
+            order.accept(sql);
             return null;
         });
     }
