@@ -44,6 +44,7 @@ import org.calx.app.supervision.SurveilCommand;
 import org.calx.app.venue.BackupCommand;
 import org.calx.app.venue.ConfirmTimeCommand;
 import org.calx.app.venue.GoLiveCommand;
+import org.calx.app.venue.HostCommand;
 import org.calx.app.venue.InitCommand;
 import org.calx.app.venue.MoveCommand;
 import org.calx.app.venue.RestoreCommand;
@@ -86,6 +87,7 @@ public final class Main implements Runnable {
             MoveCommand.class,
             RotateCommand.class,
             ConfirmTimeCommand.class,
+            HostCommand.class,
             SiteCommand.class,
             RunCommand.class,
             DigestCommand.class,

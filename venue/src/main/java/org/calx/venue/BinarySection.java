@@ -37,7 +37,7 @@ public final class BinarySection {
             return Optional.empty();
         }
         if (!file.has(ADDRESS)) {
-            return Optional.of(new HostPort("127.0.0.1", VenuePorts.binary(deployment, node)));
+            return Optional.of(new HostPort(deployment.loopback(node), VenuePorts.binary(deployment, node)));
         }
         HostPort first = file.address(ADDRESS);
         return Optional.of(new HostPort(first.host(), first.port() == 0 ? 0 : first.port() + node));

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.calx.app.ExitCode;
@@ -19,6 +20,8 @@ import org.calx.app.config.HostPort;
 import org.calx.cluster.IdleMode;
 import org.calx.cluster.MemberAddress;
 import org.calx.service.supervisor.AdminClient;
+import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.Roster;
 
 /**
  * Where a venue's processes run. A node's machine uses {@value #PORTS_PER_NODE} ports from the node's own: five for the cluster, then the admin
@@ -54,6 +57,7 @@ public record Deployment(List<MemberAddress> nodes, HostPort http, IdleMode idle
     }
 
     private static final String FILE = "deployment";
+    private static final String GROWN = "grown";
     private static final int CLUSTER_PORTS = 5;
     private static final int MAX_PORT = 65_535;
     private static final long MIN_HEAP_BYTES = 128L << 20;
@@ -99,11 +103,7 @@ public record Deployment(List<MemberAddress> nodes, HostPort http, IdleMode idle
     }
 
     private static boolean isOneProcess(ConfigFile file) {
-        boolean isOne = file.oneOf("runtime.processes", Processes.class, Processes.SEPARATE) == Processes.ONE;
-        if (isOne && file.addresses("nodes").size() > 1) {
-            throw file.wrong("runtime.processes", "must be separate for more than one node");
-        }
-        return isOne;
+        return file.oneOf("runtime.processes", Processes.class, Processes.SEPARATE) == Processes.ONE;
     }
 
     /**
@@ -118,17 +118,25 @@ public record Deployment(List<MemberAddress> nodes, HostPort http, IdleMode idle
     /** Makes this the deployment {@link #inForce}. @throws UserError if the venue has data and another number of nodes */
     public void save(VenueFolder folder) {
         int before = inForce(folder).nodes.size();
+        boolean isGrown = Roster.isGrown(folder);
+        // A backup has no roster, so its venue is restored with the one node of venue.conf.
+        boolean isRestored = LiveMark.isCopy(folder)
+                && Files.exists(folder.runConfig(FILE))
+                && ConfigFile.readWithAnyKeys(folder.runConfig(FILE)).has(GROWN);
         if (before != nodes.size()
+                && !isGrown
+                && !isRestored
                 && IntStream.range(0, before).anyMatch(node -> Files.exists(folder.nodeData(node)))) {
             throw new UserError(
                     ExitCode.CONFLICT,
-                    "%s: nodes lists %d, but the venue was opened with %d and that number is fixed"
+                    "%s: nodes lists %d, but the venue was opened with %d and that number is fixed; see calx host invite"
                             .formatted(folder.config(), nodes.size(), before));
         }
         VenueFolder.write(
                 folder.runConfig(FILE),
                 "nodes = %s\nhttp = \"%s\"\nruntime { idle = %s, file-sync-level = %d, heap = %d }\n"
-                        .formatted(nodesText(), http, idleText(), fileSyncLevel, heapBytes));
+                                .formatted(nodesText(), http, idleText(), fileSyncLevel, heapBytes)
+                        + (isGrown ? GROWN + " = true\n" : ""));
     }
 
     /** The nodes as a list in a configuration file. */
@@ -166,13 +174,27 @@ public record Deployment(List<MemberAddress> nodes, HostPort http, IdleMode idle
         return nodes.getFirst().basePort() + PORTS_PER_NODE - 1;
     }
 
+    /** The loopback address of a node's host. Hosts that are tried out on one machine have the same ports, and each its own. */
+    String loopback(int node) {
+        MemberAddress own = nodes.get(node);
+        boolean sharesPorts = nodes.stream()
+                        .filter(other -> other.basePort() == own.basePort())
+                        .count()
+                > 1;
+        return sharesPorts && own.host().startsWith("127.") ? own.host() : "127.0.0.1";
+    }
+
     /** Where the gateway beside a node listens. */
     public HostPort http(int node) {
         return new HostPort(http.host(), http.port() == 0 ? 0 : http.port() + node);
     }
 
-    /** The nodes that run from a folder: the one that its {@code machine.conf} names, or all that have an address of this machine. */
+    /** The nodes that run from a folder: the one that its host or {@code machine.conf} names, or all that have an address of this machine. */
     public List<Integer> localNodes(VenueFolder folder) {
+        Optional<Roster.Self> self = Roster.Self.read(folder);
+        if (self.isPresent()) {
+            return self.get().node() < nodes.size() ? List.of(self.get().node()) : List.of();
+        }
         if (Files.exists(folder.machineConfig())) {
             return List.of(
                     ConfigFile.read(folder.machineConfig(), Set.of("node")).whole("node", 0, nodes.size() - 1));

@@ -27,8 +27,8 @@ record FactGrants(VenueFolder folder, Deployment deployment, List<RegisteredServ
     }
 
     /** Writes a service's tokens for its peers, and returns its configuration with those in place of the gateways' tokens. */
-    String grantPeers(RegisteredService caller) {
-        String text = caller.configText(deployment);
+    String grantPeers(RegisteredService caller, int node) {
+        String text = caller.configText(deployment, node);
         for (PeerGrant grant : PeerGrant.all()) {
             String gatewaysToken = "\"../keys/service-" + grant.owner() + ".token\"";
             if (grant.isPeerSection() && grant.caller().equals(caller.name()) && text.contains(gatewaysToken)) {
@@ -46,8 +46,8 @@ record FactGrants(VenueFolder folder, Deployment deployment, List<RegisteredServ
                 if (!grant.isPeerSection()
                         && grant.caller().equals(reader)
                         && owner.name().equals(grant.owner())) {
-                    text.append("%s { urls = [\"http://%s\"], token-file = %s }\n"
-                            .formatted(grant.section(), owner.api(deployment), writeToken(grant)));
+                    text.append("%s { urls = %s, token-file = %s }\n"
+                            .formatted(grant.section(), owner.urlsText(folder, deployment), writeToken(grant)));
                 }
             }
         }

@@ -21,6 +21,7 @@ import org.calx.operations.OperatorError;
 import org.calx.operations.calendar.MarketSessions;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.ClusterConnection;
+import org.calx.venue.internal.Roster;
 import org.calx.venue.internal.SessionKeys;
 import org.calx.venue.internal.upgrade.Handover;
 import org.calx.view.Detail;
@@ -198,7 +199,8 @@ public final class LocalVenue implements AutoCloseable {
     /** What it finds is advice: the venue runs whether or not the operator's key is still valid. */
     private void check() {
         try {
-            if (folder.hasOperatorKey()) {
+            // Every host has that key, and a host that starts must not displace an operator at another.
+            if (folder.hasOperatorKey() && !Roster.isGrown(folder)) {
                 operate(this::awaitListings).forEach(notices);
             }
         } catch (UserError | OperatorError e) {

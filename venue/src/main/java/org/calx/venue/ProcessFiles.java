@@ -25,7 +25,9 @@ import org.calx.venue.internal.ColdMover;
 import org.calx.venue.internal.Isolation;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.LostStores;
+import org.calx.venue.internal.Roster;
 import org.calx.venue.internal.RuleFile;
+import org.calx.venue.internal.Standbys;
 import org.calx.venue.internal.Upkeep;
 
 /**
@@ -147,15 +149,18 @@ public final class ProcessFiles {
                 .forEach(this::publisher);
         IntStream.range(0, switches.hasDayRunner() ? deployment.serviceCopies() : 0)
                 .forEach(this::dayRunner);
-        venue.index().ifPresent(this::index);
+        venue.index().ifPresent(index -> IntStream.range(0, Standbys.copies(folder, deployment, index))
+                .forEach(node -> index(index, node)));
         for (HouseMaker house : HouseMaker.values()) {
             house.of(folder, venue).filter(_ -> isApplied(ruleLine(house))).ifPresent(maker -> maker(house, maker));
         }
-        allowedServices().forEach(this::service);
+        allowedServices().forEach(service -> IntStream.range(0, Standbys.copies(folder, deployment, service))
+                .forEach(node -> service(service, node)));
         Sites.read(folder).filter(_ -> !LiveMark.isCopy(folder)).ifPresent(this::siteLink);
         List<VenueProcess> before = VenueProcess.all(folder);
         VenueProcess.save(folder, processes);
         upkeep.writeTargets(folder, processes);
+        Roster.publishConfig(folder);
         return Stream.concat(before.stream(), processes.stream())
                 .filter(process -> before.contains(process) != processes.contains(process))
                 .map(VenueProcess::name)
@@ -190,6 +195,8 @@ public final class ProcessFiles {
                         deployment.admin(Admin.NODE, node),
                         deployment.idleText(),
                         deployment.fileSyncLevel());
+        // With a synced log, a majority has every acknowledged command and need not wait long for the third node.
+        text += Roster.isGrown(folder) && deployment.fileSyncLevel() > 0 ? "startup-timeout = 5s\n" : "";
         add("node-" + node, Admin.NODE, node, text, List.of("node", "--config"));
     }
 
@@ -208,7 +215,7 @@ public final class ProcessFiles {
                                 admins(deployment, Admin.GATEWAY, node));
         for (RegisteredService service : allowedServices()) {
             service.writeToken(folder);
-            text += service.gatewayText(deployment);
+            text += service.gatewayText(folder, deployment);
         }
         text += venue.fix().map(fix -> fix.gatewayText(node)).orElse("");
         text += BinarySection.gatewayText(folder, deployment, node) + SharedSettings.limitsText(folder);
@@ -240,9 +247,9 @@ public final class ProcessFiles {
         add("days-" + node, Admin.DAYS, node, text, arguments, RuleFile.CALENDAR.stem(), dayEnd);
     }
 
-    private void index(VenueDefinition.Index index) {
+    private void index(VenueDefinition.Index index, int node) {
         List<String> arguments = new ArrayList<>(List.of("index", "serve", "--every", "1s"));
-        arguments.addAll(List.of("--http", Integer.toString(deployment.pushPort())));
+        arguments.addAll(List.of("--http", Integer.toString(node == 0 ? deployment.pushPort() : 0)));
         arguments.addAll(List.of("--dir", folder.path().resolve("index").toString()));
         arguments.addAll(List.of("--methodology", index.methodology()));
         index.pushKeys()
@@ -250,9 +257,16 @@ public final class ProcessFiles {
                         List.of("--keys", folder.path().resolve(keys).toString())));
         arguments.add("--publish");
         String text =
-                client(IndexSender.of(folder), Admin.INDEX, 0) + "calendar = calendar.conf\nprices = \"../prices\"\n";
+                client(IndexSender.of(folder), Admin.INDEX, node) + timing(Standbys.copies(folder, deployment, index))
+                        + "calendar = calendar.conf\nprices = \"../prices\"\n";
         text += inForce(RuleFile.UNDERLYINGS) + inForce(RuleFile.BENCHMARKS) + facts().grantIndex();
-        add("index", Admin.INDEX, 0, text + CollectorSections.text(folder), arguments, RuleFile.CALENDAR.stem());
+        add(
+                Standbys.process("index", node),
+                Admin.INDEX,
+                node,
+                text + CollectorSections.text(folder),
+                arguments,
+                RuleFile.CALENDAR.stem());
     }
 
     private void maker(HouseMaker house, VenueDefinition.Maker maker) {
@@ -273,16 +287,22 @@ public final class ProcessFiles {
         add(name, Admin.MAKER, 0, house.admin(deployment), text, List.of("maker", "--config"));
     }
 
-    private void service(RegisteredService service) {
+    private void service(RegisteredService service, int node) {
         new LostStores(folder).ensureMark(service);
-        HostPort admin = service.admin(deployment);
-        String text = client(service.sender(), Admin.SERVICE, 0, admin)
-                + facts().grantPeers(service)
+        HostPort admin = service.admin(deployment, node);
+        String text = client(service.sender(), Admin.SERVICE, node, admin)
+                + timing(Standbys.copies(folder, deployment, service))
+                + facts().grantPeers(service, node)
                 + facts().grant(service.name())
                 + inForce(RuleFile.UNDERLYINGS)
                 + SharedSettings.limitsText(folder)
                 + Benchmarks.catalogueText(folder);
-        add(service.sender().name(), Admin.SERVICE, 0, admin, text, List.of("service", service.name(), "--config"));
+        String name = Standbys.process(service.sender().name(), node);
+        add(name, Admin.SERVICE, node, admin, text, List.of("service", service.name(), "--config"));
+    }
+
+    private static String timing(int copies) {
+        return copies > 1 ? Standbys.TIMING : EXCLUSIVE;
     }
 
     private FactGrants facts() {
@@ -318,17 +338,13 @@ public final class ProcessFiles {
 
     /** The publisher's heartbeats, or else the day runner's, keep the log's time moving, which stamps tickers and ages marks. */
     private String heartbeats(Admin kind) {
-        if (kind == Admin.GATEWAY || kind == Admin.MAKER || hasStandby(kind)) {
+        if (kind != Admin.PUBLISHER && kind != Admin.DAYS || deployment.serviceCopies() > 1) {
             return "";
         }
         if (kind == Admin.PUBLISHER) {
             return SLOW_BEAT + EXCLUSIVE;
         }
-        return kind == Admin.DAYS && !Switches.read(folder).hasPublisher() ? SLOW_BEAT : EXCLUSIVE;
-    }
-
-    private boolean hasStandby(Admin kind) {
-        return kind != Admin.INDEX && kind != Admin.SERVICE && deployment.serviceCopies() > 1;
+        return Switches.read(folder).hasPublisher() ? EXCLUSIVE : SLOW_BEAT;
     }
 
     private static String admins(Deployment deployment, Admin kind, int except) {

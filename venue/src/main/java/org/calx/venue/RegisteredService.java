@@ -5,14 +5,16 @@ import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.calx.api.client.SigningKey;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.HostPort;
 import org.calx.service.ServiceProvider;
+import org.calx.venue.internal.Standbys;
 
 /**
- * A {@link ServiceProvider} that {@code venue.conf} enables under {@code services.NAME}. It runs beside the first node.
+ * A {@link ServiceProvider} that {@code venue.conf} enables under {@code services.NAME}. It runs beside the first node, and may have {@link Standbys}.
  *
  * @param sender also names its process and its files
  * @param port of its API, followed by that of its admin endpoint; 0 for assigned ones
@@ -33,29 +35,37 @@ public record RegisteredService(
         return config.hasPath("store") ? Optional.of(config.getString("store")) : Optional.empty();
     }
 
-    /** Where gateways call it. */
-    HostPort api(Deployment deployment) {
+    /** Where gateways call its process on a node's host. */
+    HostPort api(Deployment deployment, int node) {
         return new HostPort(
-                deployment.nodes().getFirst().host(), port == 0 ? VenuePorts.service(deployment, index) : port);
+                deployment.nodes().get(node).host(), port == 0 ? VenuePorts.service(deployment, index) : port);
     }
 
-    HostPort admin(Deployment deployment) {
-        return new HostPort(api(deployment).host(), api(deployment).port() + 1);
+    HostPort admin(Deployment deployment, int node) {
+        return new HostPort(api(deployment, node).host(), api(deployment, node).port() + 1);
     }
 
     /** The keys of its configuration file beyond those of every client. */
-    String configText(Deployment deployment) {
-        return "api = \"%s\"\n%s\n%s".formatted(api(deployment), tokenKey(), settings);
+    String configText(Deployment deployment, int node) {
+        return "api = \"%s\"\n%s\n%s".formatted(api(deployment, node), tokenKey(), settings);
     }
 
     /** Its entry in a gateway's configuration file. */
-    String gatewayText(Deployment deployment) {
-        return "services." + name + " " + peerText(deployment) + "\n";
+    String gatewayText(VenueFolder folder, Deployment deployment) {
+        return "services." + name + " " + peerText(folder, deployment) + "\n";
     }
 
     /** How a gateway or another service reaches it. */
-    String peerText(Deployment deployment) {
-        return "{ urls = [\"http://%s\"], %s }".formatted(api(deployment), tokenKey());
+    String peerText(VenueFolder folder, Deployment deployment) {
+        return "{ urls = %s, %s }".formatted(urlsText(folder, deployment), tokenKey());
+    }
+
+    /** The URLs of all its processes, as a list in a configuration file. */
+    String urlsText(VenueFolder folder, Deployment deployment) {
+        return IntStream.range(0, Standbys.copies(folder, deployment, this))
+                .mapToObj(node -> "\"http://" + api(deployment, node) + "\"")
+                .toList()
+                .toString();
     }
 
     private String tokenKey() {

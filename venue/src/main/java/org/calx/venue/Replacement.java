@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.service.supervisor.Supervisor;
 import org.calx.venue.Deployment.Admin;
+import org.calx.venue.internal.Standbys;
 import org.calx.venue.internal.upgrade.Handover;
 import org.calx.venue.internal.upgrade.SavedStores;
 
@@ -94,7 +95,9 @@ final class Replacement {
                 .map(VenueProcess::name)
                 .collect(Collectors.toSet());
         List<RegisteredService> services = venue.services().stream()
-                .filter(service -> names.contains(service.sender().name()))
+                .filter(service -> all.stream()
+                        .map(Standbys::part)
+                        .anyMatch(service.sender().name()::equals))
                 .toList();
         processes.stopOrphans(names::contains);
         List<String> stores = SavedStores.saveAndMigrate(folder, services);

@@ -29,6 +29,7 @@ import org.calx.service.supervisor.FreePorts;
 import org.calx.service.supervisor.ProcessSpec;
 import org.calx.service.supervisor.Supervisor;
 import org.calx.venue.internal.MoveRecord;
+import org.calx.venue.internal.Roster;
 
 /** The processes of a venue on this machine, or threads in their place, from their start until they are stopped. One thread calls it, except for {@link #stop}. */
 public final class RunningVenue implements AutoCloseable {
@@ -103,13 +104,15 @@ public final class RunningVenue implements AutoCloseable {
             requireLog();
             deployment.save(folder);
             ProcessFiles files = new ProcessFiles(folder, venue, deployment);
-            if (!folder.hasOperatorKey()) {
+            if (!folder.hasOperatorKey() && Roster.read(folder).isEmpty()) {
                 files.writeRules();
             }
             files.writeProcesses();
             if (isOneProcess) {
                 supervisor.useThreads(arguments -> JavaCommand.execute(mainClass, arguments));
-                host = HostedNode.declare(deployment.nodes().getFirst());
+                host = deployment.nodes().size() == 1
+                        ? HostedNode.declare(deployment.nodes().getFirst())
+                        : null;
             }
         } catch (RuntimeException e) {
             close();
@@ -120,7 +123,8 @@ public final class RunningVenue implements AutoCloseable {
     /** Another venue's processes at the admin ports would be taken for this one's. */
     private void requireFreePorts(int node) {
         requireFree(deployment.http(node).port(), "http");
-        if ("127.0.0.1".equals(deployment.nodes().get(node).host())) {
+        if ("127.0.0.1".equals(deployment.nodes().get(node).host())
+                && Roster.read(folder).isEmpty()) {
             int last = deployment.admin(Deployment.Admin.MAKER, node).port();
             IntStream.rangeClosed(deployment.nodes().get(node).basePort(), last)
                     .forEach(port -> requireFree(port, "nodes"));

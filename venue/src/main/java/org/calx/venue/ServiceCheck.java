@@ -154,7 +154,7 @@ public final class ServiceCheck {
             BinarySection.address(folder, venue.deployment(), node).ifPresent(own -> users.put(own.port(), "binary"));
         }
         for (RegisteredService service : venue.services()) {
-            int port = service.api(venue.deployment()).port();
+            int port = service.api(venue.deployment(), 0).port();
             Optional<String> other = Optional.ofNullable(users.getOrDefault(port, users.get(port + 1)));
             other.ifPresent(name -> wrong(
                     section(service),

@@ -7,6 +7,7 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -16,6 +17,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.service.method.Wire;
+import org.calx.venue.internal.Standbys;
 import tools.jackson.databind.JsonNode;
 
 /** Calls one of a venue's registered services as its operator, with the token that the venue's folder holds. */
@@ -25,26 +27,28 @@ public final class ServiceClient {
     private static final Duration RETRY = Duration.ofMillis(200);
 
     private final String name;
-    private final URI url;
+    private final List<URI> urls;
     private final String token;
     private final int operatorId;
 
-    private ServiceClient(String name, URI url, String token, int operatorId) {
+    private ServiceClient(String name, List<URI> urls, String token, int operatorId) {
         this.name = name;
-        this.url = url;
+        this.urls = urls;
         this.token = token;
         this.operatorId = operatorId;
     }
 
     /** The service of this name, if it is in force. An edit of {@code venue.conf} counts only once it has been applied. */
     public static Optional<ServiceClient> of(VenueFolder folder, String name, int operatorId) {
-        String process = "service-" + name;
-        if (VenueProcess.all(folder).stream().noneMatch(listed -> listed.name().equals(process))) {
+        List<URI> urls = VenueProcess.all(folder).stream()
+                .filter(process -> Standbys.part(process).equals("service-" + name))
+                .map(process -> ConfigFile.readWithAnyKeys(folder.runConfig(process.name())))
+                .map(config -> URI.create("http://" + config.address("api") + Wire.CALL_PATH))
+                .toList();
+        if (urls.isEmpty()) {
             return Optional.empty();
         }
-        ConfigFile config = ConfigFile.readWithAnyKeys(folder.runConfig(process));
-        URI url = URI.create("http://" + config.address("api") + Wire.CALL_PATH);
-        return Optional.of(new ServiceClient(name, url, RegisteredService.token(folder, name), operatorId));
+        return Optional.of(new ServiceClient(name, urls, RegisteredService.token(folder, name), operatorId));
     }
 
     /** The service's name. */
@@ -66,7 +70,7 @@ public final class ServiceClient {
         }
         Wire.Reply answer = reply.orElseThrow(() -> new UserError(
                 ExitCode.UNAVAILABLE,
-                "the " + name + " service does not answer at " + url.getAuthority() + "; see calx status"));
+                "the " + name + " service does not answer at " + urls.getFirst().getAuthority() + "; see calx status"));
         answer.error().ifPresent(error -> {
             throw new UserError(
                     error.param().isPresent() ? ExitCode.USAGE : ExitCode.FAILED,
@@ -75,14 +79,28 @@ public final class ServiceClient {
         return answer.result();
     }
 
-    /** @return empty if the call certainly had no effect */
+    /** A standby declines every call, so at most one process answers. */
     private Optional<Wire.Reply> post(byte[] body) {
+        for (URI url : urls) {
+            Optional<Wire.Reply> reply = post(url, body);
+            if (reply.isPresent()) {
+                return reply;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** @return empty if the call certainly had no effect */
+    private Optional<Wire.Reply> post(URI url, byte[] body) {
+        boolean isConnected = false;
         try {
             HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
             connection.setConnectTimeout(TIMEOUT_MS);
             connection.setReadTimeout(TIMEOUT_MS);
             connection.setRequestProperty("Authorization", "Bearer " + token);
             connection.setDoOutput(true);
+            connection.connect();
+            isConnected = true;
             connection.getOutputStream().write(body);
             if (connection.getResponseCode() == HttpURLConnection.HTTP_UNAVAILABLE) {
                 return Optional.empty();
@@ -90,9 +108,10 @@ public final class ServiceClient {
             try (InputStream in = connection.getInputStream()) {
                 return Optional.of(ApiJson.MAPPER.readValue(in, Wire.Reply.class));
             }
-        } catch (ConnectException e) {
-            return Optional.empty();
         } catch (IOException e) {
+            if (e instanceof ConnectException || !isConnected && urls.size() > 1) {
+                return Optional.empty();
+            }
             throw new UserError(
                     ExitCode.UNAVAILABLE, "the " + name + " service failed to answer: " + e.getMessage(), e);
         }

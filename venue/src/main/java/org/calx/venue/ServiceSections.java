@@ -13,10 +13,12 @@ import org.calx.app.config.ConfigFile;
 import org.calx.app.config.HostPort;
 import org.calx.service.ServiceProvider;
 import org.calx.service.VenueFact;
+import org.calx.venue.internal.Roster;
 import org.calx.venue.internal.ServiceState;
 
 /** Reads the sections {@code services.NAME} of the registered services, and fills in their senders, ports and references. */
 final class ServiceSections {
+    private final VenueFolder folder;
     private final ConfigFile file;
     private final Deployment deployment;
     private final List<ServiceProvider> enabled;
@@ -24,6 +26,7 @@ final class ServiceSections {
 
     /** @throws org.calx.app.UserError naming the key that is wrong */
     ServiceSections(VenueFolder folder, ConfigFile file, Deployment deployment, List<ServiceProvider> providers) {
+        this.folder = folder;
         this.file = file;
         this.deployment = deployment;
         List<ServiceProvider> present = providers.stream()
@@ -83,7 +86,7 @@ final class ServiceSections {
                 .ifPresent(id -> values.put(key, id.toString())));
         provider.peerKeys().forEach((key, other) -> enabled.stream()
                 .filter(peer -> peer.name().equals(other) && !file.has(prefix + key))
-                .forEach(peer -> values.put(key, service(peer).peerText(deployment))));
+                .forEach(peer -> values.put(key, service(peer).peerText(folder, deployment))));
         provider.factKeys()
                 .forEach((key, fact) -> value(fact, prefix + key).ifPresent(value -> values.put(key, value)));
         return values;
@@ -95,7 +98,7 @@ final class ServiceSections {
             case HOUSE_ACCOUNTS -> Optional.of(houseAccounts(key, true));
             case SERVICE_ACCOUNTS -> Optional.of(houseAccounts(key, false));
             case RELAY_ADDRESS ->
-                Optional.of(ConfigUtil.quoteString("127.0.0.1:" + VenuePorts.relay(deployment)))
+                Optional.of(ConfigUtil.quoteString(deployment.loopback(ownNode()) + ":" + VenuePorts.relay(deployment)))
                         .filter(_ -> !file.has(key));
             case SCAN_RANGES -> Optional.of(scanRanges(key));
             case CUSTODY_ACCOUNTS -> Optional.of(custodyAccounts(key));
@@ -140,11 +143,16 @@ final class ServiceSections {
 
     /** Unknown if the gateway takes any port, or if callers need the name in its certificate. */
     private Optional<String> gatewayUrl() {
-        HostPort http = deployment.http();
+        HostPort http = deployment.http(ownNode());
         String host = "0.0.0.0".equals(http.host()) ? "127.0.0.1" : http.host();
         return http.port() == 0 || file.has("tls")
                 ? Optional.empty()
                 : Optional.of("http://" + new HostPort(host, http.port()));
+    }
+
+    /** A host's services use its own gateway, since the first host may be lost. */
+    private int ownNode() {
+        return Roster.isGrown(folder) ? deployment.localNodes(folder).getFirst() : 0;
     }
 
     private static String section(ServiceProvider provider) {

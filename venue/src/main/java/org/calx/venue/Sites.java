@@ -14,6 +14,7 @@ import org.calx.app.config.HostPort;
 import org.calx.cluster.MemberAddress;
 import org.calx.service.ServiceProvider;
 import org.calx.service.store.Store;
+import org.calx.venue.internal.Roster;
 
 /**
  * The sections {@code sites} and {@code pinned} of {@code venue.conf}, as seen from one folder. Both sites have the same file. The first site is the
@@ -165,7 +166,10 @@ public record Sites(Site self, Site other, Pinned pinned) {
     static ConfigFile localise(VenueFolder folder, ConfigFile file) {
         Optional<Sites> sites = read(folder, file);
         if (sites.isEmpty()) {
-            return file;
+            return Roster.overlay(folder, file);
+        }
+        if (Roster.read(folder).isPresent()) {
+            throw file.wrong("sites", "cannot be combined with the hosts of calx host invite");
         }
         ConfigFile local = file.overlaid("sites." + sites.get().self().name());
         for (String service : sites.get().missingServices(folder)) {

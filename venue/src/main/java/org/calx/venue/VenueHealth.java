@@ -9,6 +9,7 @@ import org.calx.service.supervisor.Supervisor;
 import org.calx.venue.internal.Isolation;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.LostStores;
+import org.calx.venue.internal.Standbys;
 import org.calx.venue.internal.StatusCheck;
 import tools.jackson.databind.JsonNode;
 
@@ -51,7 +52,9 @@ public record VenueHealth(
             Optional<JsonNode> status = AdminClient.status(process.admin());
             processes.add(describe(folder, process, status));
             new LostStores(folder)
-                    .problem(process.name(), "ready".equals(processes.getLast().state()))
+                    .problem(
+                            Standbys.part(process),
+                            "ready".equals(processes.getLast().state()))
                     .filter(_ -> !hasMoved)
                     .ifPresent(problems::add);
             status.ifPresent(fields -> problems.addAll(problems(process, fields)));

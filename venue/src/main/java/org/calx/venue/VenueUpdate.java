@@ -107,6 +107,23 @@ public final class VenueUpdate {
         return new Result(applied, proposals, List.of());
     }
 
+    /** Registers the senders that the gateways of this many nodes lack. Internal: not a supported API. */
+    public Result registerGateways(int nodes) {
+        List<String> applied = new ArrayList<>();
+        Map<Long, String> proposals = new TreeMap<>();
+        for (int node = 0; node < nodes; node++) {
+            VenueSender gateway = VenueSender.gateway(node);
+            Optional<SenderView> known = operator.venue().senders().find(gateway.id());
+            if (known.isEmpty()) {
+                OperatorCommand command = new OperatorCommand.RegisterSender(gateway.id(), gateway.role(), 0);
+                submit(VenueChange.adding(subject(gateway), command), applied, proposals);
+            } else {
+                requireRole(gateway, known.get());
+            }
+        }
+        return new Result(applied, proposals, List.of());
+    }
+
     private void submit(VenueChange change, List<String> applied, Map<Long, String> proposals) {
         requireProtocol(change);
         long reference = ownProposal(change.command())
@@ -149,18 +166,25 @@ public final class VenueUpdate {
         return new Result(applied, proposals, List.of());
     }
 
-    private Optional<VenueChange> newKey(VenueSender own, SenderView known) {
-        String subject = "sender %d (%s)".formatted(own.id(), own.name());
+    private static String subject(VenueSender own) {
+        return "sender %d (%s)".formatted(own.id(), own.name());
+    }
+
+    private static void requireRole(VenueSender own, SenderView known) {
         if (known.role() != own.role()) {
             throw new UserError(
                     ExitCode.CONFLICT,
-                    subject + " needs the role " + own.role() + ", but has " + known.role() + " in the cluster");
+                    subject(own) + " needs the role " + own.role() + ", but has " + known.role() + " in the cluster");
         }
+    }
+
+    private Optional<VenueChange> newKey(VenueSender own, SenderView known) {
+        requireRole(own, known);
         if (!own.role().signs() || own.key(folder).publicKey().equals(known.key())) {
             return Optional.empty();
         }
         return Optional.of(VenueChange.adding(
-                "new key of " + subject,
+                "new key of " + subject(own),
                 new OperatorCommand.SetOperatorKey(
                         own.id(), own.role(), own.key(folder).publicKey())));
     }

@@ -27,7 +27,8 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(
             names = "--url",
             required = true,
-            description = "The venue's gateway. Use https unless it is on this machine.")
+            description =
+                    "The venue's gateway, or several separated by commas. Use https unless it is on this machine.")
     private String url;
 
     @Option(

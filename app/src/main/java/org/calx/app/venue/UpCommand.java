@@ -25,6 +25,7 @@ import org.calx.venue.internal.ColdMover;
 import org.calx.venue.internal.IdleStores;
 import org.calx.venue.internal.Release;
 import org.calx.venue.internal.StatusExporter;
+import org.calx.venue.internal.hosts.HostAgent;
 import org.calx.venue.internal.upgrade.Handover;
 import org.calx.venue.internal.upgrade.Launch;
 import org.calx.venue.internal.upgrade.Upgrade;
@@ -105,7 +106,23 @@ public final class UpCommand implements Callable<Integer> {
         } finally {
             ending.close();
         }
-        return isPrimary ? run(folder) : Optional.empty();
+        return isPrimary ? runAsHost(folder) : Optional.empty();
+    }
+
+    /** The venue starts again whenever its nodes change. */
+    private Optional<List<String>> runAsHost(VenueFolder folder) {
+        try (HostAgent host = new HostAgent(folder, Main.class.getName(), UpCommand::notice)) {
+            Ending ending = Ending.on(host::stop);
+            try {
+                Optional<List<String>> next;
+                do {
+                    next = host.awaitTurn() ? run(folder, host) : Optional.empty();
+                } while (host.onEnded() && next.isEmpty());
+                return next;
+            } finally {
+                ending.close();
+            }
+        }
     }
 
     /** The launcher cannot read {@code venue.conf}, so a command that needs another heap starts again with that. */
@@ -117,12 +134,13 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private Optional<List<String>> run(VenueFolder folder) {
+    private Optional<List<String>> run(VenueFolder folder, HostAgent host) {
         boolean isOneProcess = Deployment.isOneProcess(folder);
         LocalVenue venue = isUpgrade
                 ? LocalVenue.upgrading(folder, Main.class.getName(), UpCommand::notice, true)
                 : new LocalVenue(folder, Main.class.getName(), UpCommand::notice);
         Ending ending = Ending.on(venue::stop);
+        host.onStarting(venue::stop);
         Runnable stopBackups = () -> {};
         try (venue;
                 OperateServer _ = OperateServer.start(folder.path(), Main::execute)) {

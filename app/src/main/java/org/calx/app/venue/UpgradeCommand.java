@@ -11,6 +11,7 @@ import org.calx.app.Main;
 import org.calx.app.UserError;
 import org.calx.venue.Deployment;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.hosts.HostUpgrade;
 import org.calx.venue.internal.upgrade.Upgrade;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,6 +55,9 @@ public final class UpgradeCommand implements Callable<Integer> {
             description = "Give a new FOLDER the log of this stopped node, from a cluster that has no venue folder.")
     private Path nodeData;
 
+    @Option(names = HostUpgrade.FOLLOW_OPTION, hidden = true, description = "Follow another host's upgrade.")
+    private boolean follows;
+
     @Override
     public Integer call() {
         if (isCheck && (backup != null || keepsProtocol || isForced || nodeData != null)) {
@@ -72,10 +76,13 @@ public final class UpgradeCommand implements Callable<Integer> {
         try (Upgrade upgrade = new Upgrade(folder, Main.class.getName(), System.out::println)) {
             if (isCheck) {
                 upgrade.check();
+            } else if (follows) {
+                upgrade.follow();
             } else if (nodeData != null) {
                 upgrade.importLog(nodeData, file);
             } else {
-                upgrade.run(file, isForced, !keepsProtocol);
+                HostUpgrade others = new HostUpgrade(folder);
+                upgrade.run(file, isForced, !keepsProtocol, () -> others.run(isForced, System.out::println));
             }
         }
         return ExitCode.OK;

@@ -25,6 +25,7 @@ import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
 import org.calx.venue.Deployment;
+import org.calx.venue.JsonFile;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFile;
@@ -121,6 +122,21 @@ public final class Restore {
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, file + " cannot be unpacked into " + folder.path() + ": " + e, e);
         }
+    }
+
+    /**
+     * Makes a copy of another node's data this node's, without the other's vote. Internal: not a supported API.
+     *
+     * @param nodeData must not exist; it appears whole or not at all
+     */
+    public static void adoptLog(Path copy, Path nodeData) throws IOException {
+        Files.deleteIfExists(copy.resolve(Manifest.VOTE));
+        try (Stream<Path> files = Files.walk(copy)) {
+            for (Path file : files.toList()) {
+                JsonFile.sync(file);
+            }
+        }
+        Files.move(copy, nodeData, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private interface Installer {

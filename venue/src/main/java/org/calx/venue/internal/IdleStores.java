@@ -69,7 +69,7 @@ public final class IdleStores {
             List<String> idle = ServiceProvider.all().stream()
                     .map(ServiceProvider::name)
                     .filter(service -> processes.stream()
-                            .filter(process -> process.name().equals(PROCESS_PREFIX + service))
+                            .filter(process -> Standbys.part(process).equals(PROCESS_PREFIX + service))
                             .noneMatch(isReady))
                     .filter(this::hasStore)
                     .sorted()

@@ -37,7 +37,8 @@ public final class LocalState {
             others.addAll(List.of("the log", "keys"));
         }
         Stream.of("statements", "prices", "index")
-                .filter(name -> Files.isDirectory(folder.path().resolve(name)))
+                .filter(name -> !Roster.isGrown(folder)
+                        && Files.isDirectory(folder.path().resolve(name)))
                 .forEach(others::add);
         if (!others.isEmpty()) {
             notes.add("only on this host and in its backups: " + String.join(", ", others));

@@ -48,7 +48,7 @@ final class ProcessState {
                         output("index", BACKUP_AND_STANDBY),
                         files("prices/.*", BACKUP_AND_STANDBY),
                         keys("index(-\\d+)?\\.pem"),
-                        generated("index"));
+                        generated("index(-\\d+)?"));
             case MAKER -> List.of(output("(options-)?maker", BACKUP), generated("(options-)?maker"));
             case SERVICE -> ServiceState.entries();
             case SITE ->
@@ -68,6 +68,9 @@ final class ProcessState {
                 files(Pattern.quote(AdmittedAccounts.FILE_NAME), BACKUP_AND_STANDBY),
                 // The compute market writes it again at its start.
                 files(Pattern.quote(CardPayers.FILE_NAME), NOWHERE),
+                // A restored venue has one host.
+                files("hosts?\\.json|keys/hosts\\.pem|venue\\.conf\\.unapplied", NOWHERE),
+                files("run/(applied\\.conf|shared\\.json|invitation-.*)", NOWHERE),
                 keys("(operator|emergency)\\.pem"),
                 // Tokens with which one part calls another.
                 keys("\\w+\\.\\w+\\.token"),

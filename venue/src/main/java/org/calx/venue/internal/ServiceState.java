@@ -46,7 +46,7 @@ public record ServiceState(ConfigFile file, String name) {
         entries.add(StateEntry.output(ColdFiles.KEY, Reach.BACKUP_AND_STANDBY));
         PROVIDERS.forEach((name, provider) -> {
             KEY_ENDINGS.forEach(ending -> entries.add(StateEntry.keys(Pattern.quote("service-" + name + ending))));
-            entries.add(StateEntry.generated("service-" + name));
+            entries.add(StateEntry.generated("service-" + name + "(-\\d+)?"));
             if (!provider.migrations().isEmpty()) {
                 entries.add(StateEntry.files("services/" + name + STORE_ENDINGS, Reach.BACKUP));
             }

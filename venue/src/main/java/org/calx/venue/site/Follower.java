@@ -19,6 +19,7 @@ import org.calx.venue.SiteState;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.Upkeep;
+import org.calx.venue.internal.link.LinkClient;
 
 /** The standby's process. It asks for a cut, waits until the copied log has the cut's event, and applies the cut, twice a second. */
 public final class Follower {
@@ -137,7 +138,7 @@ public final class Follower {
             }
         }
         if (before == null || !before.other().equals(sites.other())) {
-            link = new LinkClient(sites.other().link(), folder.key(LinkTls.KEY));
+            link = new LinkClient(sites.other().link(), folder.key(PrimaryLink.KEY));
             log.follow(sites.other().nodes());
         }
     }

@@ -23,11 +23,15 @@ import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.backup.Backup;
+import org.calx.venue.internal.link.LinkServer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The primary's process for the other site. It serves the seed and the cuts, fences a former primary, and fences its own site if that is one. */
 public final class PrimaryLink {
+    /** The name of the sites' key in a venue's folder. */
+    static final String KEY = "site";
+
     static final String STATE = "/state";
     static final String SEED = "/seed";
     static final String CUT = "/cut";
@@ -60,11 +64,11 @@ public final class PrimaryLink {
     public static int run(VenueFolder folder) throws Exception {
         Sites sites = Sites.require(folder);
         SiteReport.requireRole(folder, sites, SiteState.Role.PRIMARY);
-        SigningKey.open(folder.key(LinkTls.KEY));
+        SigningKey.open(folder.key(KEY));
         return ServiceProcess.<Exception>run("site", Optional.of(sites.self().admin()), process -> {
             IoUtil.delete(folder.site().resolve("outgoing").toFile(), true);
             try (CutSource source = new CutSource(folder);
-                    LinkServer server = new LinkServer(sites.self().link(), folder.key(LinkTls.KEY))) {
+                    LinkServer server = new LinkServer(sites.self().link(), folder.key(KEY))) {
                 new PrimaryLink(folder, sites, source).serve(server, process);
             }
         });

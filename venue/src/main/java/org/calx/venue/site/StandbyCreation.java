@@ -24,6 +24,7 @@ import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.backup.Scratch;
 import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.link.LinkClient;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -70,7 +71,7 @@ public record StandbyCreation(
     private void complete(VenueFolder folder, SiteState source) {
         try {
             Files.setPosixFilePermissions(
-                    Files.write(folder.key(LinkTls.KEY), Files.readAllBytes(keyFile)),
+                    Files.write(folder.key(PrimaryLink.KEY), Files.readAllBytes(keyFile)),
                     PosixFilePermissions.fromString("rw-------"));
             CutStore.createPrivate(folder.site());
             Sites seen = Sites.require(folder);

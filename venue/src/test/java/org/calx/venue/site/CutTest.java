@@ -37,6 +37,8 @@ import org.calx.venue.VenueCreation;
 import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.link.LinkClient;
+import org.calx.venue.internal.link.LinkServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

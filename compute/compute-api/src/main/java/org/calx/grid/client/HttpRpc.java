@@ -4,14 +4,18 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Authenticator;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -20,6 +24,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.protocol.Pieces;
@@ -34,25 +40,34 @@ import tools.jackson.databind.JsonNode;
 public final class HttpRpc implements Rpc, DataLink, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
+    private static final String GATEWAY =
+            "https?://([A-Za-z0-9][A-Za-z0-9.-]*|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[\\w./~-]*)?";
+
     private static final long MAX_REPLY_BYTES = 256L << 20;
 
     private final Map<String, String> proxyVariables;
     private final Http http;
     private final ExecutorService transfers = Executors.newVirtualThreadPerTaskExecutor();
-    private final String url;
+    private final List<String> urls;
+    private final AtomicInteger current = new AtomicInteger();
     private final String authorization;
 
-    /** For public methods. @param url the gateway, such as {@code http://127.0.0.1:8080} @throws UserError if that is no such URL */
+    /** For public methods. @param url the gateway, such as {@code http://127.0.0.1:8080}, or several of one venue with commas between them @throws UserError if that is no such URL */
     public HttpRpc(String url) {
         this(url, null, null);
     }
 
     /** For the methods of an API key; with a null {@code clientId}, for public ones. */
     public HttpRpc(String url, String clientId, String clientSecret) {
-        if (!url.matches("https?://([A-Za-z0-9][A-Za-z0-9.-]*|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[\\w./~-]*)?")) {
+        if (!url.matches(GATEWAY + "(," + GATEWAY + ")*")) {
             throw new UserError(ExitCode.USAGE, "the venue's URL must look like http://127.0.0.1:8080, not " + url);
         }
-        this.url = url.replaceFirst("/+$", "");
+        if (url.startsWith("https:") ? url.contains(",http:") : url.contains(",https:")) {
+            throw new UserError(ExitCode.USAGE, "the venue's URLs must all use https, or all http: " + url);
+        }
+        urls = Stream.of(url.split(","))
+                .map(each -> each.replaceFirst("/+$", ""))
+                .toList();
         proxyVariables = url.startsWith("https:") ? System.getenv() : Map.of();
         http = Http.outbound(TIMEOUT, MAX_REPLY_BYTES, proxyVariables);
         authorization = clientId == null ? null : Http.basic(clientId + ":" + clientSecret);
@@ -62,27 +77,50 @@ public final class HttpRpc implements Rpc, DataLink, AutoCloseable {
     public JsonNode call(String method, JsonNode params) {
         byte[] body =
                 ApiJson.MAPPER.writeValueAsBytes(Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", params));
-        HttpRequest.Builder request = Http.postJson(URI.create(url + "/api/v2/" + method), body);
+        int first = current.get();
+        for (int tried = 0; tried < urls.size(); tried++) {
+            int gateway = (first + tried) % urls.size();
+            try {
+                return result(post(urls.get(gateway) + "/api/v2/" + method, body));
+            } catch (ConnectException | NoRouteToHostException | HttpConnectTimeoutException e) {
+                leave(gateway);
+            } catch (IOException | JacksonException | IllegalArgumentException e) {
+                // The call may have taken effect, so only the next one goes to another gateway.
+                leave(gateway);
+                throw noAnswer();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw noAnswer();
+            }
+        }
+        throw noAnswer();
+    }
+
+    private JsonNode post(String target, byte[] body) throws IOException, InterruptedException {
+        HttpRequest.Builder request = Http.postJson(URI.create(target), body);
         if (authorization != null) {
             request.header("Authorization", authorization);
         }
-        try {
-            return result(ApiJson.MAPPER.readTree(http.send(request).body()));
-        } catch (IOException | JacksonException | IllegalArgumentException e) {
-            throw noAnswer();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw noAnswer();
+        JsonNode reply = ApiJson.MAPPER.readTree(http.send(request).body());
+        if (!reply.has("result") && !reply.has("error")) {
+            throw new IOException("the answer is not JSON-RPC");
         }
+        return reply;
+    }
+
+    private void leave(int gateway) {
+        current.compareAndSet(gateway, (gateway + 1) % urls.size());
     }
 
     @Override
     public Answer exchange(String path, String ticket, byte[] body) {
-        FutureTask<Answer> transfer = new FutureTask<>(() -> transfer(path, ticket, body));
+        int gateway = current.get();
+        FutureTask<Answer> transfer = new FutureTask<>(() -> transfer(urls.get(gateway), path, ticket, body));
         try {
             transfers.execute(transfer);
             return transfer.get(BulkRequest.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+            leave(gateway);
             throw noAnswer();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -92,7 +130,7 @@ public final class HttpRpc implements Rpc, DataLink, AutoCloseable {
         }
     }
 
-    private Answer transfer(String path, String ticket, byte[] body) throws IOException {
+    private Answer transfer(String url, String path, String ticket, byte[] body) throws IOException {
         URLConnection connection = connect(URI.create(url + "/data/grid/" + path));
         DataHandler.Reply reply = body == null
                 ? BulkRequest.send(connection, ticket, null, 0)
@@ -134,21 +172,19 @@ public final class HttpRpc implements Rpc, DataLink, AutoCloseable {
         if (reply.has("result")) {
             return reply.get("result");
         }
-        if (!reply.has("error")) {
-            throw noAnswer();
-        }
         String error = reply.at("/error/message").asString("");
         String reason = reply.at("/error/data/reason").asString(error);
         throw new RpcException(error, (reply.at("/error/data/param").asString("") + " " + reason).strip());
     }
 
     private RpcException noAnswer() {
-        return new RpcException(RpcException.NO_ANSWER, "no Calx gateway answers at " + url + proxyNote());
+        return new RpcException(
+                RpcException.NO_ANSWER, "no Calx gateway answers at " + String.join(", ", urls) + proxyNote());
     }
 
     private String proxyNote() {
         try {
-            return Http.proxyOf(URI.create(url), proxyVariables)
+            return Http.proxyOf(URI.create(urls.getFirst()), proxyVariables)
                     .map(proxy -> " through the proxy " + proxy.getHost() + " of HTTPS_PROXY")
                     .orElse("");
         } catch (IOException | IllegalArgumentException e) {

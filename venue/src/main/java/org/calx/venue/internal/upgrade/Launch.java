@@ -100,7 +100,7 @@ public record Launch(long pid, String version, String classPath, List<String> pr
     }
 
     /** Starts a command in a session of its own, where {@code setsid} exists, so that it outlives the terminal. */
-    static Process startDetached(List<String> command, Path log) {
+    public static Process startDetached(List<String> command, Path log) {
         Stream<String> setsid = Stream.of("/usr/bin/setsid", "/bin/setsid")
                 .filter(program -> Files.isExecutable(Path.of(program)))
                 .limit(1);

@@ -101,6 +101,18 @@ public final class Upgrade implements AutoCloseable {
      * @param activates false keeps the protocol version, and with it the way back
      */
     public void run(Path backup, boolean isForced, boolean activates) {
+        run(backup, isForced, activates, () -> {});
+    }
+
+    /** Only replaces the running processes, since another host has made the backup and the trial. */
+    public void follow() {
+        Launch old = Launch.running(folder)
+                .orElseThrow(() -> new UserError(ExitCode.UNAVAILABLE, "the venue does not run here"));
+        new Takeover(folder, report).run(old, Launch.ofThisBuild(folder, mainClass));
+    }
+
+    /** The same as {@link #run(Path, boolean, boolean)}. @param otherHosts upgrades those, before the protocol version is activated */
+    public void run(Path backup, boolean isForced, boolean activates, Runnable otherHosts) {
         Optional<Launch> old = Launch.running(folder);
         Launch next = Launch.ofThisBuild(folder, mainClass);
         List<Integer> localNodes = deployment.localNodes(folder);
@@ -140,6 +152,7 @@ public final class Upgrade implements AutoCloseable {
             new Takeover(folder, report).run(old.get(), next);
             report.accept("calx " + next.version() + " runs");
         }
+        otherHosts.run();
         finish(activates);
     }
 

@@ -39,6 +39,11 @@ public final class RelayDialer {
     private final Map<String, String> proxyVariables;
     private volatile boolean isDirect;
 
+    /** For the venue's further URLs; null if it has none. */
+    private final RelayDialer next;
+
+    private volatile boolean prefersNext;
+
     /** The relay has answered, and has refused. */
     public static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1;
@@ -56,14 +61,16 @@ public final class RelayDialer {
         }
     }
 
-    /** For a venue's URL, such as {@code https://venue.example}. */
+    /** For a venue's URL, such as {@code https://venue.example}, or several with commas between them. */
     public RelayDialer(String venueUrl) {
         this(venueUrl, System.getenv());
     }
 
     RelayDialer(String venueUrl, Map<String, String> proxyVariables) {
         this.proxyVariables = proxyVariables;
-        venue = URI.create(venueUrl.replaceFirst("/+$", ""));
+        String[] urls = venueUrl.split(",", 2);
+        next = urls.length == 1 ? null : new RelayDialer(urls[1], proxyVariables);
+        venue = URI.create(urls[0].replaceFirst("/+$", ""));
         isSecure = "https".equals(venue.getScheme());
     }
 
@@ -75,6 +82,22 @@ public final class RelayDialer {
      * @throws IOException if no relay answers
      */
     public RelayStream open(String path, String ticket, int relayPort) throws IOException {
+        boolean startsAtNext = prefersNext;
+        try {
+            return startsAtNext ? next.open(path, ticket, relayPort) : openHere(path, ticket, relayPort);
+        } catch (RefusedException e) {
+            throw e;
+        } catch (IOException e) {
+            if (next == null) {
+                throw e;
+            }
+            RelayStream stream = startsAtNext ? openHere(path, ticket, relayPort) : next.open(path, ticket, relayPort);
+            prefersNext = !startsAtNext;
+            return stream;
+        }
+    }
+
+    private RelayStream openHere(String path, String ticket, int relayPort) throws IOException {
         boolean first = isDirect;
         try {
             return open(path, ticket, first, relayPort);

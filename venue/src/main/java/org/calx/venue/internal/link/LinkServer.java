@@ -1,4 +1,4 @@
-package org.calx.venue.site;
+package org.calx.venue.internal.link;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -19,33 +19,43 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.HostPort;
 
-/** The primary's end of the link: HTTPS for clients with the sites' key. */
-final class LinkServer implements AutoCloseable {
+/** The answering end of a link: HTTPS for clients with the same key. */
+public final class LinkServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger("org.calx.venue");
     private static final int BUFFER_BYTES = 1 << 16;
 
     /** Answers a request. What it throws before its first bytes are sent reaches the client as the reason. */
     @FunctionalInterface
-    interface Handler {
+    public interface Handler {
+        /** Reads the request and writes the answer. */
         void answer(InputStream request, OutputStream answer) throws IOException;
     }
 
     private final HttpsServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    LinkServer(HostPort address, Path keyFile) {
+    /** Starts to listen. @throws UserError if it cannot */
+    public LinkServer(HostPort address, Path keyFile) {
+        this(address, keyFile, true);
+    }
+
+    /** A server for clients without the key. Its handlers must check who calls. */
+    public static LinkServer forAnyClient(HostPort address, Path keyFile) {
+        return new LinkServer(address, keyFile, false);
+    }
+
+    private LinkServer(HostPort address, Path keyFile, boolean needsKey) {
         try {
             server = HttpsServer.create(new InetSocketAddress(address.host(), address.port()), 0);
         } catch (IOException e) {
-            throw new UserError(
-                    ExitCode.CONFLICT, "the site's link cannot listen on " + address + ": " + e.getMessage(), e);
+            throw new UserError(ExitCode.CONFLICT, "the link cannot listen on " + address + ": " + e.getMessage(), e);
         }
         server.setHttpsConfigurator(new HttpsConfigurator(LinkTls.context(keyFile)) {
             @Override
             public void configure(HttpsParameters connection) {
                 SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
                 parameters.setProtocols(new String[] {LinkTls.PROTOCOL});
-                parameters.setNeedClientAuth(true);
+                parameters.setNeedClientAuth(needsKey);
                 connection.setSSLParameters(parameters);
             }
         });
@@ -53,7 +63,8 @@ final class LinkServer implements AutoCloseable {
         server.start();
     }
 
-    LinkServer on(String path, Handler handler) {
+    /** Answers the requests to a path. */
+    public LinkServer on(String path, Handler handler) {
         server.createContext(path, exchange -> answer(exchange, handler));
         return this;
     }
@@ -67,7 +78,7 @@ final class LinkServer implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             if (body.hasBegun) {
                 // Left open, the server drops the connection, and the client cannot take a part for the whole.
-                LOG.log(System.Logger.Level.WARNING, "an answer to the other site broke off: " + e);
+                LOG.log(System.Logger.Level.WARNING, "an answer to the other end broke off: " + e);
                 throw e;
             }
             byte[] reason = String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8);

@@ -1,4 +1,4 @@
-package org.calx.venue.site;
+package org.calx.venue.internal.link;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +16,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import javax.net.ssl.KeyManagerFactory;
@@ -32,8 +33,7 @@ import org.calx.app.UserError;
  * no other. Its names and dates mean nothing.
  */
 final class LinkTls {
-    /** The key's name in a venue's folder. */
-    static final String KEY = "site";
+    private static final String KEY = "link";
 
     static final String PROTOCOL = "TLSv1.3";
     private static final byte[] ED25519 = HexFormat.of().parseHex("300506032b6570");
@@ -62,19 +62,38 @@ final class LinkTls {
             KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
             keys.init(store, KEY.toCharArray());
             SSLContext context = SSLContext.getInstance(PROTOCOL);
-            context.init(keys.getKeyManagers(), new TrustManager[] {new SameKey(certificate)}, null);
+            context.init(
+                    keys.getKeyManagers(),
+                    new TrustManager[] {
+                        new SameKey(certificate.getPublicKey().getEncoded(), "this " + keyFile.getFileName())
+                    },
+                    null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
-            throw new UserError(ExitCode.USAGE, "the sites' key " + keyFile + " cannot be used: " + e, e);
+            throw new UserError(ExitCode.USAGE, "the key " + keyFile + " cannot be used: " + e, e);
         }
+    }
+
+    /** The context of a client that has only the server's public key. */
+    static SSLContext pinned(byte[] publicKey) {
+        try {
+            SSLContext context = SSLContext.getInstance(PROTOCOL);
+            context.init(null, new TrustManager[] {new SameKey(encoded(publicKey), "the token names")}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static byte[] encoded(byte[] publicKey) {
+        return der(SEQUENCE, ED25519, der(BIT_STRING, new byte[1], publicKey));
     }
 
     /** A self-signed X.509 certificate of version 1 (RFC 5280, RFC 8410). */
     private static byte[] certificate(SigningKey key) {
         byte[] name = der(SEQUENCE, der(SET, der(SEQUENCE, COMMON_NAME, der(UTF8_STRING, ascii("calx site")))));
         byte[] validity = der(SEQUENCE, der(UTC_TIME, ascii("000101000000Z")), der(UTC_TIME, ascii("491231235959Z")));
-        byte[] publicKey = der(
-                SEQUENCE, ED25519, der(BIT_STRING, new byte[1], key.publicKey().bytes()));
+        byte[] publicKey = encoded(key.publicKey().bytes());
         byte[] signed = der(SEQUENCE, der(INTEGER, new byte[] {1}), ED25519, name, validity, name, publicKey);
         return der(SEQUENCE, signed, ED25519, der(BIT_STRING, new byte[1], key.sign(signed)));
     }
@@ -100,15 +119,18 @@ final class LinkTls {
     }
 
     private static final class SameKey extends X509ExtendedTrustManager {
-        private final Certificate own;
+        private final byte[] expected;
+        private final String source;
 
-        SameKey(Certificate own) {
-            this.own = own;
+        SameKey(byte[] expected, String source) {
+            this.expected = expected;
+            this.source = source;
         }
 
         private void check(X509Certificate[] chain) throws CertificateException {
-            if (chain.length == 0 || !own.getPublicKey().equals(chain[0].getPublicKey())) {
-                throw new CertificateException("the other end has another key than this site.pem");
+            if (chain.length == 0
+                    || !Arrays.equals(expected, chain[0].getPublicKey().getEncoded())) {
+                throw new CertificateException("the other end has another key than " + source);
             }
         }
 

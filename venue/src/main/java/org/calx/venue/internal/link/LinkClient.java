@@ -1,4 +1,4 @@
-package org.calx.venue.site;
+package org.calx.venue.internal.link;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,25 +9,36 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.calx.app.config.HostPort;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The standby's end of the link. It keeps its connection between requests. */
-final class LinkClient {
+/** The asking end of a link. It keeps its connection between requests. */
+public final class LinkClient {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
     private static final int READ_TIMEOUT_MS = 30_000;
 
     private final HostPort address;
     private final SSLSocketFactory sockets;
 
-    LinkClient(HostPort address, Path keyFile) {
+    /** For a server with the same key. */
+    public LinkClient(HostPort address, Path keyFile) {
+        this(address, LinkTls.context(keyFile));
+    }
+
+    private LinkClient(HostPort address, SSLContext tls) {
         this.address = address;
-        sockets = LinkTls.context(keyFile).getSocketFactory();
+        sockets = tls.getSocketFactory();
+    }
+
+    /** A client without a key, which accepts only a server with these 32 bytes as its Ed25519 public key. */
+    public static LinkClient pinned(HostPort address, byte[] publicKey) {
+        return new LinkClient(address, LinkTls.pinned(publicKey));
     }
 
     /** Posts a record as JSON. @return the answer, which the caller closes */
-    InputStream post(String path, Object request) throws IOException {
+    public InputStream post(String path, Object request) throws IOException {
         HttpsURLConnection connection = (HttpsURLConnection)
                 URI.create("https://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
         connection.setSSLSocketFactory(sockets);
