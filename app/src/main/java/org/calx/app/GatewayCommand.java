@@ -151,9 +151,10 @@ final class GatewayCommand implements Callable<Integer> {
                     config,
                     client,
                     recordedSequence,
-                    GatewayExtension.all(Stream.of(fix, binary, checkpoint, Optional.of(limits))
-                            .<GatewayExtension>flatMap(Optional::stream)
-                            .toList()));
+                    GatewayExtension.all(
+                            Stream.of(fix, binary, checkpoint, Optional.of(limits), GatewayReadiness.of(file))
+                                    .<GatewayExtension>flatMap(Optional::stream)
+                                    .toList()));
         } catch (RuntimeException e) {
             throw Ports.isTaken(e)
                     ? new UserError(

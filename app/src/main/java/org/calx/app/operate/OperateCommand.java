@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
             AccountCommand.class,
             KeyCommand.class,
             UserCommand.class,
+            TestMailCommand.class,
             BankAccountCommand.class,
             AdmitProviderCommand.class,
             CardDebtCommand.class,

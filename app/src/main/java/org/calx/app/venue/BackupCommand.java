@@ -14,6 +14,7 @@ import org.calx.venue.internal.AgeKeys;
 import org.calx.venue.internal.BackupSource;
 import org.calx.venue.internal.ColdGaps;
 import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.readiness.Proof;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -59,6 +60,9 @@ public final class BackupCommand implements Callable<Integer> {
             throw new UserError(ExitCode.USAGE, "--recipient is not a public key: " + e.getMessage(), e);
         }
         Manifest manifest = write(VenueFolder.of(path));
+        if (!linksCold) {
+            Proof.BACKUP.write(VenueFolder.of(path), manifest.created() + "\n");
+        }
         System.out.println("wrote " + out + ": " + summary(manifest));
         warnOfFilesLeftOut(path);
         ColdGaps.problem(VenueFolder.of(path)).ifPresent(text -> System.err.println("calx: " + text));

@@ -26,6 +26,7 @@ import org.calx.venue.internal.IdleStores;
 import org.calx.venue.internal.Release;
 import org.calx.venue.internal.StatusExporter;
 import org.calx.venue.internal.hosts.HostAgent;
+import org.calx.venue.internal.readiness.ClaimLink;
 import org.calx.venue.internal.upgrade.Handover;
 import org.calx.venue.internal.upgrade.Launch;
 import org.calx.venue.internal.upgrade.Upgrade;
@@ -136,6 +137,7 @@ public final class UpCommand implements Callable<Integer> {
 
     private Optional<List<String>> run(VenueFolder folder, HostAgent host) {
         boolean isOneProcess = Deployment.isOneProcess(folder);
+        new ClaimLink(folder).prepare();
         LocalVenue venue = isUpgrade
                 ? LocalVenue.upgrading(folder, Main.class.getName(), UpCommand::notice, true)
                 : new LocalVenue(folder, Main.class.getName(), UpCommand::notice);
@@ -171,6 +173,9 @@ public final class UpCommand implements Callable<Integer> {
     /** @return what stops the scheduled backups, the moving of cold files and the watch on idle stores */
     private Runnable announce(VenueFolder folder, LocalVenue venue) {
         Release.noteRunning(folder);
+        List<String> urls = venue.urls();
+        Optional<String> claim =
+                urls.stream().filter(_ -> !isUpgrade).findFirst().flatMap(url -> claimText(folder, url));
         if (isUpgrade) {
             Launch.note(folder, Main.class.getName());
             Handover.complete(folder);
@@ -181,7 +186,8 @@ public final class UpCommand implements Callable<Integer> {
         Runnable stopWatching = IdleStores.start(folder, UpCommand::notice);
         Runnable stopExporting =
                 StatusExporter.start(folder, () -> VenueHealth.of(folder).healthy(), UpCommand::notice);
-        venue.urls().forEach(url -> System.out.println("listening " + url));
+        urls.forEach(url -> System.out.println("listening " + url));
+        claim.ifPresent(System.out::println);
         if (noGateway) {
             System.out.println("running without a gateway; stop it and run calx up again to let customers in");
         }
@@ -191,6 +197,18 @@ public final class UpCommand implements Callable<Integer> {
             stopMoving.run();
             stopBackups.run();
         };
+    }
+
+    /** Only a terminal gets the link itself: other output may end in a journal or a file that others read. */
+    private static Optional<String> claimText(VenueFolder folder, String url) {
+        ClaimLink claim = new ClaimLink(folder);
+        boolean isTerminal = InProcess.current().isEmpty()
+                && System.console() != null
+                && System.console().isTerminal();
+        // Browsers create passkeys for localhost, but not for an IP address.
+        return claim.renew(url.replace("http://127.0.0.1:", "http://localhost:"))
+                .map(link -> "To become this venue's operator, open "
+                        + (isTerminal ? "this one-time link:\n  " + link : "the one-time link in " + claim.file()));
     }
 
     private static Optional<List<String>> awaitEndOrHandover(VenueFolder folder, LocalVenue venue) {

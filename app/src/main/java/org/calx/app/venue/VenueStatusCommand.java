@@ -28,9 +28,18 @@ public final class VenueStatusCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print a JSON object.")
     private boolean json;
 
+    @Option(
+            names = "--readiness",
+            description = "List what is missing before real money, and risky settings, each with its remedy."
+                    + " The exit code is 0 if nothing is.")
+    private boolean readiness;
+
     @Override
     public Integer call() {
         VenueFolder folder = VenueFolder.of(path);
+        if (readiness) {
+            return ReadinessReport.print(folder, json);
+        }
         VenueHealth health = VenueHealth.of(folder);
         Optional<String> version = Release.running(folder);
         if (json) {

@@ -16,6 +16,9 @@ public final class Accounts {
     /** The ledger account against which cash from outside is booked. */
     private static final int BANK = -1;
 
+    /** The ledger account that collects fees. */
+    private static final int FEES = -3;
+
     /** The ledger account of the house's capital. */
     private static final int CAPITAL = -5;
 
@@ -29,6 +32,7 @@ public final class Accounts {
     private final Positions positions;
     private final Collaterals collaterals;
     private final long[] capitalMicros = new long[Currency.count()];
+    private final long[] feesMicros = new long[Currency.count()];
     private final long[] bankMicros = new long[Currency.count()];
 
     Accounts(Listings listings, Changes changes, Detail detail) {
@@ -154,6 +158,8 @@ public final class Accounts {
             changes.accounts.add(account);
         } else if (ledgerAccountId == BANK) {
             bankMicros[currency.ordinal()] = -micros;
+        } else if (ledgerAccountId == FEES) {
+            feesMicros[currency.ordinal()] = micros;
         } else if (ledgerAccountId == CAPITAL) {
             capitalMicros[currency.ordinal()] = micros;
         }
@@ -179,6 +185,11 @@ public final class Accounts {
     /** The clearing house's capital in the default waterfall. */
     public long houseCapitalMicros(Currency currency) {
         return capitalMicros[currency.ordinal()];
+    }
+
+    /** The balance of the fee account. */
+    public long feesMicros(Currency currency) {
+        return feesMicros[currency.ordinal()];
     }
 
     /** What the venue has at the bank in a currency, by the exchange's books. */

@@ -16,6 +16,7 @@ import static org.calx.service.method.Access.PUBLIC;
 import static org.calx.service.method.Access.READ;
 import static org.calx.service.method.Access.RENT;
 
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.calx.grid.api.Renting.LeaseId;
@@ -40,6 +41,18 @@ record DeliveryMethods(GridService service, ServiceMethods<Grid> methods) {
         volumes();
         leases();
         disputes();
+        methods.stored(
+                list(
+                        "get_contested_leases",
+                        OPERATOR,
+                        "Lists the leases whose dispute waits for an operator.",
+                        new NoParams(),
+                        LEASE),
+                (_, _) -> service.grid.leases.open().stream()
+                        .filter(lease -> lease.dispute != null && lease.isContested)
+                        .sorted(Comparator.comparingLong(lease -> lease.disputeDueS))
+                        .map(service::view)
+                        .toList());
     }
 
     private void volumes() {

@@ -28,6 +28,7 @@ import org.calx.grid.api.Tasks.JobStatus;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Digests;
+import org.calx.service.method.NoParams;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -75,10 +76,14 @@ class ValueForMoneyTest extends MarketTestBase {
         market.act(ALICE, "release", new LeaseId(1));
         market.act(ALICE, "dispute", new Dispute(1, startS, startS + HOUR, "slow"));
         market.act(ALICE, "dispute_fee", CLAIM);
+        assertThat(market.unlisted("get_contested_leases", new NoParams())).isEmpty();
         market.call(SELLER, "contest", CLAIM, LeaseView.class);
+        assertThat(market.unlisted("get_contested_leases", new NoParams()).findValuesAsString("lease_id"))
+                .containsExactly("1");
         market.pass(1);
         market.pass(48 * HOUR);
         market.settle();
+        assertThat(market.unlisted("get_contested_leases", new NoParams())).isEmpty();
 
         assertThat(market.gain(SELLER)).as("an hour, and a fifth of four").isEqualByComparingTo("51.84");
         assertThat(market.held(ALICE)).isZero();

@@ -68,6 +68,7 @@ final class IdentityService implements Service {
         SharedFacts.SAME_FOUNDER.serve(api, this::sameFounder);
         customers.declare(api);
         admin.declare(api);
+        new Claims(context, users).declare(api);
         SharedFacts.CUSTOMER_NAMES.serveFromStore(
                 api, runtime, (sql, ids) -> ids.resolve(id -> customers.name(sql, id)));
         SharedFacts.BANK_ACCOUNTS.serveFromStore(

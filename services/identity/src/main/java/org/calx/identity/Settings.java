@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
+import org.calx.identity.internal.ClaimFile;
 import org.calx.service.store.Vault;
 import org.calx.support.internal.proxy.ProxySetting;
 
@@ -28,7 +29,8 @@ record Settings(
         Duration invitationLifetime,
         Optional<Provider> oidc,
         SelfService selfService,
-        OwnAccess.Rules ownAccess) {
+        OwnAccess.Rules ownAccess,
+        ClaimFile claim) {
 
     static final Set<String> KEYS = Set.of(
             "key-file",
@@ -72,7 +74,8 @@ record Settings(
                 config.duration("invitation-lifetime", MIN, MAX, Duration.ofDays(3)),
                 config.has("oidc") ? Optional.of(provider(config)) : Optional.empty(),
                 SelfService.read(config),
-                OwnAccess.Rules.read(config));
+                OwnAccess.Rules.read(config),
+                new ClaimFile(config.beside(ClaimFile.NAME)));
     }
 
     private static Provider provider(ConfigFile config) {

@@ -143,6 +143,7 @@ final class UserAdmin {
         List<Role> roles = Stream.concat(Stream.of(invite.role()), invite.otherRoles().orElse(List.of()).stream())
                 .toList();
         requireFit(context, "other_roles", roles, invite.accountId());
+        endClaim(roles);
         if (!invite.role().isStaff()) {
             context.openAccount(invite.accountId());
         }
@@ -191,8 +192,16 @@ final class UserAdmin {
         Users.User user = users.byId(transaction, change.userId())
                 .orElseThrow(() -> Errors.NOT_FOUND.because("there is no user " + change.userId()));
         requireFit(context, "roles", change.roles(), user.accountId());
+        endClaim(change.roles());
         standings.change(transaction, user.accountId(), () -> users.setRoles(transaction, user.id(), change.roles()));
         return sessions.endAll(transaction, user.id());
+    }
+
+    /** A venue whose operator is named in another way can no longer be claimed. */
+    private void endClaim(List<Role> roles) {
+        if (roles.contains(Role.OPERATOR)) {
+            context.settings.claim().delete();
+        }
     }
 
     static void requireFit(Context context, String param, List<Role> roles, int accountId) {

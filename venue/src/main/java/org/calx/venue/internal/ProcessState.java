@@ -84,7 +84,7 @@ final class ProcessState {
                 files(
                         "run/(backups|cold|cold-gaps|cold-scrub|disk|launch|move|move-pause|processes|targets|time-confirmed|upgrade|version)\\.json",
                         NOWHERE),
-                files("run/([^/]+\\.(pid|lock|socket)|no-gateway|stores-before-upgrade/.*)", NOWHERE));
+                files("run/([^/]+\\.(pid|lock|socket|proof)|claim-link|no-gateway|stores-before-upgrade/.*)", NOWHERE));
     }
 
     /** The keys and folders that a kind of process needs on a node's new machine, beyond the {@link Inventory#seed}. */

@@ -66,7 +66,18 @@ final class OperatorApi {
                             "private/calx.get_processes",
                             Access.OPERATOR,
                             "Lists cluster nodes and gateways with their state and lag.")
-                    .returnsList(ProcessStatus.class));
+                    .returnsList(ProcessStatus.class),
+            MethodSpec.query(
+                            "private/calx.get_readiness",
+                            Access.OPERATOR,
+                            "Returns the checklist before real money, and the problems that `calx status` names. Both are"
+                                    + " empty at a gateway that does not run from a venue's folder.")
+                    .returns(OperatorTypes.Readiness.class),
+            MethodSpec.query(
+                            "private/calx.get_house_balances",
+                            Access.OPERATOR,
+                            "Lists the venue's own balances in the currencies of its products.")
+                    .returnsList(OperatorTypes.HouseBalance.class));
 
     private OperatorApi() {}
 }

@@ -131,6 +131,42 @@ final class OperatorTypes {
             @Field(value = "Mark price.", unit = Units.PRICE)
             BigDecimal markPrice) {}
 
+    record Readiness(
+            @Field("The steps of opening the venue, then its risky settings.")
+            List<ReadinessCheck> checks,
+
+            @Field("What needs an operator now.") List<String> problems) {}
+
+    record ReadinessCheck(
+            @Field("Names the check in every release.") String id,
+
+            @Field(
+                    value = "A risk is listed only while it exists.",
+                    values = {"step", "risk"})
+            String kind,
+
+            @Field(
+                    value = "`unknown` if a process does not answer.",
+                    values = {"done", "open", "unknown"})
+            String state,
+
+            @Field("What to do, or what is at stake.") String text,
+            @Field("Lines for `venue.conf`; may be empty.") String setting,
+
+            @Field("The command to run after that; may be empty.")
+            String command) {}
+
+    record HouseBalance(
+            @Field("The currency.") String currency,
+
+            @Field("The fee account: fees less rebates, and less what has been taken out.")
+            BigDecimal fees,
+
+            @Field("The house's capital in the default waterfall.")
+            BigDecimal capital,
+
+            @Field("All cash at the banks, by the ledger.") BigDecimal bank) {}
+
     record ProcessStatus(
             @Field("Its name or address.") String name,
 

@@ -3,10 +3,12 @@ package org.calx.gateway.rpc;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.ProcessState;
 import org.calx.gateway.shape.ProcessState.Report;
+import org.calx.view.Accounts;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,6 +26,25 @@ final class ProcessMethods {
                 // Others are asked over the network.
                 call -> CompletableFuture.supplyAsync(
                         () -> shape(context.processes().get()), Thread::startVirtualThread));
+        methods.bind("private/calx.get_readiness", _ -> context.loop()
+                .ask(() -> context.notes().checkReadiness(context.mirror()))
+                .thenApplyAsync(Supplier::get, Thread::startVirtualThread));
+        methods.bind("private/calx.get_house_balances", _ -> context.read(this::houseBalances));
+    }
+
+    private ArrayNode houseBalances() {
+        Accounts accounts = context.mirror().accounts();
+        ArrayNode list = Json.array();
+        context.listings().products().stream()
+                .map(product -> product.spec.currency())
+                .distinct()
+                .sorted()
+                .forEach(currency -> list.addObject()
+                        .put("currency", currency.name())
+                        .put("fees", Json.micros(accounts.feesMicros(currency)))
+                        .put("capital", Json.micros(accounts.houseCapitalMicros(currency)))
+                        .put("bank", Json.micros(accounts.bankMicros(currency))));
+        return list;
     }
 
     /** Each against the one that has come furthest; what does not answer has no state, and nothing is measured against it. */

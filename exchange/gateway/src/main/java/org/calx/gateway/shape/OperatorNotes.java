@@ -3,8 +3,12 @@ package org.calx.gateway.shape;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.calx.gateway.json.Json;
 import org.calx.view.MarketView;
+import org.calx.view.VenueMirror;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What operators have said through this gateway beside their commands, which the exchange does not keep: why a market was halted by its phase
@@ -13,6 +17,8 @@ import org.calx.view.MarketView;
 public final class OperatorNotes implements Supplier<VenueNotes> {
     private final Supplier<VenueNotes> notes;
     private final Map<Integer, Reason> reasons = new ConcurrentHashMap<>();
+    private volatile Function<VenueMirror, Supplier<ObjectNode>> readiness = _ -> OperatorNotes::noChecks;
+
     /** @param notes what the venue wants every user to read */
     public OperatorNotes(Supplier<VenueNotes> notes) {
         this.notes = notes;
@@ -26,6 +32,23 @@ public final class OperatorNotes implements Supplier<VenueNotes> {
     /** Notes why a market was halted. @param sinceNs log time of the halt */
     public void explain(int marketId, long sinceNs, String text) {
         reasons.put(marketId, new Reason(sinceNs, text));
+    }
+
+    /** Sets what checks the venue's folder. It reads the views on their thread, and returns the rest of its work, which may block. */
+    public void checkReadinessWith(Function<VenueMirror, Supplier<ObjectNode>> check) {
+        readiness = check;
+    }
+
+    /** Begins the check of {@link #checkReadinessWith}, on the views' thread. */
+    public Supplier<ObjectNode> checkReadiness(VenueMirror mirror) {
+        return readiness.apply(mirror);
+    }
+
+    private static ObjectNode noChecks() {
+        ObjectNode report = Json.object();
+        report.putArray("checks");
+        report.putArray("problems");
+        return report;
     }
 
     /** Why a market is halted, if the exchange keeps that, or it was said here. */

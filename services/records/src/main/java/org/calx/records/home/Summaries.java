@@ -22,6 +22,8 @@ import org.calx.service.account.Holdings.Attention;
 import org.calx.service.account.Holdings.Concern;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiError;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Field;
 import org.calx.service.method.NoParams;
 import org.calx.service.store.Transaction;
 import org.calx.view.AccountView;
@@ -31,6 +33,9 @@ import org.calx.view.VenueMirror;
 
 /** Answers "what do I have, and what needs me?" from the venue's view and from the services that answer in time. */
 record Summaries(Context context) {
+    record OfCustomer(
+            @Field(value = "The account.", min = 1) int accountId) {}
+
     void declare(ServiceMethods<Transaction> methods) {
         LocalDate date = LocalDate.of(2027, 1, 15);
         BigDecimal none = Balances.decimal(0);
@@ -52,25 +57,43 @@ record Summaries(Context context) {
                 none,
                 none,
                 List.of(new Summary.TotalDay(date, total)));
+        Summary example = new Summary(
+                date,
+                List.of(wealth),
+                List.of(),
+                0,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
         methods.blocking(
                 ServiceMethods.query(
                         "get_summary",
                         Access.READ,
                         "Returns what the account has in all services, and what needs it.",
                         new NoParams(),
-                        new Summary(
-                                date,
-                                List.of(wealth),
-                                List.of(),
-                                0,
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                List.of())),
+                        example),
                 (caller, _) -> summary(caller.accountId()));
+        methods.blocking(
+                ServiceMethods.query(
+                        "get_customer_summary",
+                        Access.OPERATOR,
+                        "Returns what a customer has in all services, for an operator.",
+                        new OfCustomer(1),
+                        example),
+                (_, customer) -> {
+                    if (!context.transactAndWait(_ -> context.runtime()
+                            .venue()
+                            .accounts()
+                            .find(customer.accountId())
+                            .isPresent())) {
+                        throw ApiException.invalid("account_id", "is not an account of this venue");
+                    }
+                    return summary(customer.accountId());
+                });
     }
 
     private Summary summary(int accountId) {

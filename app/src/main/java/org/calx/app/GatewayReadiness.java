@@ -1,0 +1,55 @@
+package org.calx.app;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.calx.gateway.GatewayExtension;
+import org.calx.gateway.rpc.Dispatcher;
+import org.calx.gateway.rpc.RpcContext;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueHealth;
+import org.calx.venue.internal.readiness.ExchangeFacts;
+import org.calx.venue.internal.readiness.Readiness;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lets the console see what {@code calx status} and its {@code --readiness} say on the gateway's machine. */
+record GatewayReadiness(VenueFolder folder) implements GatewayExtension {
+    /** Empty for a gateway whose configuration was not generated in a venue's folder. */
+    static Optional<GatewayReadiness> of(Path config) {
+        Path run = new VenueFolder(config.toAbsolutePath().getParent()).path();
+        return Optional.ofNullable(run.getParent())
+                .filter(VenueFolder::isVenue)
+                .map(VenueFolder::new)
+                .filter(folder -> folder.run().equals(run))
+                .map(GatewayReadiness::new);
+    }
+
+    @Override
+    public void attach(RpcContext context, Dispatcher dispatcher, BooleanSupplier isReady) {
+        context.notes().checkReadinessWith(mirror -> {
+            ExchangeFacts facts = ExchangeFacts.of(mirror);
+            return () -> report(facts);
+        });
+    }
+
+    private ObjectNode report(ExchangeFacts facts) {
+        ObjectNode report = JsonMapper.shared().createObjectNode();
+        try {
+            VenueHealth health = VenueHealth.of(folder);
+            List<String> stopped = health.processes().stream()
+                    .filter(process -> !"ready".equals(process.state()))
+                    .map(process -> process.name() + " is " + process.state())
+                    .toList();
+            stopped.forEach(report.withArrayProperty("problems")::add);
+            health.problems().forEach(report.withArrayProperty("problems")::add);
+            report.set("checks", Readiness.of(folder, Optional.of(facts)).json().get("checks"));
+        } catch (UserError e) {
+            // As while venue.conf is being edited.
+            report.withArrayProperty("problems").add(e.getMessage());
+            report.putArray("checks");
+        }
+        return report;
+    }
+}

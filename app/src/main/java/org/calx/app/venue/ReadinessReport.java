@@ -1,0 +1,34 @@
+package org.calx.app.venue;
+
+import java.util.Optional;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.operate.VenueAccess;
+import org.calx.app.operate.VenueConnection;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
+import org.calx.venue.internal.readiness.ExchangeFacts;
+import org.calx.venue.internal.readiness.Readiness;
+import org.calx.view.Detail;
+
+/** {@code calx status --readiness}. */
+final class ReadinessReport {
+    private ReadinessReport() {}
+
+    /** Prints a venue's checklist, and returns the exit code. */
+    static int print(VenueFolder folder, boolean json) {
+        Readiness readiness = Readiness.of(folder, exchange(folder));
+        System.out.println(json ? readiness.json().toString() : readiness.text());
+        return readiness.isReady() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private static Optional<ExchangeFacts> exchange(VenueFolder folder) {
+        try (VenueConnection connection =
+                VenueConnection.open(VenueAccess.ofVenue(folder, VenueSender.OPERATOR), Detail.ORDERS)) {
+            return Optional.of(ExchangeFacts.of(connection.operator().venue()));
+        } catch (UserError e) {
+            System.err.println("calx: some steps are unknown: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package org.calx.venue.internal.readiness;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.identity.internal.ClaimFile;
+import org.calx.support.AtomicFile;
+import org.calx.venue.ProcessFiles;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.LiveMark;
+
+/** The one-time link of a new venue. Its file exists from the first start until the identity service has a user who is an operator. */
+public record ClaimLink(VenueFolder folder) {
+    /** Only the folder's owner can read it. */
+    public Path file() {
+        return folder.run().resolve(ClaimFile.NAME);
+    }
+
+    /** Call it before the venue starts. Only a folder that has never run becomes claimable, and a copy never is. */
+    public void prepare() {
+        if (LiveMark.isCopy(folder)) {
+            file().toFile().delete();
+        } else if (folder.hasOperatorKey()
+                && !ProcessFiles.hasRules(folder)
+                && folder.allNodeData().isEmpty()) {
+            write("");
+        }
+    }
+
+    /**
+     * Replaces the link, so that an earlier one no longer works.
+     *
+     * @param pageUrl without a closing slash
+     * @return empty if the venue cannot be claimed
+     */
+    public Optional<String> renew(String pageUrl) {
+        if (!Files.exists(file()) || !Readiness.isEnabled(Readiness.config(folder), "identity")) {
+            return Optional.empty();
+        }
+        String link = ClaimFile.newLink(pageUrl);
+        write(link + "\n");
+        return Optional.of(link);
+    }
+
+    private void write(String text) {
+        try {
+            Files.createDirectories(folder.run());
+            AtomicFile.writePrivate(file(), text.getBytes(StandardCharsets.UTF_8), AtomicFile.Sync.FULL);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, file() + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+}

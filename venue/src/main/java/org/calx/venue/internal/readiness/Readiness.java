@@ -1,0 +1,68 @@
+package org.calx.venue.internal.readiness;
+
+import com.typesafe.config.ConfigUtil;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.app.config.ConfigFile;
+import org.calx.venue.Sites;
+import org.calx.venue.VenueFolder;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A venue's checklist: the steps of opening it, then its risky settings. The command line and the console show the same one. */
+public record Readiness(List<Check> checks) {
+    /**
+     * Checks a venue. It may wait for a service, and changes nothing.
+     *
+     * @param exchange empty if the exchange cannot be read
+     * @throws org.calx.app.UserError if {@code venue.conf} cannot be parsed
+     */
+    public static Readiness of(VenueFolder folder, Optional<ExchangeFacts> exchange) {
+        ConfigFile file = config(folder);
+        return new Readiness(Stream.concat(
+                        new Steps(folder, file, exchange).all().stream(),
+                        new Risks(folder, file, exchange).all().stream())
+                .toList());
+    }
+
+    /** {@code venue.conf} with the keys of the folder's own site. */
+    static ConfigFile config(VenueFolder folder) {
+        ConfigFile file = ConfigFile.readWithAnyKeys(folder.config());
+        return Sites.read(folder)
+                .map(sites ->
+                        file.overlaid(ConfigUtil.joinPath("sites", sites.self().name())))
+                .orElse(file);
+    }
+
+    static boolean isEnabled(ConfigFile file, String service) {
+        return file.has("services." + service) && file.yes("services." + service + ".enabled", true);
+    }
+
+    /** A {@code calx operate} command for a folder. */
+    static String operate(VenueFolder folder, String words) {
+        return "calx operate " + words + " --dir " + VenueFolder.quoted(folder.path());
+    }
+
+    /** Whether every step is done and no risk is left. */
+    public boolean isReady() {
+        return checks.stream().allMatch(check -> check.state() == Check.State.DONE);
+    }
+
+    /** The checks with their remedies, and a last line that sums them up. */
+    public String text() {
+        long left = checks.stream()
+                .filter(check -> check.state() != Check.State.DONE)
+                .count();
+        return checks.stream().map(Check::describe).collect(Collectors.joining("\n", "", "\n\n"))
+                + (left == 0 ? "Nothing on this list is missing." : "Left before real money: " + left + ".");
+    }
+
+    /** An object with {@code ready} and {@code checks}. */
+    public ObjectNode json() {
+        ObjectNode json = JsonMapper.shared().createObjectNode().put("ready", isReady());
+        json.putArray("checks").addAll(checks.stream().map(Check::json).toList());
+        return json;
+    }
+}

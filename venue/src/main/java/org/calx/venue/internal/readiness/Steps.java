@@ -1,0 +1,188 @@
+package org.calx.venue.internal.readiness;
+
+import com.typesafe.config.ConfigUtil;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.app.UserError;
+import org.calx.app.config.ConfigFile;
+import org.calx.service.supervisor.AdminClient;
+import org.calx.venue.ServiceClient;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueProcess;
+import org.calx.venue.VenueSender;
+import org.calx.venue.internal.readiness.Check.State;
+
+/** The steps of opening a venue. A step is done when its effect can be seen, whoever took it and however. */
+record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchange) {
+    private static final String GRID = "grid";
+    private static final String FUNDS = "services.finance.funds";
+
+    List<Check> all() {
+        List<Check> steps = new ArrayList<>(List.of(name(), prices(), capital(), maker(), mail()));
+        if (Readiness.isEnabled(file, GRID)) {
+            steps.add(provider());
+        }
+        steps.addAll(List.of(customer(), backup(), secondOperator()));
+        return steps;
+    }
+
+    private Check name() {
+        return Check.step(
+                "name",
+                State.of(isInForce("venue-name") && isInForce("page-url")),
+                "Name the venue and its public address, which mail and passkeys use.",
+                "venue-name = \"NAME\"\npage-url = \"https://HOST/\"",
+                operate("apply"));
+    }
+
+    /** The services that use a shared key get it only when it is applied. */
+    private boolean isInForce(String key) {
+        List<ConfigFile> users = Stream.of("service-identity", "service-home")
+                .filter(name -> process(name).isPresent())
+                .map(name -> ConfigFile.readWithAnyKeys(folder.runConfig(name)))
+                .toList();
+        return users.isEmpty() ? file.has(key) : users.stream().anyMatch(config -> config.has(key));
+    }
+
+    private Check prices() {
+        return Check.step(
+                "prices",
+                onExchange(ExchangeFacts::hasListing),
+                "Give a product its first price, which lists its months.",
+                "",
+                operate("fixing --product " + firstProduct().orElse("CODE") + " --price PRICE"));
+    }
+
+    private Optional<String> firstProduct() {
+        Set<String> codes = file.has("products") ? file.names("products") : Set.of();
+        return codes.stream().filter("H100"::equals).findFirst().or(() -> codes.stream()
+                .sorted()
+                .findFirst());
+    }
+
+    private Check capital() {
+        String currency = exchange.flatMap(
+                        facts -> facts.withoutCapital().stream().findFirst())
+                .map(Enum::name)
+                .orElseGet(this::firstCurrency);
+        return Check.step(
+                "capital",
+                onExchange(facts -> facts.hasListing() && facts.withoutCapital().isEmpty()),
+                "Put in house capital for each listed currency. It covers a default before customers do.",
+                "",
+                operate("default capital --amount AMOUNT --currency " + currency));
+    }
+
+    private String firstCurrency() {
+        return firstProduct()
+                .map(code -> file.text(ConfigUtil.joinPath("products", code, "currency"), "USD"))
+                .orElse("USD");
+    }
+
+    private Check maker() {
+        return Check.step(
+                "maker",
+                process(VenueSender.MAKER.name()).isPresent() ? State.DONE : onExchange(ExchangeFacts::hasQuote),
+                "Start the house market maker, or have a customer quote both sides.",
+                "services.maker { enabled = true, capital = AMOUNT }",
+                operate("apply"));
+    }
+
+    private Check mail() {
+        boolean hasServer = TestMail.section(file).isPresent();
+        String test = operate("test-mail --to ADDRESS");
+        return Check.step(
+                "mail",
+                State.of(TestMail.wasSent(folder, file) && isInForce("mail")),
+                "Send a test mail. Invitations and margin calls go the same way.",
+                hasServer ? "" : "mail { server = \"HOST:587\", from = \"ADDRESS\" }",
+                isInForce("mail") ? test : operate("apply") + " && " + test);
+    }
+
+    private Check provider() {
+        return Check.step(
+                "provider",
+                providerState(),
+                "Admit a first provider, such as this machine. Its account gets a token on the page Compute, under Provide.",
+                "",
+                "sudo calx provider join --url URL --token TOKEN --name NAME --region REGION --price PRICE");
+    }
+
+    private State providerState() {
+        try {
+            return process("service-" + GRID)
+                    .filter(grid -> exchange.isPresent() && AdminClient.isReady(grid.admin()))
+                    .flatMap(_ -> ServiceClient.of(folder, GRID, VenueSender.OPERATOR.id()))
+                    .map(grid -> State.of(grid.call("get_provider_accounts", Map.of())
+                            .valueStream()
+                            .anyMatch(provider ->
+                                    "admitted".equals(provider.path("admission").asString())
+                                            && !provider.path("clusters").isEmpty())))
+                    .orElse(State.UNKNOWN);
+        } catch (UserError _) {
+            return State.UNKNOWN;
+        }
+    }
+
+    private Check customer() {
+        Set<Integer> own = houseAccounts();
+        return Check.step(
+                "customer",
+                onExchange(facts -> !own.containsAll(facts.fundedAccounts())),
+                "Open a first customer's account, and book its deposit.",
+                "",
+                operate("account open --name NAME") + " && "
+                        + operate("deposit --account N --amount AMOUNT --currency " + firstCurrency()));
+    }
+
+    private Set<Integer> houseAccounts() {
+        Stream<String> funds = file.has(FUNDS)
+                ? file.names(FUNDS).stream().map(fund -> FUNDS + "." + ConfigUtil.joinPath(fund, "account"))
+                : Stream.empty();
+        Stream<String> services = Stream.of(
+                        "maker.account", "options-maker.account", "finance.manager-account", "bridge.account")
+                .map(key -> "services." + key);
+        return Stream.concat(funds, services)
+                .filter(file::has)
+                .map(key -> file.whole(key, 1, Integer.MAX_VALUE))
+                .collect(Collectors.toSet());
+    }
+
+    private Check backup() {
+        return Check.step(
+                "backup",
+                State.of(Proof.BACKUP.read(folder).isPresent()),
+                "Take a backup, and keep it on another machine.",
+                "",
+                "calx backup " + VenueFolder.quoted(folder.path()) + " --out FILE");
+    }
+
+    private Check secondOperator() {
+        return Check.step(
+                "second-operator",
+                onExchange(facts -> facts.operatorKeys().size() > 1),
+                "Add a second operator, which turns on four-eyes approval. Do this last.",
+                "",
+                operate("operator add --name NAME"));
+    }
+
+    private State onExchange(Predicate<ExchangeFacts> isDone) {
+        return exchange.map(facts -> State.of(isDone.test(facts))).orElse(State.UNKNOWN);
+    }
+
+    private Optional<VenueProcess> process(String name) {
+        return VenueProcess.all(folder).stream()
+                .filter(process -> process.name().equals(name))
+                .findFirst();
+    }
+
+    private String operate(String words) {
+        return Readiness.operate(folder, words);
+    }
+}
