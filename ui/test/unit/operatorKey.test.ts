@@ -36,7 +36,7 @@ it('the layouts of commands are those of the catalogue', () => {
     )!;
     const declared = [...body!.matchAll(/<field name="(\w+)" id="\d+" type="(\w+)"/g)].slice(1).flatMap((field) => {
       const parts = new RegExp(`<composite name="${field[2]}"[^]*?</composite>`).exec(catalogue);
-      return parts ? [...parts[0].matchAll(/<type name="(\w+)" primitiveType="(\w+)"/g)] : [field];
+      return parts ? [...parts[0].matchAll(/<(?:type|ref) name="(\w+)" (?:primitiveType|type)="(\w+)"/g)] : [field];
     });
     expect([Number(id), ...declared.map(([, field, type]) => `${field} ${codes.has(type) ? 'uint8' : type}`)]).toEqual([
       template,

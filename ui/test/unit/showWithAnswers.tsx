@@ -13,6 +13,8 @@ export function show(View: ComponentType, answers: Record<string, object>, scope
     session: { store: createStore(() => ({ scopes })) },
     operator: { store: createStore(() => ({ operator: null })) },
     services: createStore(() => ({ available: { grid: true, finance: false, supervision: true } })),
+    overview: { withdrawals: () => Promise.resolve([]) },
+    link: createStore(() => ({ state: 'live' })),
     venue: { store: createStore(() => ({})) },
   } as unknown as Exchange;
   render(

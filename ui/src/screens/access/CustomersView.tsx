@@ -1,8 +1,11 @@
 import { useState } from 'react';
-import { Ask, Button, List, Note, Page, usePolled, type Column } from '../../kit';
+import { Ask, Button, Empty, List, Loaded, Note, Page, usePolled, type Column } from '../../kit';
+import { useRoute } from '../../sections/useRoute';
 import { useVisitor } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
 import { AdmissionsPanel } from '../compute/Providers';
+import { useConsoleTexts } from '../operate/consoleTexts';
+import { CustomerSummary } from '../operate/CustomerSummary';
 import { OperatorControl } from '../operate/OperatorControl';
 import { AccountPanel } from './AccountPanel';
 import { BankAccounts, type BankAccount } from './BankAccounts';
@@ -32,8 +35,35 @@ function customersOf(rows: (Customer | Balance)[]): Customer[] {
   return [...new Map(customers.map((customer) => [customer.account_id, customer])).values()];
 }
 
-/** Onboarding: accounts, their deposits, keys, users and bank accounts. */
+/** The list of customers, or at `#operate/customers/N` the page of one. */
 export default function CustomersView() {
+  const accountId = Number(useRoute()[1]);
+  return Number.isSafeInteger(accountId) && accountId > 0 ? <CustomerPage accountId={accountId} /> : <Customers />;
+}
+
+function CustomerPage({ accountId }: { accountId: number }) {
+  const words = useConsoleTexts();
+  const hasIdentity = useVisitor().services?.identity !== undefined;
+  const answer = usePolled<(Customer | Balance)[]>(
+    hasIdentity ? 'private/identity.get_customers' : 'private/calx.get_accounts',
+    hasIdentity ? { account_id: accountId } : {},
+  );
+  const customer = customersOf(answer.value ?? []).find((each) => each.account_id === accountId);
+  return (
+    <Page
+      title={customer?.name ?? words.account(accountId)}
+      back={{ href: '#operate/customers', text: words.customers }}
+      actions={<OperatorControl />}
+    >
+      <Loaded answer={answer}>
+        {() => (customer ? <Selected key={accountId} customer={customer} /> : <Empty>{words.noCustomer}</Empty>)}
+      </Loaded>
+    </Page>
+  );
+}
+
+/** Onboarding: accounts, their deposits, keys, users and bank accounts. */
+function Customers() {
   const texts = useTexts();
   const { api } = useExchange();
   const { services } = useVisitor();
@@ -69,7 +99,7 @@ export default function CustomersView() {
   );
   const columns: Column<Customer>[] = [
     { key: 'id', head: texts.account, start: true, cell: (row) => row.account_id },
-    { key: 'name', head: texts.name, start: true, cell: (row) => row.name },
+    { key: 'name', head: texts.name, start: true, cell: (row) => <a href={`#operate/customers/${row.account_id}`}>{row.name}</a> },
     { key: 'status', head: texts.status, start: true, cell: (row) => row.status && texts[row.status] },
   ];
 
@@ -101,6 +131,7 @@ export default function CustomersView() {
 function Selected({ customer }: { customer: Customer }) {
   const texts = useTexts();
   const { api } = useExchange();
+  const hasHome = useVisitor().services?.home !== undefined;
   const { account_id: accountId, bank_accounts: bankAccounts } = customer;
   const change = (address: string, action: string) =>
     api.call('private/identity.set_bank_account', { account_id: accountId, address, action });
@@ -118,6 +149,7 @@ function Selected({ customer }: { customer: Customer }) {
   return (
     <>
       <AccountPanel accountId={accountId} name={customer.name} depositReference={customer.deposit_reference} />
+      {hasHome && <CustomerSummary accountId={accountId} />}
       <KeysPanel accountId={accountId} />
       {bankAccounts && <UsersPanel accountId={accountId} />}
       {bankAccounts && (

@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { keepSignIn } from '../../services/account/signInLinks';
+import { keepSignIn, takeLanding } from '../../services/account/signInLinks';
 import { useExchange } from '../../services/context';
 
 /** A session that the identity service has started. */
@@ -36,7 +36,7 @@ export function useEnter() {
       for (let left = TRIES; left > 0; left--) {
         await session.signIn({ clientId: client_id, secret: client_secret, name: username, signOutUrl });
         if (session.store.getState().status === 'signedIn') {
-          window.location.replace(HOME[role] ?? '#home');
+          window.location.replace(takeLanding() ?? HOME[role] ?? '#home');
           return;
         }
         await new Promise((resolve) => setTimeout(resolve, RETRY_MS));

@@ -1,4 +1,4 @@
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, type ComponentType } from 'react';
 import { useStore } from 'zustand';
 import { useRoute } from '../../sections/useRoute';
 import { useVisitor } from '../../sections/useVisitor';
@@ -12,15 +12,21 @@ import css from './operate.module.css';
 import { ProcessesPanel } from './ProcessesPanel';
 
 const ProposalsPanel = lazy(() => import('./ProposalsPanel'));
-const CustomersView = lazy(() => import('../access/CustomersView'));
+const PAGES: Partial<Record<string, ComponentType>> = {
+  inbox: lazy(() => import('./InboxPage')),
+  customers: lazy(() => import('../access/CustomersView')),
+  figures: lazy(() => import('./FiguresPage')),
+  setup: lazy(() => import('./SetupPage')),
+};
 
 /** The venue's day and its customers. An operator who has signed in sees every account; acting needs the signing key. */
 export function OperateDoor() {
   const isStaff = useVisitor().roles.includes('operator');
   const [page] = useRoute();
-  return page === 'customers' ? (
+  const OpenPage = PAGES[page];
+  return OpenPage ? (
     <Suspense>
-      <CustomersView />
+      <OpenPage />
     </Suspense>
   ) : (
     <VenueView isStaff={isStaff} />

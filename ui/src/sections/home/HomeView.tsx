@@ -13,10 +13,10 @@ import {
   Page,
   Panel,
   Segmented,
-  Stats,
   usePolled,
 } from '../../kit';
 import { CardSummary } from '../card/CardSummary';
+import { Figures } from './Figures';
 import { Holdings } from './Holdings';
 import type { Attention, Summary, Wealth } from './summary';
 import { useHomeTexts } from './texts';
@@ -52,7 +52,7 @@ export function HomeView() {
             {summary.unavailable.length > 0 && (
               <Note>{texts.unavailable(summary.unavailable.map(texts.word).join(', '))}</Note>
             )}
-            {wealth && <Figures wealth={wealth} />}
+            {wealth && <Figures wealth={wealth} summary={summary} />}
             <Columns>
               {summary.attention.length > 0 && <Needs items={summary.attention} />}
               <History wealth={wealth} />
@@ -66,33 +66,13 @@ export function HomeView() {
   );
 }
 
-/** The total, and then the parts that add up to it. */
-function Figures({ wealth }: { wealth: Wealth }) {
-  const texts = useHomeTexts();
-  const tile = (label: string, value: number) => ({ label, value: <Money value={value} currency={wealth.currency} /> });
-  const ifAny = (label: string, value: number) => value !== 0 && tile(label, value);
-  return (
-    <Stats
-      items={[
-        { ...tile(texts.total, wealth.total), note: texts.totalNote },
-        tile(texts.free, wealth.free),
-        tile(texts.margin, wealth.margin),
-        tile(texts.heldForCompute, wealth.held_for_compute),
-        tile(texts.heldForFinance, wealth.held_for_finance),
-        ifAny(texts.heldForOther, wealth.held_for_other),
-        ifAny(texts.options, wealth.options),
-        ifAny(texts.setAside, wealth.set_aside),
-      ]}
-    />
-  );
-}
-
 function History({ wealth }: { wealth?: Wealth }) {
   const texts = useHomeTexts();
   const points = wealth?.history.map(({ date, total }) => ({ x: Date.parse(date), y: total })) ?? [];
   return (
     <Panel title={texts.history}>
       <Chart label={texts.history} height={200} series={[{ name: texts.total, kind: 'area', points }]} />
+      {wealth && <Note>{texts.totalNote}</Note>}
       {!wealth && (
         <Empty>
           {texts.noMoney} <LinkButton href="#account">{texts.payIn}</LinkButton>

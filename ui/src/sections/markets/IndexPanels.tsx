@@ -43,6 +43,7 @@ export interface Index {
   product_class: 'compute' | 'power';
   currency: string;
   unit: 'gpu_hour' | 'mwh';
+  model?: string;
   method_page: string;
   fixings: number;
   last?: Fixing;

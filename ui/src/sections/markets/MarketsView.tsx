@@ -2,6 +2,7 @@ import { Empty, Loaded, Page, Tiles, usePolled } from '../../kit';
 import { useFormat } from '../../format/useFormat';
 import { useTranslated } from '../section';
 import { useRoute } from '../useRoute';
+import { BarometerPanel } from './BarometerPanel';
 import { IndexPanels, SLOW_MS, type Index } from './IndexPanels';
 import { RegionsPanel } from './RegionsPanel';
 import { TEXTS } from './texts';
@@ -42,6 +43,7 @@ function Indices({ product }: { product?: string }) {
         }))}
       />
       <IndexPanels key={shown.product} index={shown} />
+      {shown.model && <BarometerPanel model={shown.model} />}
     </>
   );
 }

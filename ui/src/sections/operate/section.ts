@@ -1,4 +1,6 @@
-import type { Section } from '../section';
+import type { Section, Visitor } from '../section';
+
+const isOperator = ({ roles }: Visitor) => roles.includes('operator');
 
 export default {
   order: 80,
@@ -6,7 +8,10 @@ export default {
   group: 'console',
   pages: {
     venue: { en: 'Venue', zh: '交易场所' },
-    customers: { en: 'Customers', zh: '客户', listed: ({ roles }) => roles.includes('operator') },
+    inbox: { en: 'Inbox', zh: '待办', listed: isOperator },
+    customers: { en: 'Customers', zh: '客户', listed: isOperator },
+    figures: { en: 'Figures', zh: '经营数据', listed: isOperator },
+    setup: { en: 'Setup', zh: '开通', listed: isOperator },
   },
   load: async () => (await import('../../screens/operate/OperateDoor')).OperateDoor,
   // No `role`: operators sign in inside this section, which the login dialog links to.

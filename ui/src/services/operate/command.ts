@@ -23,6 +23,11 @@ export const LAYOUTS = {
     text: 'symbol',
   },
   Withdraw: { template: 10, fields: { accountId: 'int32', currency: 'uint8', amountMicros: 'int64' } },
+  PublishFixing: {
+    template: 14,
+    fields: { productId: 'int32', day: 'int32', priceMicros: 'int64', contributors: 'int32', status: 'uint8' },
+  },
+  SetHouseCapital: { template: 230, fields: { currency: 'uint8', capitalMicros: 'int64' } },
   BookDeposit: {
     template: 244,
     fields: { accountId: 'int32', currency: 'uint8', amountMicros: 'int64', bookingDay: 'int32' },

@@ -195,6 +195,11 @@ public final class ServeIndexCommand implements Callable<Integer> {
     private static void publish(IndexService service, VenueFixings fixings) throws IOException, InterruptedException {
         if (fixings != null) {
             fixings.refresh();
+            try {
+                service.updateBarometer(InstantSource.system().instant());
+            } catch (InputException | IOException e) {
+                System.err.println("calx: no barometer: " + e.getMessage());
+            }
             return;
         }
         try {

@@ -59,6 +59,8 @@ public final class AnalyticsProvider implements ServiceProvider {
 
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
+        // The layout of a venue's folder.
+        new BarometerFile(config.beside("../index/barometer.csv")).declare(api);
         return new Analytics(runtime, api, factors(config), utilisation(config));
     }
 

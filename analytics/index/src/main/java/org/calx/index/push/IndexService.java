@@ -3,6 +3,7 @@ package org.calx.index.push;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -11,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.calx.api.client.SigningKey;
+import org.calx.index.barometer.Barometer;
 import org.calx.index.input.InputException;
 import org.calx.index.input.ObservationCsv;
 import org.calx.index.input.ObservationReader;
@@ -24,6 +27,7 @@ import org.calx.index.methodology.Methodology;
 import org.calx.index.print.PrintSigner;
 import org.calx.index.print.PrintState;
 import org.calx.index.run.Publication;
+import org.calx.support.AtomicFile;
 
 /** An index that takes observations while it runs, and prints from what it has. Thread-safe: one caller at a time. */
 public final class IndexService {
@@ -35,6 +39,10 @@ public final class IndexService {
     public static final int MAX_ROWS_A_DAY = 200_000;
 
     private static final Path BODY = Path.of("body");
+    private static final String GENERATED = "-generated";
+
+    /** It reads all inputs once more, and pushes can come every second. */
+    private static final Duration BAROMETER_INTERVAL = Duration.ofHours(1);
 
     private final Path out;
     private final Methodology rules;
@@ -45,6 +53,8 @@ public final class IndexService {
     private List<Path> otherInputs;
     private boolean changed = true;
     private Instant published = Instant.MIN;
+    private boolean isBarometerStale;
+    private Instant barometerDue = Instant.MIN;
     private ZoneId zone = ZoneOffset.UTC;
 
     /**
@@ -205,7 +215,34 @@ public final class IndexService {
         LocalDate lastDay = new LastRun(out).compute(inputs, rules);
         Publication.publish(inputs, rules, out, now, signingKey, zone);
         rentals.onPrinted(out, lastDay, now, zone);
+        isBarometerStale = true;
         return true;
+    }
+
+    /**
+     * Writes {@code barometer.csv} beside the folder of figures, if the inputs have been printed since and the file is older than an
+     * hour. Each status ends in {@code -generated} if any of the last day's fixings does.
+     *
+     * @throws InputException if an input cannot be used
+     */
+    public synchronized void updateBarometer(Instant wallTime) throws IOException {
+        if (!isBarometerStale || wallTime.isBefore(barometerDue)) {
+            return;
+        }
+        isBarometerStale = false;
+        List<String> fixings = fixings(null);
+        if (fixings.size() == 1) {
+            return;
+        }
+        barometerDue = wallTime.plus(BAROMETER_INTERVAL);
+        String mark = fixings.stream().anyMatch(line -> line.endsWith(GENERATED)) ? GENERATED : "";
+        Barometer.Result result = Barometer.of(
+                Stream.concat(otherInputs.stream(), store.inputs().stream()).toList(), rules, Map.of());
+        StringBuilder text = new StringBuilder("date,measure,scope,value,standard_error,status,note\n");
+        result.readings()
+                .forEach(reading ->
+                        text.append(result.date() + "," + reading.line().replaceFirst(",\"", mark + ",\"") + "\n"));
+        AtomicFile.write(out.resolveSibling("barometer.csv"), text.toString(), AtomicFile.Sync.FULL);
     }
 
     /** The lines of {@code fixings.csv} of a day, header first; of the last day that has any if none is named. */

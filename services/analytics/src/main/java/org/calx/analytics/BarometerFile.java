@@ -1,0 +1,79 @@
+package org.calx.analytics;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.calx.service.method.Access;
+import org.calx.service.method.Field;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.NoParams;
+import org.calx.service.method.ServiceApi;
+
+/** Publishes the barometer that the venue's index has written. */
+record BarometerFile(Path path) {
+    private static final String GENERATED = "-generated";
+    private static final int COLUMNS = 7;
+
+    record BarometerReading(
+            @Field("The last day of the index's inputs.") LocalDate date,
+            @Field("What is measured.") String measure,
+
+            @Field("The model, and any region or term; `all` for all.")
+            String scope,
+
+            @Field("Absent if the inputs cannot support it.")
+            Optional<BigDecimal> value,
+
+            @Field(
+                    value = "How far it can be relied on.",
+                    values = {"observed", "proxy", "estimated", "not-estimable"})
+            String status,
+
+            @Field("Whether any input is generated.") boolean simulated,
+            @Field("What it is, or why it is absent.") String note) {}
+
+    void declare(ServiceApi api) {
+        api.method(
+                MethodSpec.query(
+                                "public/analytics.get_barometer",
+                                Access.PUBLIC,
+                                "Lists measures of supply, demand and volatility; none until the index has inputs.")
+                        .returnsList(BarometerReading.class)
+                        .example(
+                                new NoParams(),
+                                List.of(parse("2027-01-15,supply_offers,H100,42,,observed,\"on-demand offers\""))),
+                (_, _) -> read());
+    }
+
+    List<BarometerReading> read() {
+        try {
+            return Files.readAllLines(path).stream()
+                    .skip(1)
+                    .map(BarometerFile::parse)
+                    .toList();
+        } catch (NoSuchFileException _) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Only the last cell is quoted, and only it has commas. */
+    private static BarometerReading parse(String line) {
+        String[] cells = line.split(",", COLUMNS);
+        return new BarometerReading(
+                LocalDate.parse(cells[0]),
+                cells[1],
+                cells[2],
+                Optional.of(cells[3]).filter(text -> text.matches("-?[\\d.]+")).map(BigDecimal::new),
+                cells[5].replace(GENERATED, ""),
+                cells[5].endsWith(GENERATED),
+                cells[6].replace("\"", ""));
+    }
+}

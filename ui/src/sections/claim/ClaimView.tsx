@@ -1,0 +1,57 @@
+import { Form, Note, Page, Panel } from '../../kit';
+import { keepLanding, keepSignIn, pendingSignIn } from '../../services/account/signInLinks';
+import { useExchange } from '../../services/context';
+import { RpcError } from '../../services/rpc/RpcError';
+import { useTranslated } from '../section';
+
+const TEXTS = {
+  en: {
+    title: 'Become this venue’s operator',
+    lead: 'Choose a name, and then a passkey or a password. A checklist leads you on from there.',
+    you: 'Your sign-in',
+    name: 'Name or email address',
+    submit: 'Continue',
+    invalid:
+      'This link is used, expired or replaced. Use the one from the latest calx up, or run calx operate user invite.',
+    once: 'The link works once. Prices, payments and approvals also need the operator’s key file.',
+  },
+  zh: {
+    title: '成为本交易场所的运营人员',
+    lead: '先选择用户名，再设置通行密钥或密码。随后由检查清单引导您完成开通。',
+    you: '您的登录',
+    name: '用户名或电子邮箱',
+    submit: '继续',
+    invalid: '此链接已使用、已过期或已被替换。请使用最近一次 calx up 给出的链接，或运行 calx operate user invite。',
+    once: '此链接仅可使用一次。发布价格、付款和审批还需要运营密钥文件。',
+  },
+};
+
+/** Exchanges a new venue's one-time link for an invitation, which the sign-in then accepts. */
+export function ClaimView() {
+  const texts = useTranslated(TEXTS);
+  const { api } = useExchange();
+  const claim = async ({ username }: { username: string }) => {
+    const { claim: token } = pendingSignIn();
+    if (!token) throw new Error(texts.invalid);
+    const invitation = await api
+      .call<{ token: string }>('public/identity.claim_venue', { token, username })
+      .catch((thrown: unknown) => {
+        throw thrown instanceof RpcError && thrown.message === 'invitation_invalid' ? new Error(texts.invalid) : thrown;
+      });
+    keepSignIn({ token: invitation.token });
+    keepLanding('#operate/setup');
+    window.location.replace('#signin');
+  };
+  return (
+    <Page narrow title={texts.title} lead={texts.lead}>
+      <Panel title={texts.you}>
+        <Form
+          fields={[{ name: 'username', label: texts.name, maxLength: 140, autoComplete: 'username' }]}
+          submit={texts.submit}
+          onSubmit={claim}
+        />
+        <Note>{texts.once}</Note>
+      </Panel>
+    </Page>
+  );
+}
