@@ -104,6 +104,8 @@ export const en = {
     spreads: 'Spreads',
     spreadsHint: 'One contract minus another',
     loading: 'Loading contracts',
+    none: 'No contract is listed yet',
+    awaitsPrice: 'Contracts are listed once the operator has published a first price',
     expired: 'Expired',
   },
   evidence,

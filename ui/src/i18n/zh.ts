@@ -105,6 +105,8 @@ export const zh: Messages = {
     spreads: '价差合约',
     spreadsHint: '一个合约减去另一个合约',
     loading: '正在加载合约',
+    none: '尚无挂牌合约',
+    awaitsPrice: '运营人员发布首个价格后，合约即会挂牌',
     expired: '已到期',
   },
   evidence,

@@ -5,7 +5,14 @@ import { HomeView } from '../../src/sections/home/HomeView';
 import InboxPage from '../../src/screens/operate/InboxPage';
 import { show } from './showWithAnswers';
 
-const step = (id: string, state: string, command: string) => ({ id, kind: 'step', state, text: '', setting: '', command });
+const step = (id: string, state: string, command: string) => ({
+  id,
+  kind: 'step',
+  state,
+  text: '',
+  setting: '',
+  command,
+});
 
 it('the checklist shows the commands of open steps only', async () => {
   const checks = [step('mail', 'done', 'calx operate test-mail'), step('backup', 'open', 'calx backup v --out FILE')];
@@ -48,7 +55,11 @@ it('buying units, lending and borrowing leave the total on Home as it was', asyn
   show(HomeView, {
     get_summary: {
       balances: [{ currency: 'USD', ...cash, held_for_compute: 0, held_for_finance: 0, held_for_other: 0 }],
-      loans: [loan(1, 'lender', 'active', 300), loan(2, 'borrower', 'active', 200), loan(3, 'borrower', 'requested', 90)],
+      loans: [
+        loan(1, 'lender', 'active', 300),
+        loan(2, 'borrower', 'active', 200),
+        loan(3, 'borrower', 'requested', 90),
+      ],
       units: [
         { symbol: 'H100-1X', units: 10, currency: 'USD', value: 250, investing: 0 },
         { symbol: 'BASE-1X', units: 1, currency: 'EUR', value: 40, investing: 0 },

@@ -13,7 +13,7 @@ export const hedge = {
   },
   blanks: { amount: 'GPU-hours a month', model: 'GPU model', from: 'First month', to: 'Last month' },
   badAmount: 'Write a number of GPU-hours, such as 5,000.',
-  nothingListed: 
+  nothingListed:
     'No months ahead can be priced yet. They are listed here once the venue’s operator has published a first price. Is this your venue? Open the link that calx up has printed.',
   loading: 'Asking for prices',
   file: {

@@ -12,7 +12,8 @@ export const hedge: Texts<typeof en> = {
   sentenceOfFile: { buy: '我按表格需要 <model/> 的卡时。', sell: '我按表格出租 <model/> 的卡时。' },
   blanks: { amount: '每月卡时', model: 'GPU 型号', from: '起始月份', to: '结束月份' },
   badAmount: '请填写卡时数，例如 5,000 或 2万。',
-  nothingListed: '目前没有可以报价的未来月份。运营人员发布首个价格后，各月份会在此挂牌。如果这是您的交易场所，请打开 calx up 给出的链接。',
+  nothingListed:
+    '目前没有可以报价的未来月份。运营人员发布首个价格后，各月份会在此挂牌。如果这是您的交易场所，请打开 calx up 给出的链接。',
   loading: '正在询价',
   file: {
     choose: '每月数量不同？使用文件',

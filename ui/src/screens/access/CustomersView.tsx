@@ -99,7 +99,12 @@ function Customers() {
   );
   const columns: Column<Customer>[] = [
     { key: 'id', head: texts.account, start: true, cell: (row) => row.account_id },
-    { key: 'name', head: texts.name, start: true, cell: (row) => <a href={`#operate/customers/${row.account_id}`}>{row.name}</a> },
+    {
+      key: 'name',
+      head: texts.name,
+      start: true,
+      cell: (row) => <a href={`#operate/customers/${row.account_id}`}>{row.name}</a>,
+    },
     { key: 'status', head: texts.status, start: true, cell: (row) => row.status && texts[row.status] },
   ];
 

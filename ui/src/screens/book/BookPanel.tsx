@@ -4,11 +4,11 @@ import { useStore } from 'zustand';
 import { useUnitName } from '../../format/useQuantity';
 import { useExchange, useSelectedInstrument } from '../../services/context';
 import { priceText } from '../../services/instruments/ticks';
-import { Empty } from '../shared/Empty';
 import { Panel } from '../shared/Panel';
 import { rove } from '../shared/rove';
 import { useHeight } from '../shared/useSize';
 import { Veil } from '../shared/Veil';
+import { Waiting } from '../shared/Waiting';
 import { pickPrice } from '../ticket/ticketStore';
 import { BalanceBar } from './BalanceBar';
 import css from './book.module.css';
@@ -82,7 +82,7 @@ export function BookPanel() {
             <LadderSide side="bid" levels={bids} deepest={deepest} instrument={instrument} own={own} />
           </>
         ) : (
-          <Empty>{t('link.resync')}</Empty>
+          <Waiting>{t('link.resync')}</Waiting>
         )}
       </div>
       <Veil />

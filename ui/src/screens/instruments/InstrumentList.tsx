@@ -32,6 +32,7 @@ export function InstrumentList() {
       </div>
       <div className={css.scroll} onKeyDown={rove}>
         {!loaded && <Empty>{t('instruments.loading')}</Empty>}
+        {loaded && groups.length === 0 && <Empty>{t('instruments.awaitsPrice')}</Empty>}
         {groups.map(([product, members]) => (
           <ProductGroup key={product} product={product} members={members} />
         ))}

@@ -30,14 +30,31 @@ function Items({ summary }: { summary: Summary }) {
   const texts = useConsoleTexts();
   const { word } = useHomeTexts();
   const { items } = texts;
-  const row = (what: string, detail: string, amount?: number, currency?: string) => ({ what, detail, amount, currency });
+  const row = (what: string, detail: string, amount?: number, currency?: string) => ({
+    what,
+    detail,
+    amount,
+    currency,
+  });
   const rows = [
-    ...summary.attention.map((each) => row(items.due, `${word(each.kind)} ${each.id ?? ''}`, each.amount, each.currency)),
+    ...summary.attention.map((each) =>
+      row(items.due, `${word(each.kind)} ${each.id ?? ''}`, each.amount, each.currency),
+    ),
     ...summary.positions.map((each) =>
-      row(`${items.position} ${each.instrument_name}`, `${each.lots} × ${each.average_price}`, each.result, each.currency),
+      row(
+        `${items.position} ${each.instrument_name}`,
+        `${each.lots} × ${each.average_price}`,
+        each.result,
+        each.currency,
+      ),
     ),
     ...summary.leases.map((each) =>
-      row(`${items.lease} ${each.lease_id}`, `${each.gpus} × ${each.model} · ${word(each.state)}`, each.held, each.currency),
+      row(
+        `${items.lease} ${each.lease_id}`,
+        `${each.gpus} × ${each.model} · ${word(each.state)}`,
+        each.held,
+        each.currency,
+      ),
     ),
     ...summary.jobs.map((each) => row(`${items.job} ${each.job_id}`, word(each.state))),
     ...summary.loans.map((each) =>
@@ -54,7 +71,11 @@ function Items({ summary }: { summary: Summary }) {
       columns={[
         { key: 'what', head: texts.what, start: true, cell: ({ what }) => what },
         { key: 'detail', head: texts.detail, start: true, cell: ({ detail }) => detail },
-        { key: 'amount', head: texts.amount, cell: ({ amount, currency }) => <Money value={amount} currency={currency} /> },
+        {
+          key: 'amount',
+          head: texts.amount,
+          cell: ({ amount, currency }) => <Money value={amount} currency={currency} />,
+        },
       ]}
     />
   );

@@ -124,7 +124,11 @@ function useVenueSources(signs: boolean): Source[] {
       'supervision.get_customers',
       supervises && { state: 'submitted' },
       ({ customers }) =>
-        customers.map(({ account_id: id }) => ({ id, detail: texts.account(id), action: link('#compliance/applications') })),
+        customers.map(({ account_id: id }) => ({
+          id,
+          detail: texts.account(id),
+          action: link('#compliance/applications'),
+        })),
     ),
     sourceOf('setup', readiness, ({ checks }) => {
       const left = checks.filter(({ state }) => state !== 'done').length;

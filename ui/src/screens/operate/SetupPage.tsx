@@ -49,10 +49,8 @@ export default function SetupPage() {
                 {risks.length === 0 && <Empty>{texts.noRisks}</Empty>}
                 {risks.map((risk) => (
                   <Body key={risk.id}>
-                    
-                      <b>{texts.texts[risk.id] ?? risk.text}</b>
-                      <Remedy check={risk} caption={texts.command} />
-                    
+                    <b>{texts.texts[risk.id] ?? risk.text}</b>
+                    <Remedy check={risk} caption={texts.command} />
                   </Body>
                 ))}
               </Panel>

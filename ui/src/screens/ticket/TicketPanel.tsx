@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useExchange, useSelectedInstrument, useSettings } from '../../services/context';
 import type { Instrument } from '../../services/instruments/Instrument';
-import { Empty } from '../shared/Empty';
 import { HaltCover } from '../shared/HaltCover';
 import { Panel } from '../shared/Panel';
 import { Segmented } from '../shared/Segmented';
 import { Veil } from '../shared/Veil';
+import { Waiting } from '../shared/Waiting';
 import { AskedQuotes } from './AskedQuotes';
 import { ConfirmDialog } from './ConfirmDialog';
 import { ContractFacts } from './ContractFacts';
@@ -37,7 +37,7 @@ export function TicketPanel() {
   useSuggestedPrice(instrument);
   return (
     <Panel id="ticket" title={t('ticket.title')}>
-      {instrument ? <Ticket instrument={instrument} /> : <Empty>{t('instruments.loading')}</Empty>}
+      {instrument ? <Ticket instrument={instrument} /> : <Waiting>{t('instruments.loading')}</Waiting>}
       {instrument && <HaltCover product={instrument.product} instrument={instrument} />}
       <Veil />
     </Panel>

@@ -2,9 +2,9 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useUnitName } from '../../format/useQuantity';
 import { useExchange, useSelectedInstrument } from '../../services/context';
-import { Empty } from '../shared/Empty';
 import { Panel } from '../shared/Panel';
 import { Veil } from '../shared/Veil';
+import { Waiting } from '../shared/Waiting';
 import css from './tape.module.css';
 import { TapeRow } from './TapeRow';
 
@@ -31,7 +31,7 @@ export function TapePanel() {
             ))}
           </ul>
         ) : (
-          <Empty>{t(answered ? 'trades.empty' : 'app.loading')}</Empty>
+          <Waiting>{t(answered ? 'trades.empty' : 'app.loading')}</Waiting>
         )}
       </div>
       <Veil />

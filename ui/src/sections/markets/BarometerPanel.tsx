@@ -40,7 +40,7 @@ const en = {
 
 const zh: typeof en = {
   title: '市场晴雨表',
-  empty: '指数获得该型号的供应商价格后，这里会显示晴雨表。',
+  empty: '指数获得该型号的服务商价格后，这里会显示晴雨表。',
   measure: '指标',
   value: '数值',
   status: '依据',
@@ -84,7 +84,11 @@ export function BarometerPanel({ model }: { model: string }) {
           start: true,
           cell: ({ measure, scope }) => `${word(measure)} ${scope.slice(model.length + 1)}`,
         },
-        { key: 'value', head: texts.value, cell: ({ value = 0 }) => format.decimal(value, Number.isInteger(value) ? 0 : 2) },
+        {
+          key: 'value',
+          head: texts.value,
+          cell: ({ value = 0 }) => format.decimal(value, Number.isInteger(value) ? 0 : 2),
+        },
         { key: 'status', head: texts.status, start: true, cell: ({ status }) => word(status) },
       ]}
     >

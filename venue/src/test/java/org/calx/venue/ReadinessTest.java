@@ -96,7 +96,7 @@ class ReadinessTest {
 
     @Test
     void eachStartRenewsAPrivateLinkUntilItIsUsed() throws IOException {
-        ClaimLink claim = new ClaimLink(venue.folder);
+        ClaimLink claim = new ClaimLink(venue.folder, venue.notices::add);
         claim.prepare();
         venue.update().apply();
         String first = claim.renew(URL).orElseThrow();
@@ -114,7 +114,7 @@ class ReadinessTest {
 
     @Test
     void aRestoredVenueHasNoLink() {
-        ClaimLink claim = new ClaimLink(venue.folder);
+        ClaimLink claim = new ClaimLink(venue.folder, venue.notices::add);
         claim.prepare();
         LiveMark.markRestored(venue.folder, "", List.of());
         claim.prepare();

@@ -137,7 +137,7 @@ public final class UpCommand implements Callable<Integer> {
 
     private Optional<List<String>> run(VenueFolder folder, HostAgent host) {
         boolean isOneProcess = Deployment.isOneProcess(folder);
-        new ClaimLink(folder).prepare();
+        new ClaimLink(folder, UpCommand::notice).prepare();
         LocalVenue venue = isUpgrade
                 ? LocalVenue.upgrading(folder, Main.class.getName(), UpCommand::notice, true)
                 : new LocalVenue(folder, Main.class.getName(), UpCommand::notice);
@@ -173,9 +173,7 @@ public final class UpCommand implements Callable<Integer> {
     /** @return what stops the scheduled backups, the moving of cold files and the watch on idle stores */
     private Runnable announce(VenueFolder folder, LocalVenue venue) {
         Release.noteRunning(folder);
-        List<String> urls = venue.urls();
-        Optional<String> claim =
-                urls.stream().filter(_ -> !isUpgrade).findFirst().flatMap(url -> claimText(folder, url));
+        boolean wasUpgrade = isUpgrade;
         if (isUpgrade) {
             Launch.note(folder, Main.class.getName());
             Handover.complete(folder);
@@ -186,6 +184,8 @@ public final class UpCommand implements Callable<Integer> {
         Runnable stopWatching = IdleStores.start(folder, UpCommand::notice);
         Runnable stopExporting =
                 StatusExporter.start(folder, () -> VenueHealth.of(folder).healthy(), UpCommand::notice);
+        List<String> urls = venue.urls();
+        Optional<String> claim = wasUpgrade || urls.isEmpty() ? Optional.empty() : claimText(folder, urls.getFirst());
         urls.forEach(url -> System.out.println("listening " + url));
         claim.ifPresent(System.out::println);
         if (noGateway) {
@@ -201,7 +201,7 @@ public final class UpCommand implements Callable<Integer> {
 
     /** Only a terminal gets the link itself: other output may end in a journal or a file that others read. */
     private static Optional<String> claimText(VenueFolder folder, String url) {
-        ClaimLink claim = new ClaimLink(folder);
+        ClaimLink claim = new ClaimLink(folder, UpCommand::notice);
         boolean isTerminal = InProcess.current().isEmpty()
                 && System.console() != null
                 && System.console().isTerminal();

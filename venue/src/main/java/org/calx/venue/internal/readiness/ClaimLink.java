@@ -5,8 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.calx.app.ExitCode;
-import org.calx.app.UserError;
+import java.util.function.Consumer;
 import org.calx.identity.internal.ClaimFile;
 import org.calx.support.AtomicFile;
 import org.calx.venue.ProcessFiles;
@@ -14,7 +13,7 @@ import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.LiveMark;
 
 /** The one-time link of a new venue. Its file exists from the first start until the identity service has a user who is an operator. */
-public record ClaimLink(VenueFolder folder) {
+public record ClaimLink(VenueFolder folder, Consumer<String> notices) {
     /** Only the folder's owner can read it. */
     public Path file() {
         return folder.run().resolve(ClaimFile.NAME);
@@ -42,16 +41,17 @@ public record ClaimLink(VenueFolder folder) {
             return Optional.empty();
         }
         String link = ClaimFile.newLink(pageUrl);
-        write(link + "\n");
-        return Optional.of(link);
+        return write(link + "\n") ? Optional.of(link) : Optional.empty();
     }
 
-    private void write(String text) {
+    /** A full disk must not keep the venue from starting. */
+    private boolean write(String text) {
         try {
-            Files.createDirectories(folder.run());
             AtomicFile.writePrivate(file(), text.getBytes(StandardCharsets.UTF_8), AtomicFile.Sync.FULL);
+            return true;
         } catch (IOException e) {
-            throw new UserError(ExitCode.FAILED, file() + " cannot be written: " + e.getMessage(), e);
+            notices.accept("there is no new link, because " + file() + " cannot be written: " + e.getMessage());
+            return false;
         }
     }
 }
