@@ -109,7 +109,7 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
         return Check.step(
                 "provider",
                 providerState(),
-                "Admit a first provider, such as this machine. Its account gets a token on the page Compute, under Provide.",
+                "Join a first provider, such as this machine. calx compute token makes its token, with a provider key.",
                 "",
                 "sudo calx provider join --url URL --token TOKEN --name NAME --region REGION --price PRICE");
     }
