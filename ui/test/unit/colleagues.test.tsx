@@ -8,7 +8,10 @@ import { show } from './showWithAnswers';
 
 it('an admin keeps what waits, and is not asked about the rest', async () => {
   const waiting = { kind: 'job', id: '5', label: 'train', user_id: 7, waiting_since: 1 };
-  const call = show(OrphansPanel, { get_makers: [waiting, { kind: 'job', id: '6', label: 'other', user_id: 8 }], get_leavers: [] });
+  const call = show(OrphansPanel, {
+    get_makers: [waiting, { kind: 'job', id: '6', label: 'other', user_id: 8 }],
+    get_leavers: [],
+  });
   fireEvent.click(await screen.findByText('Keep'));
   expect(screen.queryByText('other (6)')).toBeNull();
   fireEvent.submit(screen.getByRole('form'));
