@@ -46,6 +46,7 @@ export type Greeks = { delta: Decimal | null; gamma: Decimal | null; vega: Decim
 export type GroupedBook = { timestamp: number; instrument_name: string; change_id: number; bids: Array<Array<Decimal>>; asks: Array<Array<Decimal>> };
 export type Halt = { since: number | null; reason: string | null };
 export type Hold = { agent_id: number; currency: string; allowance: Decimal; held: Decimal };
+export type HouseBalance = { currency: string; fees: Decimal; capital: Decimal; bank: Decimal };
 export type IndexPrice = { index_name: string; index_price: Decimal | null };
 export type IndexValue = { index_name: string; price: Decimal; timestamp: number };
 export type Instrument = { instrument_name: string; instrument_id: number; kind: string; instrument_type: string; settlement_period: string; base_currency: string; quote_currency: string; counter_currency: string; settlement_currency: string; price_index: string; contract_size: number; unit_name: string; tick_size: Decimal; tick_size_steps: Array<unknown>; min_trade_amount: number; is_active: boolean; state: "open" | "closed"; creation_timestamp: number; expiration_timestamp: number; option_type?: "call" | "put"; strike?: Decimal; future_type?: string; exercise_style?: string; exercised_into?: string; delivery?: DeliveryTerms; payment_days?: number; block_trade_min_trade_amount?: number; matching_algorithm: "price_time" | "pro_rata"; minimum_allocation?: number; top_order_allocation?: number; legs?: Array<Leg>; maker_commission?: Decimal | null; taker_commission?: Decimal | null; max_trade_amount?: number; max_order_value?: Decimal | null; position_limit?: number; market_protection?: Decimal; maker_fee_per_lot?: Decimal; taker_fee_per_lot?: Decimal; settlement_fee_per_lot?: Decimal };
@@ -91,6 +92,8 @@ export type QuoteRequestReceipt = { request_id: string; expires_timestamp: numbe
 export type QuoteSide = { price?: Decimal; amount: number; post_only?: boolean };
 export type QuotedInstrument = { instrument_name: string; quoted: boolean; time_share: Decimal | null };
 export type QuotingObligation = { name: string; currency: string; kind: "future" | "option"; date: string; time_share: Decimal | null; time_share_owed: Decimal; answer_share: Decimal | null; answer_share_owed: Decimal; kept: boolean; whole_date: boolean; min_amount: number; max_spread: Decimal; max_spread_share: Decimal; answer_within: number; fee_tier: number; requests: number; answers: number; time_left: number | null; answers_left: number | null; instruments: Array<QuotedInstrument> };
+export type Readiness = { checks: Array<ReadinessCheck>; problems: Array<string> };
+export type ReadinessCheck = { id: string; kind: "step" | "risk"; state: "done" | "open" | "unknown"; text: string; setting: string; command: string };
 export type Sender = { sender_id: number; role: string; account_id: number | null; signs: boolean };
 export type ServiceStatus = { name: string; available: boolean };
 export type Settlement = { type: "settlement" | "delivery"; timestamp: number; business_date: string; instrument_name: string; position: number; mark_price: Decimal; settlement_evidence?: PriceEvidence; index_price: Decimal | null; profit_loss: Decimal; session_profit_loss: Decimal; funding: Decimal };
@@ -261,6 +264,8 @@ export type Methods = {
   /** Lists who may send commands to the exchange. */ 'private/calx.get_senders': { params: Record<string, never>; result: Array<Sender> };
   /** Returns the next instrument id and each product's months, as needed to list a month. */ 'private/calx.get_listings': { params: Record<string, never>; result: Listings };
   /** Lists cluster nodes and gateways with their state and lag. */ 'private/calx.get_processes': { params: Record<string, never>; result: Array<ProcessStatus> };
+  /** Returns the checklist before real money, and the problems that `calx status` names. */ 'private/calx.get_readiness': { params: Record<string, never>; result: Readiness };
+  /** Lists the venue's own balances in the currencies of its products. */ 'private/calx.get_house_balances': { params: Record<string, never>; result: Array<HouseBalance> };
   /** Changes the speed of the demo's clock. */ 'private/calx.set_demo_clock': { params: { day_ms?: number; paused?: boolean; skip_to_expiry?: boolean }; result: DemoClock };
   /** Returns the dashboard data of the demo's market maker. */ 'public/calx.get_demo_maker': { params: Record<string, never>; result: Array<unknown> };
   /** Changes parameters of the demo's market maker, all or none. */ 'private/calx.set_demo_maker': { params: { parameters: Record<string, unknown> }; result: Array<unknown> };

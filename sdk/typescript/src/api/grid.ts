@@ -230,6 +230,7 @@ export type Methods = {
   /** Waives the dispute window of a lease that has ended, which is then paid as soon as it is reported. */ 'private/grid.accept_usage': { params: { lease_id: number }; result: LeaseView };
   /** Disputes the fee for releasing a lease, alone or with its disputed usage. */ 'private/grid.dispute_fee': { params: { lease_id: number; reason: string }; result: LeaseView };
   /** Contests a buyer's dispute, which an operator must then decide. */ 'private/grid.contest': { params: { lease_id: number; reason: string }; result: LeaseView };
+  /** Lists the leases whose dispute waits for an operator. */ 'private/grid.get_contested_leases': { params: Record<string, never>; result: Array<LeaseView> };
   /** Gives the use of a lease to another account. */ 'private/grid.transfer_lease': { params: { request_id: string; lease_id: number; to_account: number; reference: string }; result: string };
   /** Lists all reserved and running leases that were transferred to the account. */ 'private/grid.get_received_leases': { params: Record<string, never>; result: Array<ReceivedLease> };
   /** Creates a token with which one cluster joins the account. */ 'private/grid.create_join_token': { params: Record<string, never>; result: JoinToken };

@@ -108,5 +108,6 @@ export type Methods = {
   /** Lists all the roles of each user. */ 'private/identity.get_roles': { params: Record<string, never>; result: Array<UserRoles> };
   /** Replaces a user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */ 'private/identity.set_roles': { params: { user_id: number; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter"> }; result: string };
   /** Erases a user, ends their sessions and invitations, and revokes their keys. */ 'private/identity.remove_user': { params: { user_id: number }; result: string };
+  /** Invites a new venue's first operator, with the link that `calx up` has printed. */ 'public/identity.claim_venue': { params: { token: string; username: string }; result: Invitation };
 };
 export type Channels = never;

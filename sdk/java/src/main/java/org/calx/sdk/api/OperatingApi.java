@@ -15,11 +15,7 @@ public final class OperatingApi {
 
     /** Signs an operator in on this WebSocket. */
     public static Request<Operator> signInOperator(String publicKey, long timestamp, String nonce, String signature) {
-        return Request.of("public/calx.sign_in_operator", Operator.class)
-                .with("public_key", publicKey)
-                .with("timestamp", timestamp)
-                .with("nonce", nonce)
-                .with("signature", signature);
+        return Request.of("public/calx.sign_in_operator", Operator.class).with("public_key", publicKey).with("timestamp", timestamp).with("nonce", nonce).with("signature", signature);
     }
 
     /** Lists all accounts' balances and positions, highest margin use first. Optional: count. */
@@ -50,5 +46,15 @@ public final class OperatingApi {
     /** Lists cluster nodes and gateways with their state and lag. */
     public static Request<List<ProcessStatus>> getProcesses() {
         return Request.of("private/calx.get_processes", new TypeReference<List<ProcessStatus>>() {});
+    }
+
+    /** Returns the checklist before real money, and the problems that {@code calx status} names. */
+    public static Request<Readiness> getReadiness() {
+        return Request.of("private/calx.get_readiness", Readiness.class);
+    }
+
+    /** Lists the venue's own balances in the currencies of its products. */
+    public static Request<List<HouseBalance>> getHouseBalances() {
+        return Request.of("private/calx.get_house_balances", new TypeReference<List<HouseBalance>>() {});
     }
 }

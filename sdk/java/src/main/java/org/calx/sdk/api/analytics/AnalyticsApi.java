@@ -8,6 +8,11 @@ import tools.jackson.core.type.TypeReference;
 public final class AnalyticsApi {
     private AnalyticsApi() {}
 
+    /** Lists measures of supply, demand and volatility; none until the index has inputs. */
+    public static Request<List<BarometerReading>> getBarometer() {
+        return Request.of("public/analytics.get_barometer", new TypeReference<List<BarometerReading>>() {});
+    }
+
     /** Returns an index, its forward curve and its forecasts. Optional: product. */
     public static Request<Outlook> getOutlook() {
         return Request.of("public/analytics.get_outlook", Outlook.class);

@@ -339,6 +339,11 @@ public final class GridApi {
         return Request.of("private/grid.contest", LeaseView.class).with("lease_id", leaseId).with("reason", reason);
     }
 
+    /** Lists the leases whose dispute waits for an operator. */
+    public static Request<List<LeaseView>> getContestedLeases() {
+        return Request.of("private/grid.get_contested_leases", new TypeReference<List<LeaseView>>() {});
+    }
+
     /** Gives the use of a lease to another account. */
     public static Request<String> transferLease(String requestId, long leaseId, long toAccount, String reference) {
         return Request.of("private/grid.transfer_lease", String.class).with("request_id", requestId).with("lease_id", leaseId).with("to_account", toAccount).with("reference", reference);
