@@ -37,7 +37,11 @@ export default defineConfig({
   server: {
     port: 5173,
     fs: { allow: ['.', sdk] },
-    proxy: { '/ws': { target: exchangeUrl, ws: true }, '/api': { target: exchangeUrl } },
+    proxy: {
+      '/ws': { target: exchangeUrl, ws: true },
+      '/api': { target: exchangeUrl },
+      '/data': { target: exchangeUrl },
+    },
   },
   test: {
     projects: [

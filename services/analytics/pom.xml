@@ -14,6 +14,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit-service</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -17,6 +17,19 @@ describe('a file of loads', () => {
     }
   });
 
+  it('takes the hours by the header, and never guesses between numbers', () => {
+    for (const text of [
+      'month,GPUs,GPU-hours,budget\n2026-10,64,47616,120000',
+      'price per GPU-hour,month,gpu_hours\n2.5,2026-10,47616',
+      'month,GPUs,hours\n2026-10,64,744',
+      'month,budget,GPUs\n2026-10,120000,64',
+      '月份,卡数,卡时\n2026-10,64,47616',
+    ]) {
+      expect(readLoads(text).needs).toEqual([{ month: '2026-10', hours: 47_616 }]);
+    }
+    expect(readLoads('month,a,b\n2026-10,64,47616')).toEqual({ needs: [], unread: [2] });
+  });
+
   it('says which lines hold no month with a number', () => {
     expect(readLoads('a,b\nOctober,5\n2026-10,many\n2026-10,5')).toEqual({
       needs: [{ month: '2026-10', hours: 5 }],

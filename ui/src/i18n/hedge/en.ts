@@ -21,7 +21,8 @@ export const hedge = {
     read_one: 'has {{hours}} GPU-hours in {{count}} month that can be priced.',
     read_other: 'has {{hours}} GPU-hours in {{count}} months that can be priced.',
     missing: 'Left out, as nobody trades them now: {{months}}.',
-    unread: 'No month with a number in line {{lines}}.',
+    unread:
+      'No month with its GPU-hours in line {{lines}}. Name their column GPU-hours. A cloud bill goes under “Start from your cloud bill”.',
     back: 'Back to the sentence',
   },
   cash: {

@@ -20,7 +20,7 @@ export const hedge: Texts<typeof en> = {
     read_one: '中有 {{count}} 个月可以报价，共 {{hours}} 卡时。',
     read_other: '中有 {{count}} 个月可以报价，共 {{hours}} 卡时。',
     missing: '以下月份目前无人交易，未计入：{{months}}。',
-    unread: '第 {{lines}} 行没有月份和数量。',
+    unread: '第 {{lines}} 行没有月份和卡时。请将该列命名为“卡时”。云账单请在“从云账单开始”中上传。',
     back: '返回填写句子',
   },
   cash: {

@@ -29,16 +29,46 @@ export function readLoads(text: string): Loads {
   const unread: number[] = [];
   const lines = text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
   const separator = SEPARATORS.find((sign) => lines.some((line) => cellsOf(line, sign).length > 1)) ?? ',';
+  const rows = lines.map((line) => cellsOf(line, separator));
+  const firstRow = rows.findIndex((cells) => cells.some((cell) => readMonth(cell) !== null));
+  const header = rows.slice(0, Math.max(0, firstRow)).findLast((cells) => cells.filter(Boolean).length > 1) ?? [];
   lines.forEach((line, at) => {
-    const cells = cellsOf(line, separator);
+    const cells = rows[at]!;
     const monthAt = cells.findIndex((cell) => readMonth(cell) !== null);
-    const amount = cells.flatMap((cell, column) => (column === monthAt ? [] : (readHours(cell) ?? [])))[0];
     const month = readMonth(cells[monthAt] ?? '');
-    if (month !== null && amount !== undefined) hours.set(month, (hours.get(month) ?? 0) + amount);
+    const amount = month === null ? null : hoursOf(header, cells, monthAt, month);
+    if (month !== null && amount !== null) hours.set(month, (hours.get(month) ?? 0) + amount);
     else if (line.trim() !== '' && at > 0) unread.push(at + 1);
   });
   const needs = [...hours].map(([month, sum]) => ({ month, hours: sum }));
   return { needs: needs.sort((a, b) => (a.month < b.month ? -1 : 1)), unread };
+}
+
+const GPU_HOURS = /(gpu|card)[\s_-]*(hours?|hrs?|h|stunden)\b|卡时|GPU\s*小时/i;
+const HOURS = /hours?|\bhrs?\b|stunden|小时/i;
+const GPUS = /^(number of |#\s*)?(gpus?|cards)([\s_-]*count)?$|卡数|GPU\s*数/i;
+const MONEY = /price|cost|budget|rate|spend|preis|kosten|价|预算|成本|费|[$€£¥]|\b(usd|eur|cny)\b/i;
+
+/**
+ * A row's GPU-hours: from their column; else its GPUs times its hours, or times the whole month; else its only number. Null where
+ * that would be a guess.
+ */
+function hoursOf(header: string[], cells: string[], monthAt: number, month: string): number | null {
+  const isAmount = (column: number) => column !== monthAt && !MONEY.test(header[column] ?? '');
+  const named = (name: RegExp) =>
+    header.flatMap((title, column) => (isAmount(column) && name.test(title) ? [readHours(cells[column] ?? '')] : []));
+  const only = (values: (number | null)[]) => (values.length === 1 ? values[0]! : null);
+  const [direct, hours, gpus] = [named(GPU_HOURS), named(HOURS), named(GPUS)];
+  if (direct.length > 0) return only(direct);
+  if (gpus.length > 0) {
+    const days = new Date(Date.UTC(Number(month.slice(0, 4)), Number(month.slice(5)), 0)).getUTCDate();
+    const [count, each] = [only(gpus), hours.length > 0 ? only(hours) : days * 24];
+    if (count === null || each === null) return null;
+    // More hours than a month has are those of all GPUs together.
+    return each > days * 24 ? each : count * each;
+  }
+  if (hours.length > 0) return only(hours);
+  return only(cells.flatMap((cell, column) => (isAmount(column) ? (readHours(cell) ?? []) : [])));
 }
 
 const readHours = (cell: string): number | null => readWhole(cell) ?? readDecimal(cell);

@@ -1,9 +1,14 @@
-import { useState, type ReactNode } from 'react';
+import { lazy, Suspense, useState, type ReactNode } from 'react';
 import { useTranslated } from '../../../sections/section';
+import { useVisitor } from '../../../sections/useVisitor';
 import type { Plan } from '../usePlan';
 import { Comparison } from './Comparison';
 import { Exposure } from './Exposure';
 import { TEXTS } from './texts';
+
+const BillPlan = lazy(async () => ({ default: (await import('../desk/BillPlan')).BillPlan }));
+const StoredBook = lazy(async () => ({ default: (await import('../desk/StoredBook')).StoredBook }));
+const Report = lazy(async () => ({ default: (await import('../desk/Report')).Report }));
 
 /** Asks the venue for nothing until it is opened. */
 function Folded({ title, children }: { title: string; children: ReactNode }) {
@@ -11,7 +16,7 @@ function Folded({ title, children }: { title: string; children: ReactNode }) {
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{title}</summary>
-      {open && children}
+      <Suspense>{open && children}</Suspense>
     </details>
   );
 }
@@ -19,6 +24,8 @@ function Folded({ title, children }: { title: string; children: ReactNode }) {
 /** The parts of the Hedge tab for a company's treasury. */
 export function Structured({ plan, className }: { plan: Plan | null; className?: string }) {
   const t = useTranslated(TEXTS);
+  const { services, roles } = useVisitor();
+  const hasBook = !!services?.analytics && roles.includes('read');
   return (
     <div className={className}>
       {plan && (
@@ -26,9 +33,13 @@ export function Structured({ plan, className }: { plan: Plan | null; className?:
           <Comparison plan={plan} />
         </Folded>
       )}
-      <Folded title={t.exposure}>
-        <Exposure />
-      </Folded>
+      {services?.analytics && <Folded title={t.bill}>{hasBook ? <BillPlan /> : <p>{t.signIn}</p>}</Folded>}
+      <Folded title={t.exposure}>{hasBook ? <StoredBook /> : <Exposure />}</Folded>
+      {hasBook && (
+        <Folded title={t.report}>
+          <Report />
+        </Folded>
+      )}
     </div>
   );
 }

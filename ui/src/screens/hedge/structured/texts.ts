@@ -28,6 +28,9 @@ const en = {
     `${kind} is recommended: its worst price of ${worst} keeps your limit, and of the choices that do, it gains most from a good market (${best}).`,
   nearest: (kind: string, worst: string) =>
     `Nothing keeps your limit. ${kind} comes nearest, with a worst price of ${worst}.`,
+  bill: 'Start from your cloud bill',
+  signIn: 'Sign in to upload a bill, or run calx hedge plan on your own machine.',
+  report: 'Monthly report',
   exposure: 'Your whole exposure',
   file: 'Load a CSV file with the columns product, month, type (physical, swap, call, put), quantity, price and volatility. It stays in your browser.',
   fault: (line: number, column: string) =>
@@ -58,6 +61,9 @@ const zh: typeof en = {
   keeps: (kind, worst, best) =>
     `建议选择${kind}：最差价格 ${worst} 在您的限度内，且在符合限度的方案中，行情有利时获益最多（${best}）。`,
   nearest: (kind, worst) => `没有方案能守住您的限度。${kind}最接近，最差价格为 ${worst}。`,
+  bill: '从云账单开始',
+  signIn: '请登录后上传账单，或在本机运行 calx hedge plan。',
+  report: '月度报告',
   exposure: '您的全部敞口',
   file: '载入 CSV 文件，列为 product、month、type（physical、swap、call、put）、quantity、price 和 volatility。文件只留在浏览器中。',
   fault: (line, column) =>

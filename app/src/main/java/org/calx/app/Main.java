@@ -7,6 +7,7 @@ import org.calx.app.bank.TreasuryCommand;
 import org.calx.app.bridge.BridgeCommand;
 import org.calx.app.broker.BrokerCommand;
 import org.calx.app.compute.ComputeCommand;
+import org.calx.app.compute.DeskCommand;
 import org.calx.app.contract.ContractCommand;
 import org.calx.app.emergency.EmergencyCommand;
 import org.calx.app.emergency.ProtocolCommand;
@@ -136,6 +137,7 @@ public final class Main implements Runnable {
             PerpetualMarkCommand.class,
             IndexCommand.class,
             ComputeCommand.class,
+            DeskCommand.class,
             FederateCommand.class,
             ForecastCommand.class);
 

@@ -29,6 +29,8 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                                 new LeaseFacts.SignedLease("{}", "c2ln"))
                         .errors(GridErrors.NOT_FOUND, GridErrors.WRONG_STATE),
                 (caller, request) -> facts.statement(caller.accountId(), request.leaseId()));
+        SharedFacts.LEASE_MONTHS.serve(
+                api, query -> service.grid.transact(() -> new LeaseTotals(service.grid).of(query.accountId())));
         SharedFacts.LEASE_REVENUE.serve(
                 api,
                 query -> service.grid.transact(() -> new Revenues(

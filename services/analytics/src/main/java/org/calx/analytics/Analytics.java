@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.calx.analytics.internal.book.Desk;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.index.forecast.PriceOutlook;
 import org.calx.model.Fixing;
 import org.calx.model.InstrumentKind;
 import org.calx.model.ProductClass;
+import org.calx.service.Erasure;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
@@ -48,6 +50,7 @@ final class Analytics implements Service {
                     new Outlook("H100", "USD", List.of("H100"), List.of(), List.of(), List.of("momentum"), List.of()));
 
     private final ServiceRuntime runtime;
+    private final Desk desk;
     private final Optional<FactorFile> factorFile;
     private final Optional<Utilisation> utilisation;
 
@@ -65,7 +68,9 @@ final class Analytics implements Service {
             ServiceRuntime runtime,
             ServiceApi api,
             Optional<FactorFile> factorFile,
-            Optional<Utilisation> utilisation) {
+            Optional<Utilisation> utilisation,
+            Desk desk) {
+        this.desk = desk;
         this.runtime = runtime;
         this.factorFile = factorFile;
         this.utilisation = utilisation;
@@ -79,7 +84,16 @@ final class Analytics implements Service {
     }
 
     @Override
+    public Erasure erase(int accountId) {
+        return desk.erase(accountId);
+    }
+
+    @Override
     public int doWork(long nowNs) {
+        return desk.doWork(nowNs) + recordUtilisation(nowNs);
+    }
+
+    private int recordUtilisation(long nowNs) {
         List<Capacity> offers = utilisation.isPresent() ? utilisation.get().poll(nowNs) : List.of();
         if (offers.isEmpty()) {
             return 0;

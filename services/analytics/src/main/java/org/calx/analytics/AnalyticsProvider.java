@@ -3,14 +3,17 @@ package org.calx.analytics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.calx.analytics.internal.book.Desk;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.client.HttpRpc;
 import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.account.AccountFact;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.SharedFacts;
 import org.calx.service.method.ServiceApi;
+import org.calx.view.Detail;
 
 /** Registers the service {@code analytics}. */
 public final class AnalyticsProvider implements ServiceProvider {
@@ -21,7 +24,7 @@ public final class AnalyticsProvider implements ServiceProvider {
 
     @Override
     public String summary() {
-        return "forecast each index from the venue's own data, for the Analytics page";
+        return "forecast each index from the venue's own data, for the Analytics page, and keep hedge books";
     }
 
     @Override
@@ -44,7 +47,17 @@ public final class AnalyticsProvider implements ServiceProvider {
                 day INTEGER NOT NULL,
                 booked BIGINT NOT NULL,
                 capacity BIGINT NOT NULL,
-                PRIMARY KEY (product_id, day))""");
+                PRIMARY KEY (product_id, day))""", Desk.MIGRATION);
+    }
+
+    @Override
+    public Detail detail() {
+        return Detail.ACCOUNTS;
+    }
+
+    @Override
+    public Set<AccountFact> accountFacts() {
+        return Set.of(AccountFact.NOTICES);
     }
 
     @Override
@@ -61,7 +74,12 @@ public final class AnalyticsProvider implements ServiceProvider {
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         // The layout of a venue's folder.
         new BarometerFile(config.beside("../index/barometer.csv")).declare(api);
-        return new Analytics(runtime, api, factors(config), utilisation(config));
+        return new Analytics(
+                runtime,
+                api,
+                factors(config),
+                utilisation(config),
+                new Desk(runtime, api, FactClient.of(config, SharedFacts.LEASE_MONTHS)));
     }
 
     @Override

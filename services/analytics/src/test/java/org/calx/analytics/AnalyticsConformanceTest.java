@@ -5,12 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.LocalDate;
+import java.util.Set;
+import org.calx.api.client.OrderRequest;
+import org.calx.model.Fixing;
+import org.calx.model.FixingStatus;
+import org.calx.model.InstrumentSpec;
+import org.calx.model.MarketPhase;
+import org.calx.model.Side;
 import org.calx.service.ServiceProvider;
 import org.calx.service.method.Caller;
 import org.calx.testkit.service.ServiceConformance;
+import org.calx.testkit.service.ServiceVenue;
+import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Two fixings go into the outlook. */
+/** Two fixings go into the outlook, and value a plan. */
 class AnalyticsConformanceTest extends ServiceConformance {
 
     @Override
@@ -18,10 +27,20 @@ class AnalyticsConformanceTest extends ServiceConformance {
         return new AnalyticsProvider();
     }
 
+    /** A plan follows from the caller's own parameters and the public index. */
+    @Override
+    protected Set<String> openToOthers() {
+        return Set.of("plan_hedge");
+    }
+
     @Override
     protected void begin() {
         venue.clocked.publishFixing(LocalDate.of(2027, 1, 13));
         venue.work();
+        venue.call(
+                ServiceVenue.CUSTOMER,
+                "private/analytics.add_to_book",
+                "{'content': 'product,type,month,quantity,price\\nH100,plan,2027-03,1000,2.60'}");
     }
 
     @Override
@@ -32,6 +51,10 @@ class AnalyticsConformanceTest extends ServiceConformance {
 
     @Override
     protected void assertOutcome() {
+        assertThat(venue.call(ServiceVenue.CUSTOMER, "private/analytics.get_book", "{}")
+                        .at("/totals/0/value")
+                        .decimalValue())
+                .isEqualByComparingTo("100");
         JsonNode outlook = venue.call(Caller.ANONYMOUS, "public/analytics.get_outlook", "{'product': 'H100'}");
         assertThat(outlook.path("fixings").findValuesAsString("date")).containsExactly("2027-01-13", "2027-01-14");
         JsonNode indices = venue.call(Caller.ANONYMOUS, "public/analytics.get_indices", "{}");
@@ -42,5 +65,79 @@ class AnalyticsConformanceTest extends ServiceConformance {
                         .asString())
                 .isEqualTo(
                         "date,price,currency,contributors,status\n2027-01-13,2.50,USD,5,final\n2027-01-14,2.50,USD,5,final\n");
+    }
+
+    @Test
+    void aBookJoinsPositionsAndContractsAndChecksItsLimits() {
+        begin();
+        int march = (int) LocalDate.of(2027, 3, 1).toEpochDay();
+        venue.done(venue.clocked.operator.listInstrument(
+                new InstrumentSpec(1, "H100-31MAR27", 1, march, march + 30, march + 30, 730, 2_500_000)));
+        venue.done(venue.clocked.operator.setMark(1, 2_500_000));
+        venue.done(venue.clocked.operator.setRiskArray(1, 1, new long[16]));
+        venue.done(venue.clocked.operator.setMarketPhase(
+                1, (int) LocalDate.of(2027, 1, 15).toEpochDay(), MarketPhase.OPEN));
+        venue.done(venue.gateway.submitOrder(OrderRequest.limit(ServiceVenue.COUNTERPARTY, 1, Side.SELL, 250, 1)));
+        venue.done(venue.gateway.submitOrder(OrderRequest.limit(ServiceVenue.CUSTOMER, 1, Side.BUY, 250, 1)));
+        add("H100,forward,2027-03,,170,2.40");
+        ask("set_book_limits", "{'open_hours': 99}");
+        // A start begins a round of valuations.
+        venue.hosted().restart();
+        venue.pass(Duration.ofMinutes(1));
+
+        JsonNode book = ask("get_book", "{}");
+        assertThat(book.path("parts").valueStream().map(part -> part.path("delta")
+                        .asInt()))
+                .containsExactly(-1_000, 730, 170, -100);
+        assertThat(book.at("/totals/0/value").decimalValue()).isEqualByComparingTo("117");
+        assertThat(book.at("/totals/0/stress_loss").decimalValue())
+                .as("100 hours rise by 1.00")
+                .isEqualByComparingTo("100");
+        assertThat(book.at("/months/0/net_cost").decimalValue()).isEqualByComparingTo("2483");
+        assertThat(book.path("history")).hasSize(1);
+        assertThat(book.at("/history/0/alerts/0").asString()).isEqualTo("open_hours");
+        assertThat(venue.call(ServiceVenue.STRANGER, "private/analytics.get_book", "{}")
+                        .path("entries"))
+                .isEmpty();
+    }
+
+    @Test
+    void theReportSetsGainsAgainstThePriceVariance() {
+        long[] indexMicros = {2_600_000, 3_000_000, 2_300_000};
+        for (LocalDate date :
+                LocalDate.of(2027, 1, 16).datesUntil(LocalDate.of(2027, 5, 2)).toList()) {
+            int day = (int) date.toEpochDay();
+            venue.done(venue.clocked.operator.setMarketPhase(1, day, MarketPhase.CLOSED));
+            if (date.getDayOfMonth() == 5) {
+                venue.done(venue.clocked.operator.publishFixing(
+                        new Fixing(1, day, indexMicros[date.getMonthValue() - 2], 5, FixingStatus.FINAL)));
+            }
+        }
+        add("H100,plan,2027-02,2027-04,1000,3.00\\nH100,swap,2027-02,2027-04,900,2.50");
+        // The lab pays the index plus 0.50.
+        String usage = "{'model': 'H100', 'currency': 'USD', 'month': '2027-0%d', 'hours': 1000, 'cost': %d}";
+        String bills =
+                "{'source': 'a', 'bills': [{'first_day': '2027-02-01', 'last_day': '2027-04-30', 'notes': [], 'usage': [%s, %s, %s]}]}"
+                        .formatted(usage.formatted(2, 3_100), usage.formatted(3, 3_500), usage.formatted(4, 2_800));
+        ask("add_bills_to_book", bills);
+        ask("add_bills_to_book", bills);
+
+        JsonNode report = ask("get_hedge_report", "{'month': '2027-04'}");
+        assertThat(report.path("lines").valueStream().map(line -> line.path("net_cost")
+                        .asInt()))
+                .containsExactly(3_010, 3_050, 2_980);
+        JsonNode test = report.at("/effectiveness/0");
+        assertThat(test.path("offset").decimalValue()).isEqualByComparingTo("0.9");
+        assertThat(test.path("slope").decimalValue()).isEqualByComparingTo("0.9");
+        assertThat(test.path("over_hedge").decimalValue()).isZero();
+        assertThat(test.path("passes_regression").asBoolean()).isTrue();
+    }
+
+    private void add(String rows) {
+        ask("add_to_book", "{'content': 'product,type,month,last_month,quantity,price\\n" + rows + "'}");
+    }
+
+    private JsonNode ask(String method, String params) {
+        return venue.call(ServiceVenue.CUSTOMER, "private/analytics." + method, params);
     }
 }

@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.calx.analytics.internal.book.Desk;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.SenderRole;
@@ -60,7 +61,14 @@ class AnalyticsTest {
                 [{"model": "H100", "capacity": 64, "available": 16}, {"model": "H100", "capacity": 0, "available": 8},
                  {"model": "B300", "capacity": 8, "available": 8}]""");
             Utilisation utilisation = new Utilisation((_, _) -> offers, Runnable::run);
-            runtime.start(new Analytics(runtime, api, Optional.of(factors), Optional.of(utilisation)), store);
+            runtime.start(
+                    new Analytics(
+                            runtime,
+                            api,
+                            Optional.of(factors),
+                            Optional.of(utilisation),
+                            new Desk(runtime, api, Optional.empty())),
+                    store);
             for (long nowNs = 0; nowNs < 10_000_000_000L; nowNs += 50_000_000) {
                 runtime.doWork(nowNs);
             }

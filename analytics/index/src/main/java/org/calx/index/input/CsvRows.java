@@ -3,6 +3,8 @@ package org.calx.index.input;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.calx.model.SpreadsheetCell;
 import org.calx.table.LeftOut;
 import org.calx.table.Row;
@@ -14,6 +16,8 @@ import org.calx.table.TableRows;
 final class CsvRows implements Rows {
     private final TableRows rows;
     private long line;
+    /** The columns whose cells are converted; null for all. */
+    private int[] needed;
 
     private CsvRows(TableRows rows) {
         this.rows = rows;
@@ -47,6 +51,13 @@ final class CsvRows implements Rows {
         }
     }
 
+    CsvRows only(Predicate<String> isNeeded) {
+        needed = IntStream.range(0, header().size())
+                .filter(at -> isNeeded.test(header().get(at)))
+                .toArray();
+        return this;
+    }
+
     @Override
     public List<String> writtenHeader() {
         return rows.writtenNames();
@@ -71,7 +82,9 @@ final class CsvRows implements Rows {
             }
             line = row.line();
             String[] cells = row.cells();
-            for (int at = 0; at < cells.length; at++) {
+            boolean convertsAll = needed == null || cells.length != header().size();
+            for (int each = 0; each < (convertsAll ? cells.length : needed.length); each++) {
+                int at = convertsAll ? each : needed[each];
                 cells[at] = SpreadsheetCell.read(rows.decimals().cell(cells[at]));
             }
             return cells;

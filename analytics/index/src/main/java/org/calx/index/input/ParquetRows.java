@@ -3,6 +3,9 @@ package org.calx.index.input;
 import dev.hardwood.InputFile;
 import dev.hardwood.reader.ParquetFileReader;
 import dev.hardwood.reader.RowReader;
+import dev.hardwood.row.PqList;
+import dev.hardwood.row.StructAccessor;
+import dev.hardwood.schema.ColumnProjection;
 import dev.hardwood.schema.ColumnSchema;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -11,12 +14,19 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/** The rows of a flat Parquet file; numbers become the shortest decimal text that names them. */
+/** The rows of a Parquet file; numbers become the shortest decimal text that names them. */
 final class ParquetRows implements Rows {
+    /** The names that writers give the inner levels of a list. */
+    private static final Set<String> LIST_LEVELS = Set.of("list", "element", "item", "array", "bag", "array_element");
+
     private final ParquetFileReader file;
     private final RowReader rows;
     private final List<String> header;
+    /** Each column's field names from the top; null if the table is read whole. */
+    private final List<List<String>> paths;
 
     private ParquetRows(ParquetFileReader file) {
         this.file = file;
@@ -24,6 +34,50 @@ final class ParquetRows implements Rows {
         this.header = file.getFileSchema().getColumns().stream()
                 .map(ColumnSchema::name)
                 .toList();
+        this.paths = null;
+    }
+
+    private ParquetRows(ParquetFileReader file, List<List<String>> paths) {
+        this.file = file;
+        this.paths = paths;
+        this.header = paths.stream().map(path -> String.join(".", path)).toList();
+        String[] fields = paths.stream().map(List::getFirst).distinct().toArray(String[]::new);
+        this.rows = file.buildRowReader()
+                .projection(fields.length == 0 ? ColumnProjection.all() : ColumnProjection.columns(fields))
+                .build();
+    }
+
+    /** Decodes only some columns, which may be nested. */
+    static ParquetRows open(Path path, Predicate<String> isNeeded) {
+        try {
+            ParquetFileReader file = ParquetFileReader.open(InputFile.of(path));
+            return new ParquetRows(
+                    file,
+                    file.getFileSchema().getColumns().stream()
+                            .map(column -> column.fieldPath().elements().stream()
+                                    .filter(name -> column.maxRepetitionLevel() == 0 || !LIST_LEVELS.contains(name))
+                                    .toList())
+                            .filter(names -> isNeeded.test(String.join(".", names)))
+                            .toList());
+        } catch (IllegalArgumentException | IllegalStateException | IOException e) {
+            throw new InputException(path + " is not a Parquet file that can be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static String nested(Object value, List<String> path, int depth) {
+        return switch (value) {
+            case null -> "";
+            case StructAccessor struct ->
+                struct.isNull(path.get(depth)) ? "" : nested(struct.getValue(path.get(depth)), path, depth + 1);
+            case PqList list ->
+                list.values().stream()
+                        .map(item -> nested(item, path, depth))
+                        .filter(item -> !item.isEmpty())
+                        .map(BigDecimal::new)
+                        .reduce(BigDecimal.ZERO, BigDecimal::add)
+                        .toPlainString();
+            default -> text(value);
+        };
     }
 
     static ParquetRows open(Path path) throws IOException {
@@ -52,7 +106,11 @@ final class ParquetRows implements Rows {
         rows.next();
         String[] cells = new String[header.size()];
         for (int column = 0; column < cells.length; column++) {
-            cells[column] = rows.isNull(column) ? "" : text(rows.getValue(column));
+            if (paths == null) {
+                cells[column] = rows.isNull(column) ? "" : text(rows.getValue(column));
+            } else {
+                cells[column] = nested(rows, paths.get(column), 0);
+            }
         }
         return cells;
     }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.calx.table.LeftOut;
 
 /** The rows of one file, read forwards once. */
@@ -24,6 +25,16 @@ interface Rows extends AutoCloseable {
             return new OmieReportRows(file);
         }
         return start.contains(OmieRows.TITLE) ? new OmieRows(file) : CsvRows.open(file);
+    }
+
+    /** Opens a wide file of which few columns are needed. The others may be missing, or hold their text as it was written. */
+    static Rows open(Path file, Predicate<String> isNeeded) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new InputException("there is no file " + file);
+        }
+        return firstBytes(file).startsWith("PAR1")
+                ? ParquetRows.open(file, isNeeded)
+                : CsvRows.open(file).only(isNeeded);
     }
 
     /** Enough for a byte-order mark and a title. */

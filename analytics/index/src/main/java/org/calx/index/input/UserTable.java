@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 
 /** The rows of a user's file, text in any form that {@code docs/reference/input-files.md} names or Parquet, read forwards once. */
@@ -42,16 +43,28 @@ public final class UserTable {
      * @throws InputException with file, row and reason if it cannot be used
      */
     public static <T> T read(Path file, Consumer<String> notices, Work<T> work) {
-        return read(file, false, notices, work);
+        return read(file, () -> Rows.open(file), notices, work);
     }
 
     /** As {@link #read(Path, Consumer, Work)}, but a table with a column for each period or day gives one row for each price. */
     public static <T> T readUnpivoted(Path file, Consumer<String> notices, Work<T> work) {
-        return read(file, true, notices, work);
+        return read(file, () -> UnpivotedRows.open(file), notices, work);
     }
 
-    private static <T> T read(Path file, boolean unpivots, Consumer<String> notices, Work<T> work) {
-        try (Rows rows = unpivots ? UnpivotedRows.open(file) : Rows.open(file)) {
+    /**
+     * As {@link #read(Path, Consumer, Work)}, for a wide table of which few columns are needed. A nested Parquet column is named by its
+     * path, such as {@code sku.description}, and the numbers in a list are summed.
+     */
+    public static <T> T readColumns(Path file, Predicate<String> isNeeded, Consumer<String> notices, Work<T> work) {
+        return read(file, () -> Rows.open(file, isNeeded), notices, work);
+    }
+
+    private interface Opener {
+        Rows open() throws IOException;
+    }
+
+    private static <T> T read(Path file, Opener opener, Consumer<String> notices, Work<T> work) {
+        try (Rows rows = opener.open()) {
             T result = work.with(new UserTable(file, rows));
             rows.leftOut().forEach(left -> notices.accept(file + ": " + left));
             return result;

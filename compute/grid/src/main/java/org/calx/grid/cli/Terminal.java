@@ -57,7 +57,7 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
     }
 
     /** Rows in aligned columns. An empty optional is a dash. @param header the columns' names, separated by commas */
-    static <T> String table(String header, List<T> items, Function<T, List<Object>> cells) {
+    public static <T> String table(String header, List<T> items, Function<T, List<Object>> cells) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(header.split(",")));
         items.forEach(

@@ -53,7 +53,9 @@ public record Notice(
         /** A user, key or bank account has gained or lost access. Its subject is their id. */
         ACCESS,
         /** A tender is answered, or a firm contract is signed, has a deadline or is terminated. Its subject is their number. */
-        CONTRACT
+        CONTRACT,
+        /** The hedge book exceeds a limit, which is its subject. */
+        BOOK_LIMIT
     }
 
     /** With nothing else. */

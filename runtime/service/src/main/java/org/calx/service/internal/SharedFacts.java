@@ -85,6 +85,10 @@ public final class SharedFacts {
     public static final Fact<NoParams, Capacities> CAPACITY =
             new Fact<>("grid", "capacity", Set.of("analytics"), new NoParams(), new Capacities(List.of()));
 
+    /** An account's leases by month, for its hedge book. */
+    public static final Fact<LeaseMonths.Query, LeaseMonths> LEASE_MONTHS = new Fact<>(
+            "grid", "lease_months", Set.of("analytics"), new LeaseMonths.Query(1), new LeaseMonths(List.of()));
+
     /** The facts that have one owner. */
     static final List<Fact<?, ?>> ALL = List.of(
             RELATED_PARTIES,
@@ -98,6 +102,7 @@ public final class SharedFacts {
             MACHINES,
             LEASE_REVENUE,
             USER_BUDGET,
+            LEASE_MONTHS,
             CAPACITY);
 
     private SharedFacts() {}

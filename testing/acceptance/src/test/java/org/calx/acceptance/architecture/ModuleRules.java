@@ -58,7 +58,7 @@ final class ModuleRules {
             entry("maker", List.of("model", "pricing", "api", "view", "service", "connect")),
             entry("broker", List.of("model", "margin", "table", "api", "view", "support")),
             entry("federation", List.of("model", "table", "api", "support")),
-            entry("analytics", List.of("model", "table", "api", "view", "service", "index", "computeapi")),
+            entry("analytics", List.of("model", "table", "pricing", "api", "view", "service", "index", "computeapi")),
             entry(
                     "venue",
                     List.of(

@@ -1,8 +1,5 @@
 package org.calx.venue.internal.collect;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
@@ -12,6 +9,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.calx.table.internal.GpuInstance;
 import tools.jackson.databind.JsonNode;
 
 /** The public price lists of Azure, AWS and Oracle. */
@@ -43,14 +41,9 @@ final class CloudLists {
 
     private static Map<String, Instance> instances() {
         Map<String, Instance> instances = new HashMap<>();
-        try (InputStream table = CloudLists.class.getResourceAsStream("gpu-instances.csv")) {
-            Answers.csv(
-                    "gpu-instances.csv",
-                    table.readAllBytes(),
-                    row -> instances.put(row.apply("instance"), new Instance(row.apply("model"), row.apply("gpus"))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        GpuInstance.all().stream()
+                .filter(GpuInstance::isCollected)
+                .forEach(each -> instances.put(each.name(), new Instance(each.model(), String.valueOf(each.gpus()))));
         return instances;
     }
 

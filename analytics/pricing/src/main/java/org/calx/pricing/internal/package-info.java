@@ -1,0 +1,2 @@
+/** Models for Calx's own use. */
+package org.calx.pricing.internal;

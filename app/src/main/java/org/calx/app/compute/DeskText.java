@@ -1,0 +1,166 @@
+package org.calx.app.compute;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.analytics.internal.bill.HedgePlan;
+import org.calx.analytics.internal.book.BookShapes.BookDay;
+import org.calx.analytics.internal.book.BookShapes.HedgeBook;
+import org.calx.analytics.internal.book.BookShapes.HedgeReport;
+import org.calx.analytics.internal.book.BookShapes.HoldingValue;
+import org.calx.grid.cli.Terminal;
+
+/** The treasurer's results as tables for a terminal. */
+final class DeskText {
+    private static final int SHOWN_DAYS = 10;
+
+    private DeskText() {}
+
+    static String of(HedgePlan plan) {
+        return join(
+                table(
+                        "MODEL,MONTH,GPU-HOURS,COST,PRICE,CURRENCY",
+                        plan.usage(),
+                        row -> List.of(
+                                row.model(), row.month(), plain(row.hours()), row.cost(), row.price(), row.currency())),
+                table(
+                        "MODEL,GPUS,PRICE,FUTURE,RATIO,VARIANCE REMOVED,BASIS RISK,BASIS +10%",
+                        plan.hedges(),
+                        row -> List.of(
+                                row.model(),
+                                row.gpus(),
+                                row.price(),
+                                row.product(),
+                                row.ratio(),
+                                row.explained(),
+                                row.basisRisk(),
+                                row.basisStress())),
+                table(
+                        "ORDER,FUTURE,LOTS,GPU-HOURS",
+                        plan.orders(),
+                        row -> List.of("buy", row.instrumentName(), row.lots(), row.hours())),
+                notes(plan.notes()));
+    }
+
+    static String of(HedgeBook book) {
+        Map<String, BigDecimal> values = book.values().stream()
+                .collect(Collectors.toMap(HoldingValue::name, HoldingValue::value, (one, _) -> one));
+        List<BookDay> days = Stream.concat(
+                        book.totals().stream(),
+                        book.history().stream()
+                                .filter(day -> book.totals().stream()
+                                        .noneMatch(now -> now.date().equals(day.date())))
+                                .limit(SHOWN_DAYS))
+                .toList();
+        return join(
+                book.parts().isEmpty() ? "The book is empty. Store plans and contracts with calx hedge add." : "",
+                table(
+                        "REFERENCE,PRODUCT,TYPE,FROM,TO,HOURS A MONTH,PRICE,VALUE",
+                        book.entries(),
+                        row -> List.of(
+                                row.reference(),
+                                row.product(),
+                                row.type(),
+                                row.month(),
+                                row.lastMonth(),
+                                plain(row.quantity()),
+                                row.price(),
+                                Optional.ofNullable(values.get(row.reference())))),
+                table(
+                        "PRODUCT,PART,VALUE,DELTA,GAMMA,VEGA,THETA",
+                        book.parts(),
+                        row -> List.of(
+                                row.product(),
+                                row.part(),
+                                row.value(),
+                                plain(row.delta()),
+                                plain(row.gamma()),
+                                row.vega(),
+                                row.theta())),
+                table(
+                        "PRODUCT,SCENARIO,CHANGE",
+                        book.stress(),
+                        row -> List.of(row.product(), row.scenario(), row.change())),
+                table(
+                        "PRODUCT,MONTH,RENT,HEDGE GAIN,NET COST",
+                        book.months(),
+                        row -> List.of(row.product(), row.month(), row.rent(), row.hedgeGain(), row.netCost())),
+                table(
+                        "DATE,CURRENCY,VALUE,VAR 99%,STRESS LOSS,CASH NEED,OPEN HOURS,OVER LIMIT",
+                        days,
+                        row -> List.of(
+                                row.date(),
+                                row.currency(),
+                                row.value(),
+                                row.valueAtRisk(),
+                                row.stressLoss(),
+                                row.cashNeed(),
+                                plain(row.openHours()),
+                                String.join(" ", row.alerts()))),
+                table(
+                        "MAX VAR,MAX STRESS LOSS,MAX CASH NEED,MAX OPEN HOURS",
+                        List.of(book.limits()),
+                        row -> List.of(row.valueAtRisk(), row.stressLoss(), row.cashNeed(), row.openHours())),
+                notes(book.notes()));
+    }
+
+    static String of(HedgeReport report) {
+        return join(
+                "Hedge report to " + report.month()
+                        + (report.complete() ? "" : " (provisional: the month is not over)"),
+                table(
+                        "PRODUCT,MONTH,CURRENCY,PLAN HOURS,BUDGET,HOURS,ACTUAL,BY VOLUME,BY PRICE,HEDGE GAIN,PREMIUM,NET COST,OFFSET",
+                        report.lines(),
+                        row -> List.of(
+                                row.product(),
+                                row.month(),
+                                row.currency(),
+                                plain(row.budgetHours()),
+                                row.budget(),
+                                plain(row.actualHours()),
+                                row.actual(),
+                                row.volumeVariance(),
+                                row.priceVariance(),
+                                row.hedgeGain(),
+                                row.premium(),
+                                row.netCost(),
+                                row.offset())),
+                table(
+                        "PRODUCT,MONTHS,OFFSET,OFFSET TEST,INEFFECTIVE,SLOPE,R2,REGRESSION TEST",
+                        report.effectiveness(),
+                        row -> List.of(
+                                row.product(),
+                                row.months(),
+                                row.offset(),
+                                verdict(row.passesOffset()),
+                                row.overHedge(),
+                                row.slope(),
+                                row.explained(),
+                                verdict(row.passesRegression()))),
+                notes(report.notes()));
+    }
+
+    private static Optional<String> verdict(Optional<Boolean> passes) {
+        return passes.map(yes -> yes ? "pass" : "fail");
+    }
+
+    private static String plain(BigDecimal hours) {
+        return hours.stripTrailingZeros().toPlainString();
+    }
+
+    private static <T> String table(String header, List<T> rows, Function<T, List<Object>> cells) {
+        return rows.isEmpty() ? "" : Terminal.table(header, rows, cells);
+    }
+
+    private static String notes(List<String> notes) {
+        return notes.stream().map(note -> note.replaceAll("\\p{Cc}", " ")).collect(Collectors.joining("\n"));
+    }
+
+    private static String join(String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining("\n\n"));
+    }
+}

@@ -1,0 +1,158 @@
+package org.calx.app.compute;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.analytics.internal.bill.BillReader;
+import org.calx.analytics.internal.bill.CloudBill;
+import org.calx.analytics.internal.bill.HedgePlan;
+import org.calx.analytics.internal.bill.Planner;
+import org.calx.analytics.internal.bill.Planner.Futures;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.cli.Terminal;
+import org.calx.index.input.InputException;
+import org.calx.index.input.UserTable;
+import org.calx.model.InstrumentNames;
+import org.calx.table.Columns;
+import org.calx.table.Decimals;
+import org.calx.table.TableFault;
+import org.calx.table.TimeForm;
+import org.calx.table.internal.Accelerators;
+import org.calx.table.internal.Underlying;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Plans a hedge with the contracts of a new venue, without calling one. */
+@Command(name = "plan", description = "Read cloud bills, and list the futures that hedge their GPUs. Needs no venue.")
+final class HedgePlanCommand implements Runnable {
+    private static final List<String> LISTED_MODELS = List.of("A100", "B200", "H100", "H200");
+    private static final int LOT_HOURS = 730;
+    private static final int ALL_PERCENT = 100;
+
+    @Parameters(
+            paramLabel = "BILL",
+            arity = "1..*",
+            description = "FOCUS, AWS, Azure or Google exports, as CSV or Parquet.")
+    private List<Path> files;
+
+    @Option(names = "--from", paramLabel = "MONTH", description = "The first month to hedge (default: the next).")
+    private String from;
+
+    @Option(
+            names = "--months",
+            paramLabel = "N",
+            defaultValue = "6",
+            description = "Months to hedge (default: ${DEFAULT-VALUE}).")
+    private int months;
+
+    @Option(
+            names = "--cover",
+            paramLabel = "PERCENT",
+            defaultValue = "100",
+            description = "The share of the use to hedge (default: ${DEFAULT-VALUE}).")
+    private int coverPercent;
+
+    @Option(
+            names = "--index",
+            paramLabel = "MODEL=FILE",
+            description = "A model's index, with the columns date and price, to measure the ratio and the basis risk.")
+    private Map<String, Path> indices = new LinkedHashMap<>();
+
+    @Option(names = "--json", description = "Print the result as JSON.")
+    private boolean json;
+
+    static CloudBill read(List<Path> files) {
+        if (files.stream()
+                        .map(file -> file.toAbsolutePath().normalize())
+                        .distinct()
+                        .count()
+                < files.size()) {
+            throw new UserError(ExitCode.USAGE, "a bill is named twice, and would count twice");
+        }
+        return fromFile(() -> CloudBill.sum(files.stream().map(BillReader::read).toList()));
+    }
+
+    /** Reports a fault in a user's file as such. */
+    static <T> T fromFile(Reading<T> reading) {
+        try {
+            return reading.call();
+        } catch (InputException | TableFault | IOException e) {
+            throw new UserError(ExitCode.USAGE, e.getMessage(), e);
+        }
+    }
+
+    /** Reads a file. */
+    interface Reading<T> {
+        T call() throws IOException;
+    }
+
+    @Override
+    public void run() {
+        if (months < 1 || months > Planner.MAX_MONTHS || coverPercent < 1 || coverPercent > ALL_PERCENT) {
+            throw new UserError(
+                    ExitCode.USAGE, "--months must be from 1 to " + Planner.MAX_MONTHS + ", and --cover from 1 to 100");
+        }
+        if (from != null && !from.matches("\\d{4}-(0[1-9]|1[0-2])")) {
+            throw new UserError(ExitCode.USAGE, "--from must be a month such as 2027-01, not " + from);
+        }
+        Map<String, Futures> products = new LinkedHashMap<>();
+        LISTED_MODELS.forEach(model -> products.put(model, futures(model, Underlying.PLAIN_CURRENCY, Map.of())));
+        indices.forEach((name, file) -> {
+            String model = Accelerators.builtIn().name(name);
+            products.put(model, fromFile(() -> readIndex(model, file)));
+        });
+        YearMonth first = from == null ? YearMonth.now(ZoneOffset.UTC).plusMonths(1) : YearMonth.parse(from);
+        HedgePlan plan = new Planner(List.copyOf(products.values()), first, months, coverPercent).plan(read(files));
+        new Terminal(System.out, System.err, System.in, json, false).result(plan, () -> DeskText.of(plan));
+    }
+
+    private static Futures readIndex(String model, Path file) {
+        return UserTable.read(file, System.err::println, table -> {
+            Columns columns = new Columns(table.header());
+            int date = columns.needed("date");
+            int price = columns.needed("price");
+            int currencyAt = columns.place("currency");
+            String currency = Underlying.PLAIN_CURRENCY;
+            Map<String, Double> prices = new HashMap<>();
+            for (String[] cells = table.next(); cells != null; cells = table.next()) {
+                if (prices.put(cells[date], new Decimals('.').number(cells[price])) != null) {
+                    throw table.fault(cells[date] + " appears twice; the file must hold one index");
+                }
+                currency = currencyAt < 0 ? currency : cells[currencyAt];
+            }
+            TimeForm form = TimeForm.of(new ArrayList<>(prices.keySet()));
+            return futures(
+                    model,
+                    currency,
+                    prices.entrySet().stream()
+                            .collect(Collectors.groupingBy(
+                                    each -> YearMonth.from(
+                                            form.read(each.getKey()).day()),
+                                    Collectors.averagingDouble(Map.Entry::getValue))));
+        });
+    }
+
+    private static Futures futures(String model, String currency, Map<YearMonth, Double> index) {
+        return new Futures(model, model, currency, LOT_HOURS, index, month -> lastWeekday(month)
+                .map(day -> InstrumentNames.monthFuture(model, day)));
+    }
+
+    private static Optional<LocalDate> lastWeekday(YearMonth month) {
+        return Stream.iterate(month.atEndOfMonth(), day -> day.minusDays(1))
+                .filter(day -> day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) <= 0)
+                .findFirst();
+    }
+}

@@ -1,0 +1,104 @@
+package org.calx.grid;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongBinaryOperator;
+import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.internal.FirmContract;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Document;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.service.internal.LeaseMonths;
+import org.calx.service.internal.LeaseMonths.LeaseMonth;
+import org.calx.table.internal.Accelerators;
+
+/** Sums an account's leases for its hedge book. */
+final class LeaseTotals {
+    private static final long DAY_S = Duration.ofDays(1).toSeconds();
+    private static final long HISTORY_S = 4 * 366 * DAY_S;
+    private static final List<String> NOT_GPUS = List.of(Lease.DISK_MODEL, Enrolment.CPU);
+
+    private final Grid grid;
+    private final Map<String, LeaseMonth> months = new TreeMap<>();
+
+    LeaseTotals(Grid grid) {
+        this.grid = grid;
+    }
+
+    LeaseMonths of(int accountId) {
+        grid.sql()
+                .query(
+                        "SELECT model, MIN(from_s), SUM(unit_s), SUM(micros) FROM charge WHERE account = ? AND booked_s >= ?"
+                                + " GROUP BY model, from_s / " + DAY_S,
+                        row -> add(row.getString(1), row.getLong(2), true, row.getLong(3), row.getLong(4)),
+                        accountId,
+                        grid.nowS() - HISTORY_S);
+        for (Lease lease : grid.leases.open()) {
+            // Nodes that are only set aside have no rent.
+            if (lease.isLive() && lease.origin != Lease.Origin.AUCTION) {
+                addAhead(
+                        lease.model,
+                        sign(lease, accountId) * lease.units,
+                        lease.startS,
+                        lease.endS,
+                        (fromS, toS) -> sign(lease, accountId) * lease.valueMicros(fromS, toS));
+            }
+        }
+        grid.contracts.open().stream()
+                .filter(contract -> contract.state == FirmContractState.ACTIVE)
+                .forEach(contract -> addInstalments(contract, sign(contract, accountId)));
+        return new LeaseMonths(List.copyOf(months.values()));
+    }
+
+    private static int sign(Document deal, int accountId) {
+        return (deal.accountId == accountId ? 1 : 0) - (deal.counterparty() == accountId ? 1 : 0);
+    }
+
+    /** The months that are no lease yet. One at the index fixes no price, and so hedges nothing. */
+    private void addInstalments(FirmContract contract, int sign) {
+        for (FirmContract.Month month : contract.months) {
+            if (month.isUnpaid() && month.priceMicros != null) {
+                addAhead(
+                        contract.model,
+                        sign * contract.gpus,
+                        month.startS,
+                        month.endS,
+                        (fromS, toS) -> sign * Amounts.valueMicros(month.priceMicros, contract.gpus, toS - fromS));
+            }
+        }
+    }
+
+    /** Splits what is left of a period at the months' ends. */
+    private void addAhead(String model, int gpus, long startS, long endS, LongBinaryOperator rentMicros) {
+        long fromS = Math.max(startS, grid.nowS());
+        while (gpus != 0 && fromS < endS) {
+            long toS = Math.min(endS, month(fromS).plusMonths(1).atDay(1).toEpochDay() * DAY_S);
+            add(model, fromS, false, (toS - fromS) * gpus, rentMicros.applyAsLong(fromS, toS));
+            fromS = toS;
+        }
+    }
+
+    private boolean add(String marketName, long atS, boolean isBilled, long gpuS, long micros) {
+        if (NOT_GPUS.contains(marketName)) {
+            return false;
+        }
+        String model = Accelerators.builtIn().name(marketName);
+        String month = month(atS).toString();
+        String currency = grid.settings.currency().name();
+        months.merge(
+                model + " " + month + " " + isBilled,
+                new LeaseMonth(model, month, currency, isBilled, gpuS, micros),
+                (old, _) -> new LeaseMonth(model, month, currency, isBilled, old.gpuS() + gpuS, old.micros() + micros));
+        return true;
+    }
+
+    private static YearMonth month(long epochS) {
+        return YearMonth.from(LocalDate.ofEpochDay(epochS / DAY_S));
+    }
+}

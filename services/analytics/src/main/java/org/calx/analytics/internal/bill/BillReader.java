@@ -1,0 +1,244 @@
+package org.calx.analytics.internal.bill;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.calx.analytics.internal.bill.BillFormat.Role;
+import org.calx.analytics.internal.bill.CloudBill.GpuUsage;
+import org.calx.analytics.internal.bill.GpuNames.Named;
+import org.calx.index.input.UserTable;
+import org.calx.table.TimeForm;
+import org.calx.table.internal.Accelerators;
+import org.calx.table.internal.CurrencyText;
+import org.calx.table.internal.Underlying;
+
+/** Sums an export's GPU charges in one pass. Memory grows with its days and models, not with its rows. */
+public final class BillReader {
+    private static final int MAX_GROUPS = 200_000;
+    private static final int MAX_NOTES = 20;
+    private static final int ISO_DAY = "2026-10-01".length();
+    private static final int ISO_MONTH = "2026-10".length();
+    private static final BigDecimal HOUR_SECONDS = BigDecimal.valueOf(3_600);
+
+    /** Azure writes the month first. */
+    private static final TimeForm AMERICAN = TimeForm.of(List.of("12/31/2026"));
+
+    private final UserTable table;
+    private final BillRow row;
+    private final GpuNames names = new GpuNames();
+    private final String defaultCurrency;
+    private final boolean isDefaultCertain;
+
+    /** Days stay text until the end, because only all of them show whether the day or the month comes first. */
+    private final Map<Group, Sum> sums = new HashMap<>();
+
+    private final Set<String> starts = new HashSet<>();
+    private final Set<String> ends = new HashSet<>();
+    private final Map<String, BigDecimal> leftOut = new TreeMap<>();
+    private boolean isEndIncluded;
+    private boolean hasGpuOnly;
+    private boolean hasFreeHours;
+    private boolean isCurrencyAssumed;
+
+    private record Group(String day, String model, String currency) {}
+
+    private record Sum(BigDecimal gpuSeconds, BigDecimal cost) {
+        Sum plus(Sum other) {
+            return new Sum(gpuSeconds.add(other.gpuSeconds), cost.add(other.cost));
+        }
+    }
+
+    private BillReader(UserTable table) {
+        this.table = table;
+        row = new BillRow(table);
+        String costName = table.writtenHeader().get(row.places(Role.COST)[0]);
+        List<String> codes =
+                CurrencyText.statedIn(costName).map(CurrencyText::codes).orElse(List.of());
+        defaultCurrency = codes.isEmpty() ? Underlying.PLAIN_CURRENCY : codes.getFirst();
+        isDefaultCertain = codes.size() == 1;
+    }
+
+    /**
+     * Reads CSV, which may be gzipped, or Parquet.
+     *
+     * @throws org.calx.index.input.InputException with the file, row and cause
+     */
+    public static CloudBill read(Path file) {
+        List<String> notices = new ArrayList<>();
+        CloudBill bill =
+                UserTable.readColumns(file, BillFormat::isNeeded, notices::add, table -> new BillReader(table).read());
+        return new CloudBill(
+                bill.firstDay(),
+                bill.lastDay(),
+                bill.usage(),
+                Stream.concat(bill.notes().stream(), notices.stream()).toList());
+    }
+
+    private CloudBill read() throws IOException {
+        for (String[] cells = table.next(); cells != null; cells = table.next()) {
+            row.set(cells);
+            String day = day(row.text(Role.START));
+            if (!day.isEmpty()) {
+                starts.add(day);
+            }
+            Named named = named(cells);
+            if (named != null) {
+                add(named, day);
+            }
+            if (starts.size() + ends.size() + sums.size() > MAX_GROUPS) {
+                throw table.fault("more than " + MAX_GROUPS + " different dates and models; split the file");
+            }
+        }
+        if (starts.isEmpty()) {
+            throw new IllegalArgumentException("has no charge with a date");
+        }
+        return result();
+    }
+
+    private Named named(String[] cells) {
+        if (row.format == BillFormat.TABLE) {
+            String model = Accelerators.builtIn().name(row.text(Role.TEXT));
+            if (model.isEmpty()) {
+                throw table.fault("the model is missing");
+            }
+            return new Named(model, 1, false, false);
+        }
+        Named found = null;
+        for (int place : row.places(Role.TEXT)) {
+            Named named = names.of(cells[place]);
+            if (!named.model().isEmpty() && (found == null || named.isSurcharge())) {
+                found = named;
+            }
+        }
+        return found;
+    }
+
+    private void add(Named named, String day) {
+        BillRow.Kind kind = row.kind();
+        if (kind == BillRow.Kind.NONE) {
+            return;
+        }
+        if (day.isEmpty()) {
+            throw table.fault("the date is missing in a charge for GPUs");
+        }
+        String currency = currency();
+        BigDecimal cost = row.cost();
+        if (named.gpus() == 0) {
+            leaveOut(currency + " for " + named.model() + ", whose GPUs are unknown", cost);
+            return;
+        }
+        if (kind == BillRow.Kind.PREPAYMENT) {
+            leaveOut(
+                    currency + " prepaid for " + named.model() + ", which counts only where the export amortises it",
+                    cost);
+            return;
+        }
+        BigDecimal seconds = kind == BillRow.Kind.USAGE && !named.isSurcharge() ? row.seconds() : BigDecimal.ZERO;
+        if (seconds == null) {
+            leaveOut(currency + " for " + named.model() + " in units that are no time", cost);
+            return;
+        }
+        sums.merge(
+                new Group(day, named.model(), currency),
+                new Sum(seconds.multiply(BigDecimal.valueOf(named.gpus())), cost),
+                Sum::plus);
+        hasGpuOnly |= named.isGpuOnly();
+        hasFreeHours |= seconds.signum() > 0 && cost.signum() == 0 && !named.isGpuOnly();
+        String end = row.text(Role.END);
+        if (seconds.signum() > 0 && !end.isEmpty()) {
+            ends.add(day(end));
+            isEndIncluded = row.format == BillFormat.GOOGLE && end.indexOf(':') < 0;
+        }
+    }
+
+    private String currency() {
+        String currency = row.text(Role.CURRENCY).toUpperCase(Locale.ROOT);
+        if (currency.isEmpty()) {
+            isCurrencyAssumed |= !isDefaultCertain;
+            return defaultCurrency;
+        }
+        if (!Underlying.isCurrency(currency)) {
+            throw table.fault("the currency must be a code such as USD, not '" + currency + "'");
+        }
+        return currency;
+    }
+
+    private void leaveOut(String what, BigDecimal cost) {
+        if (cost.signum() != 0) {
+            boolean hasRoom = leftOut.size() < MAX_NOTES || leftOut.containsKey(what);
+            leftOut.merge(hasRoom ? what : "for other such charges", cost, BigDecimal::add);
+        }
+    }
+
+    private static String day(String time) {
+        return time.length() > ISO_DAY && time.charAt(ISO_MONTH) == '-' && time.charAt("2026".length()) == '-'
+                ? time.substring(0, ISO_DAY)
+                : time;
+    }
+
+    private CloudBill result() {
+        TimeForm found =
+                TimeForm.of(Stream.concat(starts.stream(), ends.stream()).toList());
+        TimeForm form = row.format == BillFormat.AZURE ? found.orElse(AMERICAN) : found;
+        List<LocalDate> days =
+                starts.stream().map(text -> date(form, text)).sorted().toList();
+        boolean isMonthly = row.format == BillFormat.TABLE;
+        LocalDate last = Stream.concat(
+                        Stream.of(isMonthly ? YearMonth.from(days.getLast()).atEndOfMonth() : days.getLast()),
+                        ends.stream().map(text -> date(form, text).minusDays(isEndIncluded ? 0 : 1)))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        List<GpuUsage> usage = CloudBill.merge(sums.entrySet().stream()
+                        .map(each -> new GpuUsage(
+                                each.getKey().model,
+                                YearMonth.from(date(form, each.getKey().day)).toString(),
+                                each.getKey().currency,
+                                each.getValue().gpuSeconds,
+                                each.getValue().cost)))
+                .stream()
+                .map(inSeconds -> new GpuUsage(
+                        inSeconds.model(),
+                        inSeconds.month(),
+                        inSeconds.currency(),
+                        inSeconds.hours().divide(HOUR_SECONDS, CloudBill.PRICE_DIGITS, RoundingMode.HALF_EVEN),
+                        inSeconds.cost().setScale(CloudBill.PRICE_DIGITS, RoundingMode.HALF_EVEN)))
+                .toList();
+        return new CloudBill(isMonthly ? days.getFirst().withDayOfMonth(1) : days.getFirst(), last, usage, notes());
+    }
+
+    private static LocalDate date(TimeForm form, String text) {
+        return text.matches("\\d{4}-(0[1-9]|1[0-2])")
+                ? YearMonth.parse(text).atDay(1)
+                : form.read(text).day();
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        leftOut.forEach(
+                (what, cost) -> notes.add("Left out: " + cost.setScale(2, RoundingMode.HALF_EVEN) + " " + what + "."));
+        if (hasFreeHours) {
+            notes.add(
+                    "Some GPU-hours cost nothing, which lowers the price. If they were prepaid, export amortised costs.");
+        }
+        if (hasGpuOnly) {
+            notes.add("Google bills most machines' cores and memory apart. These prices are for the GPUs alone.");
+        }
+        if (isCurrencyAssumed) {
+            notes.add("The file has no currency code, so " + defaultCurrency + " is assumed.");
+        }
+        return notes;
+    }
+}

@@ -1,0 +1,149 @@
+package org.calx.analytics.internal.bill;
+
+import java.math.BigDecimal;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.calx.analytics.internal.bill.BillFormat.Role;
+import org.calx.index.input.UserTable;
+import org.calx.table.Decimals;
+
+/** The current row of an export, and what its format makes of it. */
+final class BillRow {
+    private static final int MAX_DIGITS = 40;
+    private static final long SECONDS_PER_HOUR = 3_600;
+    private static final long SECONDS_PER_MINUTE = 60;
+    private static final Pattern CREDIT = Pattern.compile("\"amount\"\\s*:\\s*\"?(-?[\\d.]+(?:[eE][-+]?\\d+)?)");
+
+    /** How a charge counts. */
+    enum Kind {
+        /** Hours and their cost. */
+        USAGE,
+        /** A cost or discount without hours. */
+        COST,
+        /** A payment for other months' hours. */
+        PREPAYMENT,
+        /** Tax, or an amount that other rows include. */
+        NONE
+    }
+
+    final BillFormat format;
+    private final UserTable table;
+    private final Map<Role, int[]> places = new EnumMap<>(Role.class);
+    private String[] cells;
+
+    BillRow(UserTable table) {
+        this.table = table;
+        format = BillFormat.of(table.header());
+        for (Role role : Role.values()) {
+            places.put(role, format.places(role, table.header()));
+        }
+    }
+
+    void set(String[] next) {
+        cells = next;
+    }
+
+    int[] places(Role role) {
+        return places.get(role);
+    }
+
+    /** The first cell of a role that has a value; empty if none has. */
+    String text(Role role) {
+        int place = place(role);
+        return place < 0 ? "" : cells[place];
+    }
+
+    private int place(Role role) {
+        for (int place : places.get(role)) {
+            if (!UserTable.isAbsent(cells[place])) {
+                return place;
+            }
+        }
+        return -1;
+    }
+
+    Kind kind() {
+        String kind = text(Role.KIND).toLowerCase(Locale.ROOT);
+        String service = text(Role.SERVICE);
+        String status = text(Role.STATUS);
+        return switch (kind) {
+            case "tax", "savingsplannegation", "savingsplanrecurringfee", "savingsplanupfrontfee" -> Kind.NONE;
+            case "purchase", "fee" -> Kind.PREPAYMENT;
+            case "", "usage", "regular", "discountedusage", "savingsplancoveredusage" -> {
+                boolean isCredit = format == BillFormat.GOOGLE && !status.isEmpty();
+                boolean isOtherService = !service.isEmpty() && !"Virtual Machines".equalsIgnoreCase(service);
+                yield isCredit || isOtherService || "unused".equalsIgnoreCase(status) ? Kind.COST : Kind.USAGE;
+            }
+            // AWS's net costs already have its discount rows in them.
+            default -> kind.endsWith("discount") && places(Role.NET_COST).length > 0 ? Kind.NONE : Kind.COST;
+        };
+    }
+
+    /** The amortised cost. */
+    BigDecimal cost() {
+        return switch (text(Role.KIND).toLowerCase(Locale.ROOT)) {
+            case "discountedusage" -> required(Role.RESERVED_COST, "reservation/EffectiveCost");
+            case "savingsplancoveredusage" -> required(Role.SAVINGS_COST, "savingsPlan/SavingsPlanEffectiveCost");
+            case "rifee" -> number(Role.UNUSED_FEE).add(number(Role.UNUSED_UPFRONT));
+            default -> required(Role.COST, "the cost").add(credits());
+        };
+    }
+
+    private BigDecimal credits() {
+        String text = text(Role.CREDITS);
+        if (!text.startsWith("[") && !text.startsWith("{")) {
+            return number(Role.CREDITS);
+        }
+        BigDecimal sum = BigDecimal.ZERO;
+        for (Matcher credit = CREDIT.matcher(text); credit.find(); ) {
+            sum = sum.add(parse(credit.group(1), place(Role.CREDITS)));
+        }
+        return sum;
+    }
+
+    /** The time used; null if the unit is no time. Azure's "10 Hours" is the unit of its price list, and its quantity is in hours. */
+    BigDecimal seconds() {
+        String unit = text(Role.UNIT).toLowerCase(Locale.ROOT);
+        long unitSeconds;
+        if (unit.contains("gb") || unit.contains("byte") || unit.contains("cpu")) {
+            return null;
+        } else if (unit.isEmpty() || unit.contains("hour") || unit.startsWith("hr") || "h".equals(unit)) {
+            unitSeconds = SECONDS_PER_HOUR;
+        } else if (unit.contains("minute")) {
+            unitSeconds = SECONDS_PER_MINUTE;
+        } else if (unit.contains("second") || "s".equals(unit)) {
+            unitSeconds = 1;
+        } else {
+            return null;
+        }
+        return required(Role.QUANTITY, "the quantity").multiply(BigDecimal.valueOf(unitSeconds));
+    }
+
+    private BigDecimal required(Role role, String name) {
+        if (place(role) < 0) {
+            throw table.fault(name + " is missing in a charge for GPUs");
+        }
+        return number(role);
+    }
+
+    private BigDecimal number(Role role) {
+        int place = place(role);
+        return place < 0 ? BigDecimal.ZERO : parse(cells[place], place);
+    }
+
+    private BigDecimal parse(String text, int place) {
+        String column = table.header().get(place);
+        try {
+            BigDecimal number = new BigDecimal(text);
+            if (Math.abs((long) number.scale()) > MAX_DIGITS || number.precision() > MAX_DIGITS) {
+                throw table.fault(column + " has more than " + MAX_DIGITS + " digits");
+            }
+            return number;
+        } catch (NumberFormatException _) {
+            throw table.fault(column + " " + Decimals.refusalOfCell(text));
+        }
+    }
+}

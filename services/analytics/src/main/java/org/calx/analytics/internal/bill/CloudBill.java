@@ -1,0 +1,86 @@
+package org.calx.analytics.internal.bill;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.calx.service.method.Field;
+
+/** The GPUs in one or more billing exports. */
+public record CloudBill(
+        @Field("The first day that it covers.") LocalDate firstDay,
+        @Field("The last day that it covers.") LocalDate lastDay,
+
+        @Field(value = "By model, currency and month.", max = MAX_USAGE)
+        List<GpuUsage> usage,
+
+        @Field(value = "What was left out or assumed.", max = MAX_USAGE)
+        List<String> notes) {
+    /** The max rows of usage that the API takes or a book keeps. */
+    public static final int MAX_USAGE = 500;
+
+    static final int PRICE_DIGITS = 4;
+
+    /** One model's month. */
+    public record GpuUsage(
+            @Field(value = "The GPU model.", min = 1, max = 30)
+            String model,
+
+            @Field(value = "Such as `2026-10`.", min = 7, max = 7)
+            String month,
+
+            @Field(value = "The bill's currency.", min = 3, max = 3)
+            String currency,
+
+            @Field(value = "The GPU-hours used.", min = -1_000_000_000_000L, max = 1_000_000_000_000L)
+            BigDecimal hours,
+
+            @Field(
+                    value = "Their cost after discounts, before tax.",
+                    min = -1_000_000_000_000L,
+                    max = 1_000_000_000_000L)
+            BigDecimal cost) {
+
+        /** The effective price of a GPU-hour; empty without hours. */
+        public Optional<BigDecimal> price() {
+            return hours.signum() > 0
+                    ? Optional.of(cost.divide(hours, PRICE_DIGITS, RoundingMode.HALF_EVEN))
+                    : Optional.empty();
+        }
+
+        /** Equal for rows that can be added. */
+        public String key() {
+            return model + " " + currency + " " + month;
+        }
+
+        GpuUsage plus(GpuUsage other) {
+            return new GpuUsage(model, month, currency, hours.add(other.hours), cost.add(other.cost));
+        }
+    }
+
+    /** Adds up the parts of an export, or the exports of several clouds. There is at least one. */
+    public static CloudBill sum(List<CloudBill> parts) {
+        return new CloudBill(
+                parts.stream()
+                        .map(CloudBill::firstDay)
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow(),
+                parts.stream()
+                        .map(CloudBill::lastDay)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
+                merge(parts.stream().flatMap(part -> part.usage.stream())),
+                parts.stream().flatMap(part -> part.notes.stream()).distinct().toList());
+    }
+
+    static List<GpuUsage> merge(Stream<GpuUsage> rows) {
+        Map<String, GpuUsage> sums = new TreeMap<>();
+        rows.forEach(row -> sums.merge(row.key(), row, GpuUsage::plus));
+        return List.copyOf(sums.values());
+    }
+}

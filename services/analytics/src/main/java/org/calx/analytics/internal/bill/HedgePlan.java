@@ -1,0 +1,60 @@
+package org.calx.analytics.internal.bill;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import org.calx.service.method.Field;
+
+/** The futures that fix the price of a bill's GPUs for the months ahead. */
+public record HedgePlan(
+        @Field("The bill, by model and month.") List<BilledMonth> usage,
+        @Field("One for each model and currency.") List<ModelHedge> hedges,
+        @Field("What to buy.") List<PlannedOrder> orders,
+        @Field("What was left out or assumed.") List<String> notes) {
+
+    /** One model's month in the bill. */
+    public record BilledMonth(
+            @Field("The GPU model.") String model,
+            @Field("Such as `2026-10`.") String month,
+            @Field("The bill's currency.") String currency,
+            @Field("The GPU-hours used.") BigDecimal hours,
+            @Field("Their cost.") BigDecimal cost,
+            @Field("The effective price of one.") Optional<BigDecimal> price) {}
+
+    /** How one model is hedged. */
+    public record ModelHedge(
+            @Field("The GPU model.") String model,
+            @Field("The bill's currency.") String currency,
+            @Field("The product whose futures hedge it.") Optional<String> product,
+
+            @Field("The mean GPUs in use in the bill's last three months.")
+            BigDecimal gpus,
+
+            @Field("Their effective price.") BigDecimal price,
+            @Field("Hours of futures for each hour used.") BigDecimal ratio,
+
+            @Field("The monthly price changes behind the ratio; 0 if it is assumed.")
+            int observations,
+
+            @Field("The share of the price's variance that the hedge removes.")
+            Optional<BigDecimal> explained,
+
+            @Field("One standard deviation of the hedged cost of all planned months.")
+            Optional<BigDecimal> basisRisk,
+
+            @Field("What those months cost more if your price rises 10 % and the index does not.")
+            BigDecimal basisStress) {}
+
+    /** A purchase of one month's future. */
+    public record PlannedOrder(
+            @Field("The product.") String product,
+            @Field("Such as `2027-03`.") String month,
+
+            @Field("The future; absent if the month is not listed yet.")
+            Optional<String> instrumentName,
+
+            @Field("The GPU-hours to hedge.") long hours,
+
+            @Field(value = "Those hours in whole lots.", unit = "lots")
+            long lots) {}
+}

@@ -1,0 +1,187 @@
+package org.calx.analytics.internal.book;
+
+import java.time.YearMonth;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.calx.analytics.internal.bill.CloudBill;
+import org.calx.analytics.internal.book.BookShapes.BookBills;
+import org.calx.analytics.internal.book.BookShapes.BookLimits;
+import org.calx.analytics.internal.book.BookShapes.BookReference;
+import org.calx.analytics.internal.book.BookShapes.BookSize;
+import org.calx.analytics.internal.book.BookShapes.BookTable;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.account.Made;
+import org.calx.service.account.Orphans;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Caller;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.method.ServiceErrors;
+import org.calx.service.store.Transaction;
+import org.calx.table.TableFault;
+
+/** Changes books. Each entry, each source's bills and the limits have a maker, and only that person or an admin changes them. */
+final class BookEdits {
+    private static final String ENTRY = "book_entry";
+    private static final String BILLS = "book_bills";
+    private static final String LIMITS = "book_limits";
+    private static final int MAX_ENTRIES = 500;
+    private static final int MAX_YEAR = 9_999;
+    private static final int MAX_DECIMALS = 12;
+
+    /** These two bound the time of one valuation. */
+    private static final int MAX_MONTHS = 3_000;
+
+    private static final int MAX_OPTION_MONTHS = 400;
+
+    private final ServiceRuntime runtime;
+
+    /** What a leaver has entered goes on counting until an admin decides, since the contracts behind it still bind. */
+    private record Kept(BiConsumer<Transaction, Made> ending) implements Orphans {
+        @Override
+        public String label(Transaction sql, Made thing) {
+            return name(thing);
+        }
+
+        @Override
+        public boolean hold(Transaction sql, Made thing) {
+            return true;
+        }
+
+        @Override
+        public void keep(Transaction sql, Made thing, Caller admin) {
+            // Holding it has stopped nothing.
+        }
+
+        @Override
+        public void end(Transaction sql, Made thing) {
+            ending.accept(sql, thing);
+        }
+    }
+
+    BookEdits(ServiceRuntime runtime, ServiceApi api) {
+        this.runtime = runtime;
+        runtime.makers().holdForAdmin(api, ENTRY, new Kept((sql, made) -> Book.TABLE
+                .find(sql, made.accountId())
+                .ifPresent(book -> {
+                    book.entries().remove(name(made));
+                    book.save(sql);
+                })));
+        runtime.makers().holdForAdmin(api, BILLS, new Kept((sql, made) -> Book.TABLE
+                .find(sql, made.accountId())
+                .ifPresent(book -> {
+                    book.bills().values().removeIf(billed -> billed.source().equals(name(made)));
+                    book.save(sql);
+                })));
+        runtime.makers().holdForAdmin(api, LIMITS, new Kept((sql, made) -> Book.TABLE
+                .find(sql, made.accountId())
+                .ifPresent(book -> book.with(BookLimits.NONE).save(sql))));
+    }
+
+    private static String name(Made thing) {
+        return thing.id().substring(thing.id().indexOf(':') + 1);
+    }
+
+    BookSize add(Transaction sql, Caller caller, BookTable table) {
+        BookView view = new BookView(runtime, caller.accountId());
+        Market any = view.markets.values().stream()
+                .findFirst()
+                .orElseThrow(() -> ServiceErrors.WRONG_STATE.because("no compute product has a price yet"));
+        Book book = Book.of(sql, caller.accountId());
+        try {
+            for (BookEntry entry : BookFile.read(table.content(), view.markets.keySet(), any.today())) {
+                claim(sql, caller, ENTRY, entry.reference());
+                book.entries().put(entry.reference(), entry);
+            }
+        } catch (TableFault e) {
+            throw ApiException.invalid("content", "line " + e.line() + ": " + e.reason());
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid("content", e.getMessage());
+        }
+        if (book.entries().size() > MAX_ENTRIES
+                || months(book, false) > MAX_MONTHS
+                || months(book, true) > MAX_OPTION_MONTHS) {
+            throw ServiceErrors.LIMIT_REACHED.because(
+                    "a book has at most %d entries with %d months in all, of which %d are of options; remove old ones"
+                            .formatted(MAX_ENTRIES, MAX_MONTHS, MAX_OPTION_MONTHS));
+        }
+        view.follow(book);
+        return book.save(sql);
+    }
+
+    private static int months(Book book, boolean onlyOptions) {
+        return book.entries().values().stream()
+                .filter(entry -> !onlyOptions || entry.type().isOption())
+                .mapToInt(entry -> entry.months().size())
+                .sum();
+    }
+
+    BookSize remove(Transaction sql, Caller caller, BookReference entry) {
+        Book book = Book.of(sql, caller.accountId());
+        if (book.entries().remove(entry.reference()) == null) {
+            throw ServiceErrors.NOT_FOUND.because("the book has no such entry");
+        }
+        runtime.makers().forget(sql, ENTRY, claim(sql, caller, ENTRY, entry.reference()));
+        return book.save(sql);
+    }
+
+    BookSize setLimits(Transaction sql, Caller caller, BookLimits limits) {
+        claim(sql, caller, LIMITS, "limits");
+        return Book.of(sql, caller.accountId()).with(limits).save(sql);
+    }
+
+    BookSize addBills(Transaction sql, Caller caller, BookBills bills) {
+        CloudBill bill = sum(bills.bills());
+        claim(sql, caller, BILLS, bills.source());
+        Book book = Book.of(sql, caller.accountId());
+        List<String> months =
+                bill.usage().stream().map(CloudBill.GpuUsage::month).toList();
+        if (months.isEmpty()) {
+            throw ApiException.invalid("bills", "have no charges for GPUs");
+        }
+        book.bills()
+                .values()
+                .removeIf(old -> old.source().equals(bills.source())
+                        && months.contains(old.usage().month()));
+        bill.usage().forEach(row -> book.bills()
+                .put(bills.source() + " " + row.key(), new Book.Billed(bills.source(), row)));
+        if (book.bills().size() > CloudBill.MAX_USAGE) {
+            throw ServiceErrors.LIMIT_REACHED.because(
+                    "a book has at most " + CloudBill.MAX_USAGE + " billed months of models");
+        }
+        return book.save(sql);
+    }
+
+    /** Adds up bills that a caller has sent. @throws ApiException if no export could have given them */
+    static CloudBill sum(List<CloudBill> bills) {
+        for (CloudBill bill : bills) {
+            boolean isValid = !bill.lastDay().isBefore(bill.firstDay())
+                    && bill.firstDay().getYear() > 0
+                    && bill.lastDay().getYear() <= MAX_YEAR
+                    && bill.usage().stream()
+                            .allMatch(row -> Math.abs((long) row.hours().scale()) <= MAX_DECIMALS
+                                    && Math.abs((long) row.cost().scale()) <= MAX_DECIMALS
+                                    && !month("bills", row.month()).atDay(1).isAfter(bill.lastDay()));
+            if (!isValid) {
+                throw ApiException.invalid(
+                        "bills", "must have months within their days, and at most " + MAX_DECIMALS + " decimals");
+            }
+        }
+        return CloudBill.sum(bills);
+    }
+
+    static YearMonth month(String parameter, String text) {
+        if (!text.matches("\\d{4}-(0[1-9]|1[0-2])")) {
+            throw ApiException.invalid(parameter, "needs a month such as 2027-01");
+        }
+        return YearMonth.parse(text);
+    }
+
+    private String claim(Transaction sql, Caller caller, String kind, String name) {
+        String id = caller.accountId() + ":" + name;
+        if (!runtime.makers().mayChange(sql, caller, kind, id)) {
+            throw ServiceErrors.NOT_ALLOWED.because("only its maker or an admin changes '" + name + "'");
+        }
+        runtime.makers().record(sql, caller, kind, id);
+        return id;
+    }
+}
