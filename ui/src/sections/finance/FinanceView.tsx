@@ -1,6 +1,7 @@
 import { Page, SignInFirst } from '../../kit';
 import { useRoute } from '../useRoute';
 import { Policies, Receivables } from './Covering';
+import { CurrencyDeals, CurrencyQuotes } from './Currencies';
 import { Funds } from './Funds';
 import { LeaseReceivables, Swaps } from './Leasing';
 import { Loans, Movements, Titles } from './Lending';
@@ -15,6 +16,7 @@ const PAGES = {
   receivables: [LeaseReceivables, Receivables],
   swaps: [Swaps],
   policies: [Policies],
+  currencies: [CurrencyQuotes, CurrencyDeals],
   movements: [Movements],
 };
 

@@ -10,6 +10,7 @@ export default {
     receivables: { en: 'Receivables', zh: '应收款' },
     swaps: { en: 'Swaps', zh: '互换' },
     policies: { en: 'Insurance', zh: '保险' },
+    currencies: { en: 'Currencies', zh: '换汇' },
     movements: { en: 'Payments', zh: '收付款' },
   },
   service: 'finance',

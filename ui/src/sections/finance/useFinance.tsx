@@ -36,8 +36,9 @@ export function useFinance() {
   const { roles } = useVisitor();
 
   /** Sends a command. The allowance first rises by what the command lets the service take, since other deals rely on the rest. */
-  const send = async (method: string, params: object, cost = 0) => {
-    const { agent_id, currency } = await api.call<Info>('public/finance.get_info', {});
+  const send = async (method: string, params: object, cost = 0, costCurrency?: string) => {
+    const info = await api.call<Info>('public/finance.get_info', {});
+    const [agent_id, currency] = [info.agent_id, costCurrency ?? info.currency];
     const allow = async (change: number) => {
       if (change === 0) return;
       const holds = await api.call<(Info & { allowance: number })[]>('private/calx.get_holds', {});
@@ -46,8 +47,8 @@ export function useFinance() {
       await api.call('private/calx.set_allowance', { agent_id, currency, amount });
     };
     await allow(Math.ceil(cost));
-    // The service may read the new allowance later than the gateway did.
-    for (let tries = 0; cost > 0 && tries < ALLOWANCE_TRIES; tries++) {
+    // The service may read the new allowance later than the gateway did. Currency exchange leaves that check to the exchange.
+    for (let tries = 0; cost > 0 && !costCurrency && tries < ALLOWANCE_TRIES; tries++) {
       if ((await api.call<{ allowance: number }>('private/finance.get_account', {})).allowance >= cost) break;
       await new Promise((resolve) => setTimeout(resolve, ALLOWANCE_PAUSE_MS));
     }

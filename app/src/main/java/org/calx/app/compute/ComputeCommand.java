@@ -54,6 +54,7 @@ import picocli.CommandLine.Spec;
             BuyerCommands.BudgetCommand.class,
             BuyerCommands.BillCommand.class,
             CardCommand.class,
+            FxCommand.class,
             BuyerCommands.GreenCommand.class,
             OrderCommands.BookCommand.class,
             OrderCommands.BuyCommand.class,

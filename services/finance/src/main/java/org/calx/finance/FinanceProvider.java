@@ -137,6 +137,7 @@ public final class FinanceProvider implements ServiceProvider {
         Methods methods = new Methods(new ServiceMethods<>(runtime, api, service::transact));
         new CreditMethods(service, methods).declare();
         new InvestorMethods(methods).declare();
+        new CurrencyMethods(methods).declare();
         new LeaseMethods(service, methods).declare();
         api.rejectRestrictedWith(FinanceErrors.WRONG_STATE)
                 .allowWhileRestricted(
@@ -148,6 +149,7 @@ public final class FinanceProvider implements ServiceProvider {
                         "cancel_receivable",
                         "cancel_policy",
                         "cancel_bid",
+                        "cancel_currency_quote",
                         "cancel_swap",
                         "cancel_lease_receivable",
                         "redeem_units");

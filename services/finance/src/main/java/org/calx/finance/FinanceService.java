@@ -26,6 +26,7 @@ import org.calx.finance.delivery.Swaps;
 import org.calx.finance.fund.FundTrader;
 import org.calx.finance.fund.Funds;
 import org.calx.finance.internal.Purposes;
+import org.calx.finance.internal.fx.FxDesk;
 import org.calx.finance.pool.Pools;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
@@ -43,6 +44,7 @@ import org.calx.service.internal.ComputeFacts.MachineQuery;
 import org.calx.service.internal.ComputeFacts.RevenueQuery;
 import org.calx.service.internal.ComputeFacts.Revenues;
 import org.calx.service.internal.FactClient;
+import org.calx.service.money.Payment;
 import org.calx.service.store.Transaction;
 
 /** Routes events and the exchange's answers, and does the timed work once a minute of venue time. */
@@ -171,9 +173,14 @@ final class FinanceService implements Service {
 
     @Override
     public void onResult(Transaction sql, String tag, ExchangeEvent.CommandResult result) {
-        run(sql, books -> books.cash
-                .answer(Long.parseLong(tag), result.reason())
-                .ifPresent(held -> onHeld(books, held)));
+        run(sql, books -> {
+            Payment answered = books.cash.payments().answer(sql, Long.parseLong(tag), result.reason());
+            if (!Cash.isFx(answered)) {
+                books.cash.held(answered).ifPresent(held -> onHeld(books, held));
+            } else if (answered.step() == Payment.Step.HOLD) {
+                new FxDesk(books).onHold(answered);
+            }
+        });
     }
 
     private static void onHeld(Books books, Cash.Held held) {
@@ -233,6 +240,7 @@ final class FinanceService implements Service {
         new Policies(books).advance();
         new Swaps(books).advance();
         new UnitBids(books).advance();
+        new FxDesk(books).advance();
         List<OrderRequest> orders = new Funds(books).advance();
         books.sql.afterCommit(
                 () -> traders.forEach(trader -> trader.send(orders, books.cash.allowanceMicros(trader.accountId()))));
@@ -242,7 +250,7 @@ final class FinanceService implements Service {
     @Override
     public List<Problem> problems() {
         List<Problem> problems =
-                new ArrayList<>(transact(books -> books.cash.payments().problems(books.sql)));
+                new ArrayList<>(transact(books -> books.cash.payments().problems(books.sql, books.cash::currencyOf)));
         gridLink.flatMap(GridLink::problem).ifPresent(problems::add);
         leaseLink.flatMap(LeaseLink::problem).ifPresent(problems::add);
         return problems;
@@ -258,6 +266,6 @@ final class FinanceService implements Service {
                                 .map(loan -> loan.id)
                                 .toList(),
                 "fundsNotSetUp", new Funds(books).incomplete(),
-                "rejectedPayments", books.cash.rejectedPayments().size()));
+                "rejectedPayments", books.cash.payments().stuck(books.sql).size()));
     }
 }

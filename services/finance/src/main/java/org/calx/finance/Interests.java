@@ -9,6 +9,8 @@ import org.calx.finance.delivery.Policy;
 import org.calx.finance.delivery.Receivable;
 import org.calx.finance.delivery.Swap;
 import org.calx.finance.fund.Fund;
+import org.calx.finance.internal.fx.FxDeal;
+import org.calx.finance.internal.fx.FxQuote;
 import org.calx.finance.pool.Pool;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
@@ -26,6 +28,8 @@ record Interests(Books books) {
         found.addAll(asParty(Policy.class, "policy", accountId));
         found.addAll(asParty(Swap.class, "swap", accountId));
         found.addAll(asParty(UnitBid.class, "bid", accountId));
+        found.addAll(asParty(FxQuote.class, "currency quote", accountId));
+        found.addAll(asParty(FxDeal.class, "currency deal", accountId));
         found.addAll(asParty(Pool.class, "pool", accountId));
         books.owned(Title.class, accountId).forEach(title -> found.add("title " + title.id));
         books.open(Security.class).stream()

@@ -11,6 +11,7 @@ import org.calx.finance.fund.Fund;
 import org.calx.finance.fund.Funds;
 import org.calx.finance.internal.Purposes;
 import org.calx.finance.state.Books;
+import org.calx.finance.state.Cash;
 import org.calx.finance.units.Security;
 import org.calx.service.account.HeldCashMove;
 import org.calx.service.account.Holdings;
@@ -46,10 +47,11 @@ final class Overview {
     /** For payments of earlier releases, which have no link. The reference is the number of the payment. */
     static PaymentPurpose purpose(Transaction sql, int accountId, HeldCashMove move) {
         return sql.first(
-                        "SELECT purpose, document FROM calx_payment WHERE id = ? AND ? IN (account, to_account)",
+                        "SELECT purpose, document FROM calx_payment WHERE id = ? AND ? IN (account, to_account) AND purpose NOT LIKE ?",
                         row -> Purposes.of(Purpose.valueOf(row.getString(1)), row.getLong(2)),
                         move.reference(),
-                        accountId)
+                        accountId,
+                        Cash.FX + "%")
                 .orElse(PaymentPurpose.UNKNOWN);
     }
 }

@@ -167,7 +167,11 @@ final class Venue implements AutoCloseable {
     }
 
     void allow(int account, long amount) {
-        done(gateway, gateway.setAllowance(account, FINANCE, amount * Currency.MICROS, Currency.USD));
+        allow(account, amount, Currency.USD);
+    }
+
+    void allow(int account, long amount, Currency currency) {
+        done(gateway, gateway.setAllowance(account, FINANCE, amount * Currency.MICROS, currency));
     }
 
     void allowGrid(int account) {

@@ -3,6 +3,7 @@ package org.calx.service.money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
@@ -48,6 +49,11 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
         SUBJECT,
         /** Its own id. */
         PAYMENT
+    }
+
+    /** The same payments in another currency. The store keeps none, so a service with several passes each payment's to {@link #retry}. */
+    public Payments in(Currency other) {
+        return new Payments(runtime, other, clockS, reference);
     }
 
     /** Holds an account's cash, which needs its allowance. A hold of nothing is accepted. */
@@ -188,6 +194,11 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
 
     /** Sends again what is owed and was rejected {@value #RETRY_S} seconds ago. @return how many */
     public int retry(Transaction sql) {
+        return retry(sql, _ -> currency);
+    }
+
+    /** The same for payments in several currencies. */
+    public int retry(Transaction sql, Function<Payment, Currency> currencies) {
         List<Payment> due =
                 select(sql, "retry_s > 0 AND retry_s <= ? AND NOT unread ORDER BY retry_s, id", clockS.getAsLong())
                         .stream()
@@ -195,7 +206,7 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
                         .toList();
         for (Payment payment : due) {
             sql.update("UPDATE calx_payment SET state = 'SENT' WHERE id = ?", payment.id());
-            send(sql, payment);
+            in(currencies.apply(payment)).send(sql, payment);
         }
         return due.size();
     }
@@ -207,6 +218,11 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
 
     /** One for each {@link #stuck} payment. */
     public List<Problem> problems(Transaction sql) {
+        return problems(sql, _ -> currency);
+    }
+
+    /** The same for payments in several currencies. */
+    public List<Problem> problems(Transaction sql, Function<Payment, Currency> currencies) {
         return stuck(sql).stream()
                 .map(payment -> new Problem(
                         Problem.Kind.STUCK_PAYMENT,
@@ -214,7 +230,7 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
                                 .formatted(
                                         payment.id(),
                                         payment.amount(),
-                                        currency,
+                                        currencies.apply(payment),
                                         payment.accountId(),
                                         payment.toAccountId(),
                                         payment.rejection().orElse(""))))
@@ -261,6 +277,18 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
                 accountId,
                 accountId,
                 belowId,
+                count);
+    }
+
+    /** The same without those whose subject's purpose starts with a word. */
+    public List<Payment> except(Transaction sql, String word, int accountId, long belowId, int count) {
+        return select(
+                sql,
+                "(account = ? OR to_account = ?) AND id < ? AND purpose NOT LIKE ? ORDER BY id DESC LIMIT ?",
+                accountId,
+                accountId,
+                belowId,
+                word + "%",
                 count);
     }
 

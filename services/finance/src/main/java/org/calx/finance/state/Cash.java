@@ -24,6 +24,9 @@ import org.calx.view.margin.Withdrawable;
 
 /** The service's {@link Payments} in terms of {@link Pot}s, and what an account can pay. */
 public final class Cash {
+    /** Starts the purpose of each payment of currency exchange. Its subject's units are the number of its currency. */
+    public static final String FX = "FX";
+
     private static final int PAGE = 200;
 
     /** What pays a debt that the account already has. Only these are taken from a restricted or frozen account. */
@@ -166,7 +169,21 @@ public final class Cash {
 
     /** Records the exchange's answer. @return the outcome, if the movement is a hold */
     public Optional<Held> answer(long id, RejectReason reason) {
-        Payment answered = payments().answer(books.sql, id, reason);
+        return held(payments().answer(books.sql, id, reason));
+    }
+
+    /** Whether a payment belongs to currency exchange. */
+    public static boolean isFx(Payment payment) {
+        return payment.subject().purpose().startsWith(FX);
+    }
+
+    /** The currency in which a payment moves. */
+    public Currency currencyOf(Payment payment) {
+        return isFx(payment) ? Currency.of((int) payment.subject().units()) : books.settings.currency();
+    }
+
+    /** The outcome of an answered movement, if it is a hold. */
+    public Optional<Held> held(Payment answered) {
         if (answered.step() != Payment.Step.HOLD) {
             return Optional.empty();
         }
@@ -181,7 +198,7 @@ public final class Cash {
 
     /** Sends rejected payments again. */
     public void retry() {
-        payments().retry(books.sql);
+        payments().retry(books.sql, this::currencyOf);
     }
 
     /** The payments that wait to be sent again. */
@@ -196,11 +213,12 @@ public final class Cash {
 
     /** An account's latest 200 movements below an id, newest first. */
     public List<Movement> of(int accountId, long beforeId) {
-        return views(payments().of(books.sql, accountId, beforeId, PAGE));
+        return views(payments().except(books.sql, FX, accountId, beforeId, PAGE));
     }
 
     private static List<Movement> views(List<Payment> payments) {
         return payments.stream()
+                .filter(payment -> !isFx(payment))
                 .map(payment -> new Movement(
                         payment.id(),
                         Purpose.valueOf(payment.subject().purpose()),

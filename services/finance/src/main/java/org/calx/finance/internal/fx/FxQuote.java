@@ -1,0 +1,28 @@
+package org.calx.finance.internal.fx;
+
+import org.calx.finance.internal.fx.FxApi.FxState;
+import org.calx.finance.state.Document;
+import org.calx.model.Currency;
+
+/** A dealer's offer of a currency, which the exchange holds while the quote is open. */
+public final class FxQuote extends Document {
+    public FxState state = FxState.PENDING;
+    public Currency currency;
+    public Currency priceCurrency;
+
+    /** The price of one unit. */
+    public long rateMicros;
+
+    /** What no deal has taken. */
+    public long leftMicros;
+
+    public long expiresS;
+
+    /** Why it was rejected; null if it was not. */
+    public String reason;
+
+    @Override
+    public boolean isOpen() {
+        return state == FxState.PENDING || state == FxState.OPEN;
+    }
+}
