@@ -16,6 +16,7 @@ import org.calx.model.MarketGuards;
 import org.calx.model.OperatorCommand;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProductSpec;
+import org.calx.model.RiskRules;
 import org.calx.support.Money;
 import org.calx.view.ProductView;
 
@@ -64,6 +65,7 @@ final class ProductChanges {
                 wanted.blockRules(id),
                 plan::values,
                 new OperatorCommand.SetBlockRules(wanted.blockRules(id)));
+        plan.spotMonth(current == null ? RiskRules.defaults(id) : current.riskRules(), wanted);
         plan.policy(current == null ? MarginPolicy.defaults(id) : current.policy(), wanted);
         plan.compare(
                 current == null ? 0 : current.stressMargin().upBps(),
@@ -91,6 +93,19 @@ final class ProductChanges {
                     return values;
                 },
                 new OperatorCommand.SetMarginPolicy(wanted));
+    }
+
+    private void spotMonth(RiskRules current, ProductDefinition product) {
+        RiskRules wanted = product.riskRules(current);
+        compare(
+                current,
+                wanted,
+                rules -> Map.of(
+                        "limits.spot-month",
+                        rules.spotMonthDays() == 0
+                                ? "off"
+                                : rules.spotMonthLimitLots() + " lots in " + rules.spotMonthDays() + " days"),
+                new OperatorCommand.SetRiskRules(wanted));
     }
 
     private void widths(SetPriceWidths current, SetPriceWidths wanted) {

@@ -16,6 +16,7 @@ import org.calx.model.MarketGuards;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProductSpec;
+import org.calx.model.RiskRules;
 
 /** One product of {@code venue.conf}. The venue assigns its id, so the core's records are built for an id on request. */
 public final class ProductDefinition {
@@ -44,16 +45,18 @@ public final class ProductDefinition {
             "max-order-value",
             "daily-limit",
             "locked-factor",
+            "spot-month",
             "halt",
             "auction");
-    private static final Set<String> MARGIN_KEYS =
-            Set.of("percent", "larger-side", "scan-range", "calendar-charge", "short-option-minimum", "stress");
+    private static final Set<String> MARGIN_KEYS = Set.of(
+            "percent", "larger-side", "scan-range", "calendar-charge", "short-option-minimum", "stress", "credits");
     private static final int MICRO_DIGITS = 6;
     private static final int BPS_DIGITS = 4;
     private static final int PERMILLE_DIGITS = 3;
     private static final long MAX_FEE_MICROS = 1_000_000 * Currency.MICROS;
     private static final long MAX_VALUE_MICROS = 10_000_000_000L * Currency.MICROS;
     private static final int MAX_LOTS = (int) ProductParameters.MAX_LOTS;
+    private static final int MAX_SPOT_MONTH_DAYS = 62;
     private static final int WHOLE_BPS = 10_000;
     private static final int BPS_PER_PERMILLE = 10;
     private static final int MAX_SCAN_PERMILLE = 10_000;
@@ -85,6 +88,7 @@ public final class ProductDefinition {
         parameters(1);
         guards(MarketGuards.none(1));
         blockRules(1);
+        riskRules(RiskRules.defaults(1));
         priceWidths(1);
         feeTiers(1);
         quoting().duties(1);
@@ -175,6 +179,33 @@ public final class ProductDefinition {
                         current.widenedLimitBps(),
                         current.limitHaltNs());
         return HaltKeys.apply(file, key("limits"), guards);
+    }
+
+    /** The rules in force with the file's spot-month limit. An empty section switches that off. */
+    RiskRules riskRules(RiskRules current) {
+        String section = key("limits.spot-month");
+        if (!file.has(section)) {
+            return current;
+        }
+        file.refuseUnknown(section, Set.of("lots", "days"));
+        boolean isOn = !file.names(section).isEmpty();
+        return new RiskRules(
+                current.productId(),
+                current.volatilityState(),
+                current.elevatedBps(),
+                current.stressedBps(),
+                current.ratingBBps(),
+                current.ratingCBps(),
+                current.ratingDBps(),
+                current.averageVolumeLots(),
+                current.concentrationShareBps(),
+                current.concentrationMicros(),
+                current.frozenLossBps(),
+                isOn ? file.whole(section + ".days", 1, MAX_SPOT_MONTH_DAYS) : 0,
+                isOn
+                        ? file.whole(section + ".lots", 1, file.whole(key("limits.position-lots"), 1, MAX_LOTS))
+                        : current.spotMonthLimitLots(),
+                current.smallAccountLimitLots());
     }
 
     QuotingKeys quoting() {

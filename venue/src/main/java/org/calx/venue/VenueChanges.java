@@ -58,6 +58,9 @@ public final class VenueChanges {
                 .forEach(plan::sender);
         plan.marginCallTime();
         Map<ProductDefinition, Integer> productIds = plan.products(plan.markets());
+        new CreditKeys(ConfigFile.readWithAnyKeys(folder.config()), wanted.products())
+                .change(productIds, venue.listings().commoditySpreads())
+                .ifPresent(plan.changes::add);
         for (HouseMaker maker : HouseMaker.values()) {
             maker.of(folder, wanted).ifPresent(terms -> plan.maker(maker, terms));
         }

@@ -30,6 +30,7 @@ public final class VenueCreation {
     private boolean isOneProcess;
     private Optional<Preset> preset = Optional.empty();
     private boolean hasPresetHours;
+    private ContractTemplate contracts = ContractTemplate.SHORT;
     private Optional<PowerSource> powerSource = Optional.empty();
 
     /** Prepares a small venue: futures, records and identity. */
@@ -67,6 +68,12 @@ public final class VenueCreation {
         return this;
     }
 
+    /** Chooses the terms of the GPU futures. */
+    public VenueCreation withContracts(ContractTemplate chosen) {
+        contracts = chosen;
+        return this;
+    }
+
     /** Declares how the power zone's files are read, now and by the running venue. */
     public VenueCreation withPowerSource(PowerSource source) {
         powerSource = Optional.of(source);
@@ -98,12 +105,25 @@ public final class VenueCreation {
                 notices.accept("without compute, finance has no titles to machines, and so no loans against them");
             }
             preset.flatMap(chosen -> chosen.text("notice")).ifPresent(notices);
+            noteContracts();
             return write(
                     target,
                     history,
-                    new VenueTemplate(venue, features, history, firstDate, preset, hasPresetHours).text(isOneProcess));
+                    new VenueTemplate(venue, features, history, firstDate, preset, hasPresetHours, contracts)
+                            .text(isOneProcess));
         } finally {
             IoUtil.delete(scratch.toFile(), true);
+        }
+    }
+
+    private void noteContracts() {
+        if (contracts.isPublished()) {
+            notices.accept(
+                    "these terms are from summaries of " + contracts
+                            + "'s notice of 2026, so check them against its rulebook; the futures settle on this venue's own index");
+        }
+        if (contracts == ContractTemplate.ICE && !venue.hours().everyDay()) {
+            notices.accept("ICE's index also prints at weekends; only --hours always averages those days");
         }
     }
 

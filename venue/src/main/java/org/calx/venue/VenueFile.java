@@ -99,6 +99,7 @@ public final class VenueFile {
         List<ProductDefinition> products = new TreeSet<>(file.names("products"))
                 .stream().map(code -> new ProductDefinition(file, code)).toList();
         checkMarkets(calendar, products);
+        new CreditKeys(file, products).check();
         allow("margin", "call-time", "liquidate-after");
         List<ServiceProvider> providers = ServiceProvider.all();
         allow(

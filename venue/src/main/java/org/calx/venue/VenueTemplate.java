@@ -50,15 +50,17 @@ final class VenueTemplate {
      * @param typicalMicros sizes the band and the calendar charge of a product without a history; it is never used as a price
      * @param minScanPermille a few quiet months of history say nothing about a squeeze, so an estimate never goes below this
      */
-    private record Defaults(
-            String template, String months, long typicalMicros, int scanPermille, int minScanPermille) {}
+    private record Defaults(String template, long typicalMicros, int scanPermille, int minScanPermille) {}
 
     /** Traded H100 prices have moved 4.4 % a day. Two days at 99 % are then 16 % in logarithms, or a rise of 17.4 %. */
-    private static final Defaults COMPUTE = new Defaults("compute", "count = 6, units = 730", 3_000_000, 180, 180);
+    private static final Defaults COMPUTE = new Defaults("compute", 3_000_000, 180, 180);
 
-    private static final Defaults POWER = new Defaults("power", "count = 3, units = hours", 100_000_000, 250, 200);
+    private static final Defaults POWER = new Defaults("power", 100_000_000, 250, 200);
+
+    private static final String POWER_MONTHS = "count = 3, units = hours";
 
     private final NewVenue venue;
+    private final ContractTemplate contracts;
     private final Set<VenueFeature> features;
     private final PriceHistory history;
     private final LocalDate firstDate;
@@ -73,7 +75,9 @@ final class VenueTemplate {
             PriceHistory history,
             LocalDate firstDate,
             Optional<Preset> preset,
-            boolean hasPresetHours) {
+            boolean hasPresetHours,
+            ContractTemplate contracts) {
+        this.contracts = contracts;
         this.venue = venue;
         this.features = features;
         this.history = history;
@@ -82,7 +86,10 @@ final class VenueTemplate {
         this.hasPresetHours = hasPresetHours;
         List<String> currencies = priced().map(Underlying::currency).toList();
         currency = preset.map(chosen -> chosen.currency().name())
-                .orElse(currencies.isEmpty() || currencies.contains(USD) ? USD : currencies.getFirst());
+                .orElse(
+                        contracts.isPublished() || currencies.isEmpty() || currencies.contains(USD)
+                                ? USD
+                                : currencies.getFirst());
     }
 
     /** The GPU indices of the history in a currency that the exchange settles in. */
@@ -96,6 +103,10 @@ final class VenueTemplate {
 
     /** The models in the venue's currency: the usual ones, unless the history has prices of others only. A preset's give way to any prices. */
     List<String> models() {
+        return contracts.models().orElseGet(this::pricedModels);
+    }
+
+    private List<String> pricedModels() {
         List<String> priced = priced().filter(index -> index.currency().equals(currency))
                 .map(Underlying::model)
                 .toList();
@@ -169,6 +180,8 @@ final class VenueTemplate {
         values.put("time-zone", quoteString(venue.hours().zone().getId()));
         values.put("compute-months", lines(computeProducts().map(model -> months(model, COMPUTE))));
         values.put("power-months", lines(powerProducts().stream().map(code -> months(code, POWER))));
+        values.put("tick", contracts.tick);
+        values.put("position-lots", Integer.toString(contracts.positionLots));
         putMarket(values);
         values.put(
                 "products",
@@ -214,7 +227,8 @@ final class VenueTemplate {
     }
 
     private String months(String code, Defaults defaults) {
-        return "      " + key(code) + " { " + defaults.months()
+        return "      " + key(code) + " { "
+                + (defaults.equals(COMPUTE) ? contracts.months + contracts.spreads(code, models()) : POWER_MONTHS)
                 + price(code)
                         .map(micros -> ", reference-price = " + money(micros))
                         .orElse("") + options(code, defaults) + " }";
@@ -244,6 +258,9 @@ final class VenueTemplate {
                                 .filter(_ -> defaults.equals(COMPUTE))
                                 .map(text -> ", " + text)
                                 .orElse(""));
+        if (defaults.equals(COMPUTE)) {
+            head += contracts.productLines(code, models(), !hasOwnMargin(defaults));
+        }
         if (hasOwnMargin(defaults)) {
             return head + "    margin { " + piece("margin").orElseThrow() + " }\n  }";
         }

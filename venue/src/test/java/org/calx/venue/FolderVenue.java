@@ -37,8 +37,14 @@ public final class FolderVenue {
     }
 
     FolderVenue(Path path, NewVenue choices) throws IOException {
+        this(path, choices, ContractTemplate.SHORT);
+    }
+
+    FolderVenue(Path path, NewVenue choices, ContractTemplate contracts) throws IOException {
         folder = new VenueFolder(path);
-        new VenueCreation(choices, FolderVenue::writeMasterKey, notices::add).create(path, START);
+        new VenueCreation(choices, FolderVenue::writeMasterKey, notices::add)
+                .withContracts(contracts)
+                .create(path, START);
     }
 
     static NewVenue choices(NewVenue.Hours hours, Path... prices) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.HostPort;
@@ -23,6 +24,7 @@ import org.calx.gateway.auth.MasterKey;
 import org.calx.index.internal.PowerSource;
 import org.calx.service.supervisor.FreePorts;
 import org.calx.venue.BinarySection;
+import org.calx.venue.ContractTemplate;
 import org.calx.venue.Deployment;
 import org.calx.venue.NewVenue;
 import org.calx.venue.Preset;
@@ -75,6 +77,13 @@ public final class InitCommand implements Callable<Integer> {
             description =
                     "Fill in currency, hours, holidays, power zone, margin and VAT from the preset china, or from a preset file.")
     private String presetName;
+
+    @Option(
+            names = "--contracts",
+            paramLabel = "short|long|cme|ice",
+            description =
+                    "The GPU futures: 6 months; 36 with quarters, years, spreads, blocks, spot-month limits and margin credits; or the terms of CME or ICE (default: short).")
+    private String contracts = "short";
 
     @Mixin
     private PowerSourceOptions powerSource = new PowerSourceOptions();
@@ -149,6 +158,7 @@ public final class InitCommand implements Callable<Integer> {
         VenueCreation creation = new VenueCreation(
                 venue, features(), MasterKey::readOrCreate, notice -> System.err.println("calx: " + notice));
         preset.ifPresent(chosen -> creation.withPreset(chosen, !isGiven("--hours")));
+        creation.withContracts(contracts());
         creation.withPowerSource(
                 powerSource.over(preset.map(Preset::powerSource).orElse(PowerSource.DEFAULT)));
         try {
@@ -157,6 +167,20 @@ public final class InitCommand implements Callable<Integer> {
             throw new UserError(ExitCode.FAILED, "cannot create the venue in " + path + ": " + e.getMessage(), e);
         }
         return ExitCode.OK;
+    }
+
+    private ContractTemplate contracts() {
+        ContractTemplate chosen = Stream.of(ContractTemplate.values())
+                .filter(each -> each.name().equalsIgnoreCase(contracts))
+                .findFirst()
+                .orElseThrow(() ->
+                        new UserError(ExitCode.USAGE, "--contracts takes short, long, cme or ice, not " + contracts));
+        if (chosen.isPublished() && presetName != null) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    "--contracts " + contracts + " fixes the models and the currency, so it takes no --preset");
+        }
+        return chosen;
     }
 
     private boolean isGiven(String option) {

@@ -195,6 +195,11 @@ public final class Listings {
         }
     }
 
+    /** The spreads between products, as they were set. */
+    public CommoditySpreads commoditySpreads() {
+        return spreads;
+    }
+
     /** The spreads between products, by the products' present charges. */
     public CreditSpreads creditSpreads() {
         return new CreditSpreads(spreads, id -> product(id).spreadCharges());

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import java.util.List;
+import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
+import org.calx.model.Side;
 import org.calx.model.VolatilityState;
 import org.calx.risk.publish.Publisher;
 import org.junit.jupiter.api.Test;
@@ -213,6 +216,23 @@ class PublisherTest extends PublisherRig {
         run(1, publisher);
         assertThat(markPrices()).containsExactly(2_920_000L);
         assertThat(publisher.isPublishing()).isTrue();
+    }
+
+    @Test
+    void aFarMonthsMarkIsRepeatedOnlyWhileItHasAnOrder() {
+        int far = INSTRUMENT + 1;
+        setParameters(50, 20 * SECOND);
+        done(operator.listInstrument(
+                new InstrumentSpec(far, "H100-FAR", 1, DAY + 400, DAY + 430, DAY + 430, 730, 2_500_000)));
+        Publisher publisher = publisher();
+        run(5, publisher);
+        marks.clear();
+        run(30, publisher);
+        assertThat(marks).extracting(ExchangeEvent.MarkSet::instrumentId).containsOnly(INSTRUMENT);
+
+        done(operator.submitOrder(OrderRequest.limit(ACCOUNT, far, Side.BUY, 240, 1)));
+        run(2, publisher);
+        assertThat(marks).extracting(ExchangeEvent.MarkSet::instrumentId).contains(far);
     }
 
     @Test

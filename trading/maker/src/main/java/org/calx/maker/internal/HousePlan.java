@@ -16,6 +16,7 @@ import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
 import org.calx.view.VenueMirror;
 import org.calx.view.duty.DutyDay;
+import org.calx.view.internal.FarContracts;
 
 /** The quotes that the house wants now. They follow from marks, fixings and its account; no order book is read. */
 final class HousePlan {
@@ -63,6 +64,8 @@ final class HousePlan {
                 && future.spec.kind() == InstrumentKind.MONTH_FUTURE
                 && future.deliveryTerms() == null
                 && instrument.spec.lastTradingDay() >= instrument.product.market.businessDay()
+                && (!FarContracts.isFar(instrument)
+                        || account.position(instrument).lots() != 0)
                 && HousePrices.isQuotable(instrument, venue.logNowNs());
     }
 

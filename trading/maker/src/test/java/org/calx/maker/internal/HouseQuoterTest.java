@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.calx.testkit.venue.SmallVenue.MAKER_ACCOUNT;
 import static org.calx.testkit.venue.SmallVenue.TRADER_ACCOUNT;
 
+import java.time.LocalDate;
 import java.util.List;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.model.Currency;
 import org.calx.model.CurvePrice;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.PriceRule;
 import org.calx.model.PriceStatus;
 import org.calx.model.Side;
@@ -83,6 +85,19 @@ class HouseQuoterTest {
         run();
         assertThat(best(JANUARY)).hasSize(quotes);
         assertThat(best(DECEMBER)).hasSize(2);
+    }
+
+    @Test
+    void spendsNoCapitalOnMonthsThatAreOverAYearAway() {
+        int far = 9;
+        int first = (int) LocalDate.of(2028, 6, 1).toEpochDay();
+        exchange.done(exchange.operator.listInstrument(
+                new InstrumentSpec(far, "H100-30JUN28", 1, first, first + 29, first + 29, 730, 2_500_000)));
+        exchange.done(exchange.operator.setRiskArray(far, 1, new long[16]));
+        exchange.mark(far, 2_500_000);
+        start(true);
+        assertThat(best(far)).isEmpty();
+        assertThat(best(JANUARY)).hasSize(2);
     }
 
     @Test
