@@ -30,6 +30,8 @@ const participantPage = (name: string): Plugin => ({
 });
 
 export default defineConfig({
+  // Relative addresses let a proxy serve the page below a path.
+  base: './',
   plugins: [react(), participantPage('maker'), participantPage('broker')],
   resolve,
   // The manifest tells scripts/sizes.mjs what each section loads.

@@ -5,5 +5,7 @@ rule_files: [alerts.yml]
 scrape_configs:
   - job_name: calx
     scrape_interval: 15s
+    # For hosts with certificates, with the files of `calx host monitor`:
+    # tls_config: { ca_file: /etc/prometheus/calx/ca.pem, cert_file: /etc/prometheus/calx/client.pem, key_file: /etc/prometheus/calx/client.pem }
     file_sd_configs:
       - files: [/var/lib/calx/targets.json]

@@ -1,12 +1,28 @@
 # The image that you built from the Containerfile.
 image: ""
-# A secret of type kubernetes.io/tls with a PKCS #8 key. Without one, set insecureHttp behind an ingress that ends TLS.
+# A secret of type kubernetes.io/tls. Without one, set insecureHttp behind an ingress that ends TLS.
 tlsSecret: ""
 insecureHttp: false
-# Options of calx init, used at the first start.
+# 1, 3 or 5. More than one needs hostsSecret, and as many Kubernetes nodes.
+nodes: 1
+# A secret with node-0.tar and so on, the folders of `calx init --hosts`. See "Containers" in docs/operating/processes.md.
+hostsSecret: ""
+# Options of calx init, used at the first start of a venue with one node.
 initArgs: []
 # Further lines of venue.conf, such as trusted-proxies or runtime.heap.
 settings: ""
+# FIX at port 9878 and binary order entry at port 9900 of the service.
+fix: false
+binary: false
+# The compute market's relay, at port 9001 of the service RELEASE-relay. It needs the compute market.
+relay: false
+backups:
+  # Public keys of age. With any, the first node writes scheduled backups to a volume of their own.
+  recipients: []
+  every: 1d
+  keep: 7
+  storage: 200Gi
+  storageClass: ""
 storage: 100Gi
 resources:
   requests: { cpu: "2", memory: 6Gi }

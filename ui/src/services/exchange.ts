@@ -112,7 +112,8 @@ export function createExchange(url: string) {
 
 export type Exchange = ReturnType<typeof createExchange>;
 
-/** The address of the exchange that served this page. */
-export function exchangeUrl(location: Location): string {
-  return `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/ws/api/v2`;
+/** The address of the exchange that served this page, which may be below a path. */
+export function exchangeUrl(location: Pick<Location, 'protocol' | 'host' | 'pathname'>): string {
+  const folder = location.pathname.replace(/[^/]*$/, '');
+  return `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${folder}ws/api/v2`;
 }

@@ -77,8 +77,8 @@ final class GatewayCommand implements Callable<Integer> {
                         gateway::isReady,
                         () -> status(settings, gateway, client))) {
             ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
-            System.out.println("gateway " + settings.sender() + " listens on " + url(settings, gateway)
-                    + ", ops http://" + settings.ops().host() + ":" + ops.port());
+            System.out.println("gateway " + settings.sender() + " listens on " + url(settings, gateway) + ", ops "
+                    + ops.url(settings.ops().host()));
             fix.ifPresent(acceptor -> System.out.println("fix " + acceptor.address()));
             binary.ifPresent(server -> System.out.println("binary " + server.address()));
             end.await(gateway);

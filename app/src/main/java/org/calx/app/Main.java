@@ -1,5 +1,6 @@
 package org.calx.app;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ import org.calx.app.venue.UpgradeCommand;
 import org.calx.app.venue.VenueStatusCommand;
 import org.calx.lab.LabException;
 import org.calx.operations.OperatorError;
+import org.calx.support.internal.tls.HostTls;
 import org.calx.table.internal.ColumnMap;
 import org.calx.venue.internal.Release;
 import picocli.CommandLine;
@@ -184,6 +186,7 @@ public final class Main implements Runnable {
     }
 
     private int runWithColumns(ParseResult parsed) {
+        followVenue(parsed);
         ColumnMap map = new ColumnMap(columns, sheet);
         int exitCode = map.during(() -> new CommandLine.RunLast().execute(parsed));
         map.unused()
@@ -193,6 +196,17 @@ public final class Main implements Runnable {
             System.err.println("calx: " + ColumnMap.SHEET_OPTION + " has no effect: no workbook was read");
         }
         return exitCode;
+    }
+
+    /** A process that is given one of a venue's generated files talks to the others as that venue does. */
+    private static void followVenue(ParseResult parsed) {
+        for (ParseResult command = parsed; command != null; command = command.subcommand()) {
+            for (CommandLine.Model.OptionSpec option : command.matchedOptions()) {
+                if (option.getValue() instanceof Path file) {
+                    HostTls.useVenueOf(file);
+                }
+            }
+        }
     }
 
     /** The model of every command and option, for completion scripts and the reference page. */

@@ -59,7 +59,8 @@ public final class MemberProcess {
                     arguments ->
                             FenceRequest.apply(arguments, file.toAbsolutePath().getParent(), data));
             System.out.println("member " + settings.node().memberId() + " of "
-                    + settings.node().members().size() + " runs, ops http://" + settings.ops());
+                    + settings.node().members().size() + " runs, ops "
+                    + ops.url(settings.ops().host()));
             Throwable failure = end.join();
             if (failure instanceof VirtualMachineError) {
                 System.err.println("calx: the node is stopping immediately: " + failure);

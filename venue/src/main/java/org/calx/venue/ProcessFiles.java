@@ -22,6 +22,7 @@ import org.calx.cluster.IdleMode;
 import org.calx.venue.Deployment.Admin;
 import org.calx.venue.internal.BackupSchedule;
 import org.calx.venue.internal.ColdMover;
+import org.calx.venue.internal.HostCertificates;
 import org.calx.venue.internal.Isolation;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.LostStores;
@@ -158,6 +159,7 @@ public final class ProcessFiles {
                 .forEach(node -> service(service, node)));
         Sites.read(folder).filter(_ -> !LiveMark.isCopy(folder)).ifPresent(this::siteLink);
         List<VenueProcess> before = VenueProcess.all(folder);
+        HostCertificates.secure(folder, deployment, processes);
         VenueProcess.save(folder, processes);
         upkeep.writeTargets(folder, processes);
         Roster.publishConfig(folder);
@@ -366,6 +368,7 @@ public final class ProcessFiles {
         List<String> all = new ArrayList<>(arguments);
         all.add(folder.runConfig(name).toString());
         StringBuilder read = new StringBuilder(text);
+        read.append(HostCertificates.isUsed(folder, deployment) ? "tls" : "");
         for (String rule : rules) {
             read.append(inForce(rule));
         }

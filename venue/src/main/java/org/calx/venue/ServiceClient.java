@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.service.method.Wire;
+import org.calx.support.internal.tls.HostTls;
 import org.calx.venue.internal.Standbys;
 import tools.jackson.databind.JsonNode;
 
@@ -94,7 +94,7 @@ public final class ServiceClient {
     private Optional<Wire.Reply> post(URI url, byte[] body) {
         boolean isConnected = false;
         try {
-            HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+            HttpURLConnection connection = HostTls.open(url);
             connection.setConnectTimeout(TIMEOUT_MS);
             connection.setReadTimeout(TIMEOUT_MS);
             connection.setRequestProperty("Authorization", "Bearer " + token);

@@ -14,6 +14,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.support.AtomicFile;
+import org.calx.support.internal.tls.HostTls;
 
 /**
  * The layout of a venue's folder.
@@ -33,6 +34,8 @@ public record VenueFolder(Path path) {
         } catch (IOException _) {
             path = path.toAbsolutePath().normalize();
         }
+        // Whatever works with a folder may call its processes.
+        HostTls.use(path);
     }
 
     /** A path as one word of a shell command that a message suggests. */

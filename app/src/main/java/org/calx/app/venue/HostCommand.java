@@ -28,7 +28,10 @@ import tools.jackson.databind.json.JsonMapper;
             HostCommand.Join.class,
             HostCommand.Show.class,
             HostCommand.Replace.class,
-            HostCommand.Remove.class
+            HostCommand.Remove.class,
+            HostSecurityCommands.Certify.class,
+            HostSecurityCommands.Monitor.class,
+            HostSecurityCommands.Tunnel.class
         })
 public final class HostCommand {
     private static final String HOST = "The host's number or address, as calx host list shows it.";

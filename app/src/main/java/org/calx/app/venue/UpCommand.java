@@ -25,6 +25,7 @@ import org.calx.venue.internal.ColdMover;
 import org.calx.venue.internal.IdleStores;
 import org.calx.venue.internal.Release;
 import org.calx.venue.internal.StatusExporter;
+import org.calx.venue.internal.WireGuard;
 import org.calx.venue.internal.hosts.HostAgent;
 import org.calx.venue.internal.readiness.ClaimLink;
 import org.calx.venue.internal.upgrade.Handover;
@@ -188,6 +189,7 @@ public final class UpCommand implements Callable<Integer> {
         Optional<String> claim = wasUpgrade || urls.isEmpty() ? Optional.empty() : claimText(folder, urls.getFirst());
         urls.forEach(url -> System.out.println("listening " + url));
         claim.ifPresent(System.out::println);
+        WireGuard.warning(Deployment.inForce(folder)).ifPresent(UpCommand::notice);
         if (noGateway) {
             System.out.println("running without a gateway; stop it and run calx up again to let customers in");
         }

@@ -6,7 +6,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.calx.support.internal.tls.HostTls;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -17,7 +21,7 @@ public final class OpsClient implements AutoCloseable {
     /** How long people wait for an answer. */
     public static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
     private final Duration patience;
 
     /** @param patience how long an answer may take */
@@ -32,19 +36,23 @@ public final class OpsClient implements AutoCloseable {
 
     /** What a process answers to an order, done or refused; empty if it does not answer in time. */
     public Optional<String> post(String ops, String path, Duration orderPatience) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create("http://" + ops + path)).POST(HttpRequest.BodyPublishers.noBody());
+        HttpRequest.Builder request = HttpRequest.newBuilder(HostTls.url(URI.create("http://" + ops + path)))
+                .POST(HttpRequest.BodyPublishers.noBody());
         return send(request.timeout(orderPatience).build()).map(HttpResponse::body);
     }
 
     private Optional<String> get(String ops, String path) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + ops + path))
+        HttpRequest request = HttpRequest.newBuilder(HostTls.url(URI.create("http://" + ops + path)))
                 .timeout(patience)
                 .build();
         return send(request).filter(response -> response.statusCode() == 200).map(HttpResponse::body);
     }
 
     private Optional<HttpResponse<String>> send(HttpRequest request) {
+        // A client is bound to its certificate, so plain and TLS addresses cannot share one.
+        HttpClient http = clients.computeIfAbsent(
+                request.uri().getScheme(), _ -> HostTls.prepare(HttpClient.newBuilder(), List.of(request.uri()))
+                        .build());
         try {
             return Optional.of(http.send(request, HttpResponse.BodyHandlers.ofString()));
         } catch (IOException e) {
@@ -57,6 +65,6 @@ public final class OpsClient implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        clients.values().forEach(HttpClient::shutdownNow);
     }
 }

@@ -3,7 +3,6 @@ package org.calx.service;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +11,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.service.method.Wire;
+import org.calx.support.internal.tls.HostTls;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -56,8 +56,7 @@ final class HttpPeer implements Peer {
     }
 
     private Wire.Reply post(String url, byte[] body) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(url + Wire.CALL_PATH).toURL().openConnection(Proxy.NO_PROXY);
+        HttpURLConnection connection = HostTls.open(URI.create(url + Wire.CALL_PATH));
         connection.setConnectTimeout(TIMEOUT_MS);
         connection.setReadTimeout(TIMEOUT_MS);
         connection.setRequestProperty("Authorization", "Bearer " + token);

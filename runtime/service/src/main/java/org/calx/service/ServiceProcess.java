@@ -101,7 +101,7 @@ public final class ServiceProcess {
         metrics.flag("calx.service.ready", "Whether /readyz succeeds", this::isReady);
         ops = OpsServer.start(address, this::isLive, this::isReady, this::status);
         ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
-        opsUrl = "http://" + address.host() + ":" + ops.port();
+        opsUrl = ops.url(address.host());
     }
 
     /** Calls the work until the process stops, and idles when it returns 0. @param work takes {@link System#nanoTime} */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
 import java.net.http.HttpClient;
@@ -24,6 +23,7 @@ import org.calx.service.method.DataHandler;
 import org.calx.service.method.ServiceDeclaration;
 import org.calx.service.method.Wire;
 import org.calx.support.internal.http.BulkRequest;
+import org.calx.support.internal.tls.HostTls;
 import tools.jackson.databind.JsonNode;
 
 /** One service as the gateway sees it: what it last declared, whether it is available, and calls to it. Thread-safe. */
@@ -52,7 +52,7 @@ public final class ServiceLink {
     void connected(URI url, ServiceDeclaration declared, Wire.Standing needed) {
         standing = needed;
         declaration = declared;
-        activeUrl = url;
+        activeUrl = HostTls.url(url);
     }
 
     void disconnected() {
@@ -119,7 +119,7 @@ public final class ServiceLink {
         if (url == null) {
             throw new ConnectException();
         }
-        URLConnection connection = url.resolve(Wire.DATA_PATH + path).toURL().openConnection(Proxy.NO_PROXY);
+        URLConnection connection = HostTls.open(url.resolve(Wire.DATA_PATH + path));
         connection.setRequestProperty("Authorization", "Bearer " + endpoint.token());
         return BulkRequest.send(connection, ticket, body, bytes);
     }

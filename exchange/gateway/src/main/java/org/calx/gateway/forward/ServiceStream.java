@@ -4,7 +4,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.ServiceDeclaration;
 import org.calx.service.method.Wire;
+import org.calx.support.internal.tls.HostTls;
 import tools.jackson.databind.JsonNode;
 
 /** Follows the stream of a service's active instance, and reconnects until its thread is interrupted. */
@@ -73,8 +73,7 @@ final class ServiceStream implements Runnable {
 
     private void follow(URI url) throws IOException, InterruptedException {
         // Unlike HttpClient, this has a timeout for each read, which is what notices a frozen service.
-        HttpURLConnection http =
-                (HttpURLConnection) url.resolve(Wire.STREAM_PATH).toURL().openConnection(Proxy.NO_PROXY);
+        HttpURLConnection http = HostTls.open(url.resolve(Wire.STREAM_PATH));
         http.setRequestProperty("Authorization", "Bearer " + endpoint.token());
         http.setInstanceFollowRedirects(false);
         http.setConnectTimeout((int) Services.CONNECT_TIMEOUT.toMillis());

@@ -15,6 +15,7 @@ import org.calx.gateway.json.Json;
 import org.calx.gateway.loop.ExchangeLoop;
 import org.calx.service.method.ServiceDeclaration;
 import org.calx.service.method.Wire;
+import org.calx.support.internal.tls.HostTls;
 import tools.jackson.databind.node.ArrayNode;
 
 /** The services that a gateway is configured with. */
@@ -34,7 +35,9 @@ public final class Services implements AutoCloseable {
      * @param callTimeout how long a service may take to answer
      */
     public Services(List<ServiceEndpoint> endpoints, Duration callTimeout) {
-        http = endpoints.stream().findAny().map(any -> HttpClient.newBuilder()
+        List<URI> urls =
+                endpoints.stream().flatMap(endpoint -> endpoint.urls().stream()).toList();
+        http = endpoints.stream().findAny().map(any -> HostTls.prepare(HttpClient.newBuilder(), urls)
                 .version(HttpClient.Version.HTTP_1_1)
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .connectTimeout(CONNECT_TIMEOUT)

@@ -3,10 +3,10 @@ package org.calx.service.supervisor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.calx.support.internal.tls.HostTls;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,8 +47,7 @@ public final class AdminClient {
 
     private static Optional<String> request(String method, String address, String path) {
         try {
-            HttpURLConnection connection = (HttpURLConnection)
-                    URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
+            HttpURLConnection connection = HostTls.open(URI.create("http://" + address + path));
             connection.setRequestMethod(method);
             connection.setConnectTimeout(TIMEOUT_MS);
             connection.setReadTimeout(TIMEOUT_MS);

@@ -2,6 +2,7 @@ package org.calx.app.ops;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.HostPort;
+import org.calx.support.internal.tls.HostTls;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -61,8 +63,7 @@ public final class OpsServer implements AutoCloseable {
     public static OpsServer start(
             HostPort address, BooleanSupplier live, BooleanSupplier ready, Supplier<Map<String, Object>> status) {
         try {
-            OpsServer ops =
-                    new OpsServer(HttpServer.create(new InetSocketAddress(address.host(), address.port()), BACKLOG));
+            OpsServer ops = new OpsServer(HostTls.bind(new InetSocketAddress(address.host(), address.port()), BACKLOG));
             ops.flag("/livez", live, "must be started again");
             ops.flag("/readyz", ready, "not ready");
             ops.json("/status", status);
@@ -76,7 +77,7 @@ public final class OpsServer implements AutoCloseable {
     }
 
     private void flag(String path, BooleanSupplier flag, String complaint) {
-        server.createContext(path, exchange -> {
+        HostTls.route(server, path, exchange -> {
             boolean is = flag.getAsBoolean();
             answer(exchange, is ? 200 : 503, "text/plain", (is ? "ok" : complaint) + "\n");
         });
@@ -89,7 +90,7 @@ public final class OpsServer implements AutoCloseable {
 
     /** Adds a page; its content is asked for each time. */
     public OpsServer page(String path, String contentType, Supplier<String> content) {
-        server.createContext(path, exchange -> {
+        HostTls.route(server, path, exchange -> {
             try {
                 answer(exchange, 200, contentType, content.get());
             } catch (RuntimeException e) {
@@ -101,7 +102,7 @@ public final class OpsServer implements AutoCloseable {
 
     /** Adds something that is done when it is posted to, and answers with one JSON object; its arguments are in the query. */
     public OpsServer order(String path, Function<Map<String, String>, Map<String, Object>> work) {
-        server.createContext(path, exchange -> {
+        HostTls.route(server, path, exchange -> {
             if (!exchange.getRequestMethod().equals("POST")) {
                 answer(exchange, 405, "text/plain", path + " is posted to\n");
                 return;
@@ -129,6 +130,11 @@ public final class OpsServer implements AutoCloseable {
             arguments.put(pair.substring(0, equals), pair.substring(equals + 1));
         }
         return arguments;
+    }
+
+    /** Its URL, given the name or address of its host. */
+    public String url(String host) {
+        return (server instanceof HttpsServer ? "https://" : "http://") + host + ":" + port();
     }
 
     /** The port that it listens on. */

@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import org.calx.app.InProcess;
 import org.calx.service.method.internal.MethodToken;
 import org.calx.support.internal.http.BulkRequest;
+import org.calx.support.internal.tls.HostTls;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -59,11 +60,11 @@ public final class ApiServer implements AutoCloseable {
         authorization = (BEARER + token).getBytes(StandardCharsets.UTF_8);
         // Nagle's algorithm would delay stream messages. The JDK reads this once, for its first server.
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
-        server = HttpServer.create(address, ACCEPT_BACKLOG);
+        server = HostTls.bind(address, ACCEPT_BACKLOG);
         server.setExecutor(InProcess.within(threads));
-        server.createContext(Wire.CALL_PATH, guarded("POST", this::call));
-        server.createContext(Wire.STREAM_PATH, guarded("GET", this::stream));
-        server.createContext(Wire.DATA_PATH, exchange -> guarded(
+        HostTls.route(server, Wire.CALL_PATH, guarded("POST", this::call));
+        HostTls.route(server, Wire.STREAM_PATH, guarded("GET", this::stream));
+        HostTls.route(server, Wire.DATA_PATH, exchange -> guarded(
                         "PUT".equals(exchange.getRequestMethod()) ? "PUT" : "GET", this::data)
                 .handle(exchange));
     }

@@ -1,0 +1,16 @@
+{{- with .Values.backups }}
+{{- if .recipients }}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: {{ $.Release.Name }}-backups
+  # Backups outlive the release.
+  annotations: { helm.sh/resource-policy: keep }
+spec:
+  accessModes: [ReadWriteOnce]
+  {{- if .storageClass }}
+  storageClassName: {{ .storageClass | quote }}
+  {{- end }}
+  resources: { requests: { storage: {{ .storage }} } }
+{{- end }}
+{{- end }}

@@ -1,0 +1,44 @@
+#!/bin/bash
+# Installs and upgrades the Helm chart at a real API server of its own. There is no kubelet, so no pod runs.
+#
+# Needs openssl and micromamba, with which it fetches kube-apiserver, etcd, kubectl and helm once.
+set -euo pipefail
+chart=$(cd "$(dirname "$0")/../../packaging/container/helm" && pwd)
+tools=/var/cache/calx-tests/kubernetes
+[ -x $tools/bin/helm ] || micromamba create -qy -p $tools -c conda-forge kubernetes-server kubernetes-client kubernetes-helm etcd
+PATH=$tools/bin:$PATH
+dir=$(mktemp -d)
+trap 'jobs -p | xargs -r kill -9; rm -rf "$dir"' EXIT
+cd "$dir"
+export KUBECONFIG=$dir/kubeconfig HOME=$dir NO_PROXY=127.0.0.1
+port=$((28000 + RANDOM % 2000))
+
+etcd --data-dir etcd --unsafe-no-fsync --listen-client-urls "http://127.0.0.1:$((port + 1))" \
+  --advertise-client-urls "http://127.0.0.1:$((port + 1))" --listen-peer-urls "http://127.0.0.1:$((port + 2))" >etcd.log 2>&1 &
+token=$(openssl rand -hex 16)
+echo "$token,admin,1,system:masters" >tokens.csv
+openssl ecparam -name prime256v1 -genkey -noout -out accounts.key
+kube-apiserver --etcd-servers "http://127.0.0.1:$((port + 1))" --bind-address 127.0.0.1 --secure-port $port --cert-dir certs \
+  --advertise-address 127.0.0.1 --endpoint-reconciler-type none --service-cluster-ip-range 10.96.0.0/24 --token-auth-file tokens.csv \
+  --service-account-issuer https://test.example --service-account-key-file accounts.key \
+  --service-account-signing-key-file accounts.key >server.log 2>&1 &
+{
+  kubectl config set-cluster test --server "https://127.0.0.1:$port" --certificate-authority "$dir/certs/apiserver.crt"
+  kubectl config set-credentials admin --token "$token"
+  kubectl config set-context test --cluster test --user admin
+  kubectl config use-context test
+} >/dev/null
+until kubectl get --raw /readyz >/dev/null 2>&1; do
+  [ $SECONDS -lt 600 ] && kill -0 $! || { tail server.log && exit 1; }
+  sleep 2
+done
+
+all=(--set image=calx --set tlsSecret=tls --set fix=true --set binary=true --set relay=true --set 'backups.recipients={age1example}')
+helm install one "$chart" --set image=calx --set insecureHttp=true
+# What is switched on later must not touch a field that cannot change.
+helm upgrade one "$chart" "${all[@]}"
+helm install three "$chart" "${all[@]}" --set nodes=3 --set hostsSecret=hosts
+helm template three "$chart" "${all[@]}" --set nodes=3 --set hostsSecret=hosts |
+  kubectl apply --dry-run=server --validate=strict -f - 2>/dev/null
+kubectl get statefulsets,services,pvc,pdb -o name
+kubectl get statefulset three-2 -o 'jsonpath=ports {.spec.template.spec.containers[0].ports[*].containerPort}{"\n"}'
