@@ -13,6 +13,8 @@
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit-service</artifactId><scope>test</scope></dependency>

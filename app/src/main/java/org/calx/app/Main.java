@@ -1,6 +1,7 @@
 package org.calx.app;
 
 import java.nio.file.Path;
+import org.calx.app.bank.BooksCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +124,7 @@ public final class Main implements Runnable {
             BrokerCommand.class,
             ServiceCommand.class,
             TreasuryCommand.class,
+            BooksCommand.class,
             BridgeCommand.class,
             SurveilCommand.class,
             AuditCommand.class,

@@ -101,6 +101,11 @@ public final class Recorder {
         return replayAfter;
     }
 
+    /** The view at the last event. */
+    VenueMirror venue() {
+        return venue;
+    }
+
     /** How many events the last state image spanned. */
     long imageEvents() {
         return imageEvents;

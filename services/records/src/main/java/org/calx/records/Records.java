@@ -1,5 +1,6 @@
 package org.calx.records;
 
+import org.calx.records.internal.books.Bookkeeper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ final class Records implements Service {
     private final Cursor cursor = new Cursor();
     private final Tiers tiers;
     private final boolean packs;
+    private final Bookkeeper books;
 
     private Recorder recorder;
     private long lastSequence;
@@ -59,6 +61,7 @@ final class Records implements Service {
 
     Records(
             ServiceRuntime runtime,
+            Bookkeeper books,
             ServiceApi api,
             Path statementFolder,
             Optional<Path> exportFolder,
@@ -69,6 +72,7 @@ final class Records implements Service {
         this.payments = payments;
         this.tiers = tiers;
         this.packs = packs;
+        this.books = books;
         export = exportFolder.map(folder -> new Export(folder, this::read, tiers, payments));
         this.runtime = runtime;
         statements = new Statements(statementFolder, packs);
@@ -84,6 +88,7 @@ final class Records implements Service {
             packer.sealRuns(transaction);
         }
         recorder = new Recorder(transaction, stored, Recorder.KEPT_ORDERS, tiers, packs ? packer : null);
+        books.resume(recorder.venue());
         closedDay = 0;
         cursor.set(stored);
         payments.onRows();
@@ -102,12 +107,14 @@ final class Records implements Service {
 
     @Override
     public void onReplay(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        books.replay(event);
         recorder.replay(sequence, timestampNs, lastOfCommand, event);
     }
 
     @Override
     public void onEvent(
             Transaction transaction, long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        books.record(transaction, event);
         recorder.record(transaction, sequence, timestampNs, lastOfCommand, event);
         if (event instanceof ExchangeEvent.HoldChanged) {
             payments.onRows();
@@ -123,6 +130,7 @@ final class Records implements Service {
     @Override
     public void beforeCommit(Transaction transaction) {
         recorder.flush(transaction);
+        books.flush(transaction);
         transaction.afterCommit(() -> {
             storedVenueMs = recorder.venueMs();
             cursor.set(lastSequence);
@@ -131,12 +139,13 @@ final class Records implements Service {
 
     @Override
     public int doWork(long nowNs) {
-        return requestImage() + collectStatements(nowNs) + payments.doWork(nowNs) + closeDays() + startExport(nowNs);
+        return requestImage() + collectStatements(nowNs) + payments.doWork(nowNs) + closeDays() + startExport(nowNs) + books.doWork(nowNs);
     }
 
     @Override
     public List<Problem> problems() {
-        return Stream.concat(payments.problems().stream(), tiers.problem().stream())
+        return Stream.of(payments.problems(), tiers.problem().stream().toList(), books.problems())
+.flatMap(List::stream)
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package org.calx.records;
 
+import org.calx.records.internal.books.Bookkeeper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ public final class RecordsProvider implements ServiceProvider {
     public Set<String> configKeys() {
         return Stream.of(
                         Set.of("statements", "export", "tiers", ColdFiles.KEY, Vat.KEY, "venue-name"),
+                        Bookkeeper.KEYS,
                         senderKeys().keySet(),
                         peerKeys().keySet())
                 .flatMap(Set::stream)
@@ -70,7 +72,7 @@ public final class RecordsProvider implements ServiceProvider {
 
     @Override
     public Set<String> outsideKeys() {
-        return Stream.concat(Stream.of("statements", "export"), Activity.PEERS.stream())
+        return Stream.concat(Stream.of("statements", "export", "bank"), Activity.PEERS.stream())
                 .collect(Collectors.toSet());
     }
 
@@ -80,6 +82,7 @@ public final class RecordsProvider implements ServiceProvider {
         new Activity(config, runtime.client().senderId(), tiers).declare(api, runtime);
         return new Records(
                 runtime,
+                new Bookkeeper(runtime, api, config),
                 api,
                 statements(config),
                 export(config),
@@ -94,6 +97,7 @@ public final class RecordsProvider implements ServiceProvider {
         statements(config);
         export(config);
         Vat.read(config);
+        Bookkeeper.check(config);
         ColdFiles.of(config, name());
         config.yes("tiers", false);
     }

@@ -1,6 +1,7 @@
 package org.calx.records;
 
 import java.util.List;
+import org.calx.records.internal.books.Bookkeeper;
 
 /** The tables of the store. Every index of history ends in the event's sequence number, the order in which pages are read. */
 public final class Schema {
@@ -94,7 +95,8 @@ public final class Schema {
             ServicePayments.MIGRATION,
             LostRows.MIGRATION,
             Tiers.MIGRATION,
-            ColdStatements.MIGRATION);
+            ColdStatements.MIGRATION,
+            Bookkeeper.MIGRATION);
 
     private Schema() {}
 }

@@ -1,5 +1,6 @@
 package org.calx.app.bank;
 
+import org.calx.operations.internal.BookItems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,8 +67,10 @@ public final class BankGate implements DayStep.Gate {
                 .filter(statement -> statement.currency() == currency)
                 .forEach(statement -> closingMicros.put(statement.account(), statement.closingMicros()));
         long bankMicros = closingMicros.values().stream().reduce(0L, Math::addExact);
-        long booksMicros = Math.addExact(venue.accounts().bankMicros(currency), TreasuryItems.micros(folder, currency));
-        if (bankMicros != booksMicros) {
+        BookItems items = BookItems.read(folder);
+        long booksMicros = Math.addExact(venue.accounts().bankMicros(currency), TreasuryItems.micros(folder, currency))
+                + items.explainedMicros().getOrDefault(currency, 0L);
+        if (Math.abs(bankMicros - booksMicros) > (closingMicros.isEmpty() ? 0 : items.limitMicros())) {
             String bank = closingMicros.isEmpty()
                     ? "no file " + folder.resolve(date + "*") + " has a statement in it"
                     : "the bank says " + BankStatement.amount(bankMicros)

@@ -40,7 +40,7 @@ final class ModuleRules {
             entry("identity", List.of("model", "api", "view", "service")),
             entry("grid", List.of("model", "table", "api", "view", "service", "fleet", "computeapi")),
             entry("computeapi", List.of("model", "table", "api", "support", "fleet")),
-            entry("records", List.of("model", "api", "view", "service", "gateway", "index")),
+            entry("records", List.of("model", "table", "api", "view", "service", "gateway", "index", "operations")),
             entry("pricing", List.of("model")),
             entry("provider", List.of("model", "table", "api", "service", "fleet", "computeapi")),
             entry("riskmodels", List.of("model", "margin", "pricing", "table", "api", "view", "service")),

@@ -1,0 +1,168 @@
+package org.calx.app.bank;
+
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.operate.VenueConnection;
+import org.calx.app.operate.VenueOptions;
+import org.calx.model.Currency;
+import org.calx.records.internal.books.BookExport;
+import org.calx.records.internal.books.BookShapes.ClientMoney;
+import org.calx.records.internal.books.BookShapes.MonthBooks;
+import org.calx.records.internal.books.BookShapes.Sweep;
+import org.calx.service.method.ApiJson;
+import org.calx.view.Detail;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** {@code calx books}. */
+@Command(name = "books", description = "Report, close and export the venue's accounts, and sweep its earnings.")
+public final class BooksCommand {
+    private static final String MONTH = "A month such as 2027-01.";
+    private static final String SWEEP = "The sweep's number.";
+
+    /** The venue whose books are meant. */
+    static final class Venue {
+        @ArgGroup(exclusive = true)
+        private VenueOptions given;
+
+        JsonNode call(String method, Map<String, ?> params) {
+            VenueOptions where = VenueOptions.orStandard(given);
+            try (VenueConnection connection = VenueConnection.open(where.operator(), Detail.LISTINGS)) {
+                return where.service("records", connection.operator())
+                        .orElseThrow(() -> new UserError(
+                                ExitCode.USAGE, "this needs --dir with a venue whose venue.conf has services.records"))
+                        .call(method, params);
+            }
+        }
+    }
+
+    /** The venue, and the form of the answer. */
+    static final class Report {
+        @Mixin
+        private Venue venue;
+
+        @Option(names = "--json", description = "Print JSON.")
+        private boolean json;
+
+        /** Prints an answer, or each item of one that is a list. */
+        <T> void show(String method, Map<String, ?> params, Class<T> type, Consumer<T> printer) {
+            JsonNode answer = venue.call(method, params);
+            if (json) {
+                System.out.println(answer);
+            } else if (answer.isEmpty()) {
+                System.out.println("none");
+            } else {
+                (answer.isArray() ? answer.values() : List.of(answer))
+                        .forEach(item -> printer.accept(ApiJson.MAPPER.treeToValue(item, type)));
+            }
+        }
+    }
+
+    /** The formats of an export. */
+    enum Format {
+        CSV,
+        HLEDGER
+    }
+
+    @Command(name = "trial-balance", description = "Print each account's balance at the end of a month.")
+    void trialBalance(@Parameters(paramLabel = "MONTH", description = MONTH) String month, @Mixin Report report) {
+        report.show("get_books", Map.of("month", month), MonthBooks.class, BooksText::printTrialBalance);
+    }
+
+    @Command(name = "income", description = "Print a month's income statement.")
+    void income(@Parameters(paramLabel = "MONTH", description = MONTH) String month, @Mixin Report report) {
+        report.show("get_books", Map.of("month", month), MonthBooks.class, BooksText::printIncome);
+    }
+
+    @Command(name = "client-money", description = "Hold all that is owed to customers against the banks.")
+    void clientMoney(
+            @Option(names = "--date", paramLabel = "YYYY-MM-DD", description = "The business date (default: today's).")
+                    String date,
+            @Mixin Report report) {
+        report.show(
+                "get_client_money", date == null ? Map.of() : Map.of("date", date), ClientMoney.class, BooksText::print);
+    }
+
+    @Command(name = "close", description = "Close a month and all before it, for good.")
+    void close(@Parameters(paramLabel = "MONTH", description = MONTH) String month, @Mixin Report report) {
+        report.show("close_books", Map.of("month", month), MonthBooks.class, BooksText::printTrialBalance);
+    }
+
+    @Command(name = "export", description = "Print a month's journal for an accounting system.")
+    void export(
+            @Parameters(paramLabel = "MONTH", description = MONTH) String month,
+            @Option(names = "--format", defaultValue = "CSV", paramLabel = "csv|hledger", description = "Default: csv.")
+                    Format format,
+            @Option(
+                            names = "--map",
+                            paramLabel = "FILE",
+                            description = "A table with the columns account and name, which renames accounts.")
+                    Path map,
+            @Mixin Venue venue) {
+        Map<String, String> names = map == null ? Map.of() : BookExport.readNames(map);
+        BookExport export = new BookExport(
+                ApiJson.MAPPER.treeToValue(venue.call("get_books", Map.of("month", month)), MonthBooks.class), names);
+        (format == Format.CSV ? export.csv() : export.hledger()).forEach(System.out::println);
+    }
+
+    @Command(name = "explain", description = "Move a bank charge or interest out of suspense.")
+    void explain(
+            @Parameters(paramLabel = "charge|interest", description = "What the item is.") String kind,
+            @Mixin Amount amount,
+            @Option(names = "--date", required = true, paramLabel = "YYYY-MM-DD", description = "The bank's date.")
+                    String date,
+            @Option(
+                            names = "--reference",
+                            required = true,
+                            paramLabel = "TEXT",
+                            description = "The bank's reference. A repeat books nothing.")
+                    String reference,
+            @Mixin Venue venue) {
+        venue.call(
+                "explain_bank_item",
+                Map.of("kind", kind, "amount", amount.value, "currency", amount.currency.name(), "date", date, "reference", reference));
+        System.out.println("booked " + kind + " of " + amount.value.toPlainString() + " " + amount.currency);
+    }
+
+    /** Money. */
+    static final class Amount {
+        @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "In whole cents.")
+        private BigDecimal value;
+
+        @Option(names = "--currency", required = true, paramLabel = "CUR", description = "USD, EUR or CNY.")
+        private Currency currency;
+    }
+
+    @Command(name = "sweep", description = "Propose to move earnings to the house's own bank account.")
+    void sweep(@Mixin Amount amount, @Mixin Report report) {
+        report.show(
+                "propose_sweep",
+                Map.of("amount", amount.value, "currency", amount.currency.name()),
+                Sweep.class,
+                BooksText::print);
+    }
+
+    @Command(name = "approve", description = "Approve another operator's sweep.")
+    void approve(@Parameters(paramLabel = "N", description = SWEEP) long id, @Mixin Report report) {
+        report.show("approve_sweep", Map.of("sweep_id", id), Sweep.class, BooksText::print);
+    }
+
+    @Command(name = "cancel", description = "Cancel a sweep that is not paid.")
+    void cancel(@Parameters(paramLabel = "N", description = SWEEP) long id, @Mixin Report report) {
+        report.show("cancel_sweep", Map.of("sweep_id", id), Sweep.class, BooksText::print);
+    }
+
+    @Command(name = "sweeps", description = "List the last 100 sweeps.")
+    void sweeps(@Mixin Report report) {
+        report.show("get_sweeps", Map.of(), Sweep.class, BooksText::print);
+    }
+}

@@ -1,0 +1,93 @@
+package org.calx.app.bank;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.calx.records.internal.books.BookShapes.BookBalance;
+import org.calx.records.internal.books.BookShapes.ClientMoney;
+import org.calx.records.internal.books.BookShapes.MonthBooks;
+import org.calx.records.internal.books.BookShapes.NamedAmount;
+import org.calx.records.internal.books.BookShapes.Sweep;
+
+/** Prints the books' reports for people. Amounts are exact, so they can have more than two decimals. */
+final class BooksText {
+    private static final String TWO_COLUMNS = "%-36s %18s %18s";
+
+    private BooksText() {}
+
+    static void printTrialBalance(MonthBooks books) {
+        printTitle("Trial balance", books);
+        for (String currency : books.balances().stream().map(BookBalance::currency).distinct().toList()) {
+            System.out.println();
+            System.out.println(TWO_COLUMNS.formatted(currency, "debit", "credit"));
+            BigDecimal debits = BigDecimal.ZERO;
+            BigDecimal credits = BigDecimal.ZERO;
+            for (BookBalance row : books.balances()) {
+                if (row.currency().equals(currency) && row.closing().signum() != 0) {
+                    boolean isDebit = row.closing().signum() > 0;
+                    String amount = text(row.closing().abs());
+                    System.out.println(TWO_COLUMNS
+                            .formatted(row.account(), isDebit ? amount : "", isDebit ? "" : amount)
+                            .stripTrailing());
+                    debits = debits.add(row.closing().max(BigDecimal.ZERO));
+                    credits = credits.subtract(row.closing().min(BigDecimal.ZERO));
+                }
+            }
+            System.out.println(TWO_COLUMNS.formatted("total", text(debits), text(credits)));
+        }
+    }
+
+    static void printIncome(MonthBooks books) {
+        printTitle("Income statement", books);
+        if (books.income().isEmpty()) {
+            System.out.println("No income or expenses.");
+        }
+        for (String currency : books.income().stream().map(NamedAmount::currency).distinct().toList()) {
+            List<NamedAmount> rows = books.income().stream()
+                    .filter(row -> row.currency().equals(currency))
+                    .toList();
+            System.out.println();
+            System.out.println(currency);
+            rows.forEach(row -> printRow(row.account(), row.amount()));
+            printRow("net income", rows.stream().map(NamedAmount::amount).reduce(BigDecimal.ZERO, BigDecimal::add));
+        }
+    }
+
+    static void print(ClientMoney report) {
+        System.out.println("Client money in " + report.currency() + ", business date " + report.date());
+        report.parts().forEach(part -> printRow(part.account(), part.amount()));
+        printRow("owed to customers", report.owed());
+        printRow("at the banks", report.bank());
+        printRow(report.excess().signum() < 0 ? "SHORTFALL" : "excess", report.excess().abs());
+        printRow("unexplained", report.suspense());
+        printRow("may be swept", report.sweepable());
+        System.out.println(report.statementDate()
+                .map(date -> "The last bank statement is of " + date + ".")
+                .orElse("No bank statement confirms this: the folder `bank` has none up to this date."));
+    }
+
+    static void print(Sweep sweep) {
+        System.out.println("sweep %d of %s %s is %s; %s"
+                .formatted(
+                        sweep.sweepId(),
+                        text(sweep.amount()),
+                        sweep.currency(),
+                        sweep.state(),
+                        switch (sweep.state()) {
+                            case "proposed" -> "another operator runs calx books approve " + sweep.sweepId();
+                            case "approved" -> "transfer it with the text " + sweep.reference();
+                            default -> sweep.reference();
+                        }));
+    }
+
+    private static void printTitle(String title, MonthBooks books) {
+        System.out.println(title + " of " + books.month() + (books.closed() ? ", closed" : ", not closed"));
+    }
+
+    private static void printRow(String name, BigDecimal amount) {
+        System.out.printf("%-36s %18s%n", name, text(amount));
+    }
+
+    private static String text(BigDecimal amount) {
+        return BankStatement.amount(BankStatement.micros(amount));
+    }
+}

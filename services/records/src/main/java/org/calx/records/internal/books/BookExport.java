@@ -1,0 +1,102 @@
+package org.calx.records.internal.books;
+
+import java.nio.file.Path;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.calx.records.internal.books.BookShapes.BookBalance;
+import org.calx.records.internal.books.BookShapes.BookLine;
+import org.calx.records.internal.books.BookShapes.MonthBooks;
+import org.calx.app.CsvTable;
+import org.calx.app.CsvText;
+
+/**
+ * A month's journal for another accounting system.
+ *
+ * @param names that system's name for accounts of the chart; the others keep theirs
+ */
+public record BookExport(MonthBooks books, Map<String, String> names) {
+    /** Words with single spaces between them. hledger reads two spaces, a semicolon or a leading bracket as syntax. */
+    private static final String NAME = "[\\p{L}\\p{N}][^\\s;]*( [^\\s;]+)*";
+
+    /**
+     * Reads a table with the columns {@code account} and {@code name}.
+     *
+     * @throws org.calx.table.TableFault naming the row that is wrong
+     */
+    public static Map<String, String> readNames(Path file) {
+        CsvTable table = CsvTable.read(file);
+        table.requireColumns(List.of("account", "name"));
+        List<String> chart =
+                Arrays.stream(Chart.values()).map(account -> account.title).toList();
+        Map<String, String> names = new HashMap<>();
+        for (int row = 0; row < table.size(); row++) {
+            String account = table.text(row, "account");
+            if (!chart.contains(account)) {
+                throw table.refuseRow(row, account + " is none of " + String.join(", ", chart));
+            }
+            if (!table.text(row, "name").matches(NAME)) {
+                throw table.refuseRow(row, "name must begin with a letter or digit, and have no ';' or double space");
+            }
+            if (names.put(account, table.text(row, "name")) != null) {
+                throw table.refuseRow(row, account + " has a name already");
+            }
+        }
+        return names;
+    }
+
+    /** One row for each leg, without opening balances, so that months can be imported one after another. */
+    public List<String> csv() {
+        List<String> rows = new ArrayList<>();
+        rows.add(CsvText.line(List.of("date", "entry", "kind", "account", "currency", "debit", "credit")));
+        for (BookLine line : books.journal()) {
+            String amount = line.amount().abs().toPlainString();
+            boolean isDebit = line.amount().signum() > 0;
+            rows.add(CsvText.line(List.of(
+                    line.date().toString(),
+                    entry(line),
+                    line.kind(),
+                    name(line.account()),
+                    line.currency(),
+                    isDebit ? amount : "",
+                    isDebit ? "" : amount)));
+        }
+        return rows;
+    }
+
+    /** A journal that stands alone: it begins with the month's opening balances. */
+    public List<String> hledger() {
+        List<String> rows = new ArrayList<>(List.of("decimal-mark .", ""));
+        rows.add(YearMonth.parse(books.month()).atDay(1) + " opening balances");
+        for (BookBalance balance : books.balances()) {
+            if (balance.opening().signum() != 0) {
+                rows.add(posting(balance.account(), balance.opening().toPlainString(), balance.currency()));
+            }
+        }
+        String entry = "";
+        for (BookLine line : books.journal()) {
+            if (!entry.equals(entry(line))) {
+                entry = entry(line);
+                rows.add("");
+                rows.add(line.date() + " (" + entry + ") " + line.kind().replace('_', ' '));
+            }
+            rows.add(posting(line.account(), line.amount().toPlainString(), line.currency()));
+        }
+        return rows;
+    }
+
+    private String posting(String account, String amount, String currency) {
+        return "    %-36s  %16s %s".formatted(name(account), amount, currency);
+    }
+
+    private static String entry(BookLine line) {
+        return String.join("-", line.date().toString(), line.currency(), line.kind());
+    }
+
+    private String name(String account) {
+        return names.getOrDefault(account, account);
+    }
+}

@@ -1,0 +1,42 @@
+package org.calx.records.internal.books;
+
+/** The chart of accounts, in the order of reports. The store has the constants' names. */
+enum Chart {
+    BANK("Assets:Bank"),
+    CUSTOMER_DEBTS("Assets:CustomerDebts"),
+    SEIZED_COLLATERAL("Assets:SeizedCollateral"),
+    CASH("Liabilities:Customers:Cash"),
+    HELD("Liabilities:Customers:Held"),
+    DEFAULT_FUND("Liabilities:Customers:DefaultFund"),
+    WITHDRAWALS("Liabilities:Customers:Withdrawals"),
+    COLLATERAL("Liabilities:Customers:Collateral"),
+    ESCROW("Liabilities:Customers:Escrow"),
+    CLEARING("Liabilities:Customers:Clearing"),
+    TREASURY("Liabilities:Treasury"),
+    SUSPENSE("Liabilities:Suspense"),
+    SWEEPS_PAYABLE("Liabilities:SweepsPayable"),
+    CAPITAL("Equity:DefaultCapital"),
+    SWEPT("Equity:Swept"),
+    FEES("Income:ExchangeFees"),
+    COMMISSIONS("Income:Commissions"),
+    BANK_INTEREST("Income:BankInterest"),
+    ROUNDING("Income:Rounding"),
+    BANK_CHARGES("Expenses:BankCharges"),
+    CUSTOMER_INTEREST("Expenses:CustomerInterest"),
+    DEFAULT_LOSSES("Expenses:DefaultLosses");
+
+    final String title;
+
+    Chart(String title) {
+        this.title = title;
+    }
+
+    boolean isInIncomeStatement() {
+        return title.startsWith("Income:") || title.startsWith("Expenses:");
+    }
+
+    /** Whether a credit balance counts as client money. Unexplained cash and the treasury's items may be customers', so they do. */
+    boolean isClientMoney() {
+        return title.startsWith("Liabilities:") && this != SWEEPS_PAYABLE;
+    }
+}
