@@ -22,6 +22,7 @@ export function RentPanel({ models, model, currency }: { models: string[]; model
     demand,
   );
 
+  const { value: commission } = usePolled<{ percent: number }>('public/grid.get_commission');
   const rent = async () => {
     if (!signedIn || !quote) return askForKey();
     await allow(quote.total);
@@ -61,6 +62,7 @@ export function RentPanel({ models, model, currency }: { models: string[]; model
           options={TIERS.map((value) => ({ value, text: t.tiers[value] }))}
         />
         <Note>{t.tierNotes[form.tier]}</Note>
+        {commission && commission.percent > 0 && <Note>{t.commissionNote(commission.percent)}</Note>}
         {quote ? (
           <Facts
             items={[

@@ -30,6 +30,7 @@ const WORDS: Record<string, [string, string]> = {
   rent: ['Rent', '租金'],
   cover: ['Price difference', '差价'],
   certificates: ['Energy certificates', '绿证'],
+  commission: ['Commission', '佣金'],
   carbon_credits: ['Carbon credits', '碳信用'],
   draw: ['Draw', '提款'],
   collection: ['Collection', '扣款'],

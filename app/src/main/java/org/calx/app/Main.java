@@ -5,6 +5,7 @@ import org.calx.app.bank.BooksCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.calx.app.bank.BooksCommand;
 import org.calx.app.bank.TreasuryCommand;
 import org.calx.app.bridge.BridgeCommand;
 import org.calx.app.broker.BrokerCommand;

@@ -89,7 +89,10 @@ public final class BooksCommand {
                     String date,
             @Mixin Report report) {
         report.show(
-                "get_client_money", date == null ? Map.of() : Map.of("date", date), ClientMoney.class, BooksText::print);
+                "get_client_money",
+                date == null ? Map.of() : Map.of("date", date),
+                ClientMoney.class,
+                BooksText::print);
     }
 
     @Command(name = "close", description = "Close a month and all before it, for good.")
@@ -129,7 +132,17 @@ public final class BooksCommand {
             @Mixin Venue venue) {
         venue.call(
                 "explain_bank_item",
-                Map.of("kind", kind, "amount", amount.value, "currency", amount.currency.name(), "date", date, "reference", reference));
+                Map.of(
+                        "kind",
+                        kind,
+                        "amount",
+                        amount.value,
+                        "currency",
+                        amount.currency.name(),
+                        "date",
+                        date,
+                        "reference",
+                        reference));
         System.out.println("booked " + kind + " of " + amount.value.toPlainString() + " " + amount.currency);
     }
 

@@ -16,7 +16,8 @@ final class BooksText {
 
     static void printTrialBalance(MonthBooks books) {
         printTitle("Trial balance", books);
-        for (String currency : books.balances().stream().map(BookBalance::currency).distinct().toList()) {
+        for (String currency :
+                books.balances().stream().map(BookBalance::currency).distinct().toList()) {
             System.out.println();
             System.out.println(TWO_COLUMNS.formatted(currency, "debit", "credit"));
             BigDecimal debits = BigDecimal.ZERO;
@@ -41,7 +42,8 @@ final class BooksText {
         if (books.income().isEmpty()) {
             System.out.println("No income or expenses.");
         }
-        for (String currency : books.income().stream().map(NamedAmount::currency).distinct().toList()) {
+        for (String currency :
+                books.income().stream().map(NamedAmount::currency).distinct().toList()) {
             List<NamedAmount> rows = books.income().stream()
                     .filter(row -> row.currency().equals(currency))
                     .toList();
@@ -57,7 +59,9 @@ final class BooksText {
         report.parts().forEach(part -> printRow(part.account(), part.amount()));
         printRow("owed to customers", report.owed());
         printRow("at the banks", report.bank());
-        printRow(report.excess().signum() < 0 ? "SHORTFALL" : "excess", report.excess().abs());
+        printRow(
+                report.excess().signum() < 0 ? "SHORTFALL" : "excess",
+                report.excess().abs());
         printRow("unexplained", report.suspense());
         printRow("may be swept", report.sweepable());
         System.out.println(report.statementDate()

@@ -53,6 +53,7 @@ import picocli.CommandLine.Spec;
             AcceptCommand.class,
             BuyerCommands.BudgetCommand.class,
             BuyerCommands.BillCommand.class,
+            PapersCommand.class,
             CardCommand.class,
             FxCommand.class,
             BuyerCommands.GreenCommand.class,

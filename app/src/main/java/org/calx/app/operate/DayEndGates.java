@@ -50,7 +50,7 @@ public final class DayEndGates {
         file.statements()
                 .ifPresent(folder -> gates.put(
                         DayEndStep.STATEMENTS,
-                        new DayStatements(venue, recording, new StatementFolder(folder)::acceptWithDetails, beside)
+                        new DayStatements(venue, recording, new StatementFolder(folder)::keep, beside)
                                 .keepingTotalsIn(folder.resolve("totals"))));
         DayStep.Gate bank = file.bank()
                 .<DayStep.Gate>map(folder -> new BankGate(venue, folder))

@@ -21,6 +21,7 @@ import org.calx.identity.CustomerNames;
 import org.calx.venue.Deployment;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.Isolation;
+import org.calx.view.internal.HeldCash;
 import org.calx.view.records.Statement;
 import org.calx.view.records.StatementException;
 import org.calx.view.records.StatementReader;
@@ -71,16 +72,17 @@ public final class StatementCommand implements Callable<Integer> {
 
     private String text(StatementReader reader) {
         Statement statement = reader.finish();
+        List<HeldCash> held = reader.heldCash(statement);
         StringBuilder text = new StringBuilder();
         Consumer<String> lines = line -> text.append(line).append(System.lineSeparator());
         if (form.csv) {
-            StatementCsv.lines(statement, lines);
+            StatementCsv.lines(statement, held, lines);
         } else if (form.chinese) {
-            ChineseStatement.lines(statement, reader.details(statement), lines);
+            ChineseStatement.lines(statement, reader.details(statement), held, lines);
         } else if (form.json) {
-            lines.accept(StatementJson.text(statement));
+            lines.accept(StatementJson.text(statement, held));
         } else {
-            StatementText.lines(statement, lines);
+            StatementText.lines(statement, held, lines);
         }
         return text.toString();
     }

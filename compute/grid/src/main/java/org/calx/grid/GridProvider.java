@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.calx.api.client.WallClock;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.instance.Templates;
+import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.DefaultImages;
 import org.calx.grid.internal.Providers;
 import org.calx.grid.internal.Rentals;
@@ -109,7 +111,9 @@ public final class GridProvider implements ServiceProvider {
 
     @Override
     public List<OwnAccount> accounts(ConfigFile file, String prefix) {
-        return CardSettings.accounts(file, prefix);
+        return Stream.concat(
+                        CardSettings.accounts(file, prefix).stream(), Commission.read(file, prefix).accounts().stream())
+                .toList();
     }
 
     @Override
@@ -153,6 +157,7 @@ public final class GridProvider implements ServiceProvider {
         new SharingMethods(service, methods).declare();
         new AgentMethods(service, methods).declare();
         new BuyerMethods(service, methods).declare();
+        new PaperMethods(service, methods).declare();
         new TaskMethods(service, methods).declare();
         new StorageMethods(new StoredFiles(service.grid, files), methods).declare();
         new EndpointMethods(service, methods).declare();
@@ -192,6 +197,7 @@ public final class GridProvider implements ServiceProvider {
         }
         grid.defaultImages = DefaultImages.read(config);
         grid.vat = Vat.read(config);
+        grid.commission = Commission.read(config, "");
         InstanceMethods.configure(grid, config);
     }
 

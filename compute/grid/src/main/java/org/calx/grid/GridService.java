@@ -213,6 +213,7 @@ final class GridService implements Service, AutoCloseable {
         grid.load();
         grid.transact(() -> {
             grid.cardCredit.loadTrustLevels();
+            grid.commission.takeEffect(grid.sql());
             return null;
         });
         escrow.resume();

@@ -3,6 +3,7 @@ package org.calx.records;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.calx.model.Currency;
 import org.calx.service.Invoice;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
+import org.calx.service.internal.Papers;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.Caller;
@@ -53,6 +55,23 @@ record FeeInvoices(ServiceRuntime runtime, Tiers tiers, Vat tax, LongSupplier st
                                 new FeeInvoiceQuery("2027-01", "CNY", Invoice.EXAMPLE_REQUEST.buyer()),
                                 Invoice.example("fees", "Exchange fees: trade")),
                 this::invoice);
+        api.method(
+                MethodSpec.command(
+                                "private/records.issue_papers",
+                                Access.MANAGE,
+                                "Numbers a finished month's invoice and credit note for exchange fees. A repeat returns the same.")
+                        .params(FeeInvoiceQuery.class)
+                        .returnsList(Papers.Paper.class)
+                        .example(
+                                new FeeInvoiceQuery("2027-01", "CNY", Invoice.EXAMPLE_REQUEST.buyer()),
+                                List.of(Papers.EXAMPLE)),
+                this::issue);
+    }
+
+    private List<Papers.Paper> issue(Caller caller, FeeInvoiceQuery query) {
+        Invoice month = invoice(caller, query);
+        LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(storedVenueMs.getAsLong()), tax.zone());
+        return runtime.transact(sql -> new Papers(sql, caller.accountId(), today).invoices("FEES", month));
     }
 
     private Invoice invoice(Caller caller, FeeInvoiceQuery query) {

@@ -1,6 +1,5 @@
 package org.calx.records;
 
-import org.calx.records.internal.books.Bookkeeper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.ops.Metrics;
 import org.calx.model.DayEndStep;
+import org.calx.records.internal.books.Bookkeeper;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
@@ -139,13 +139,18 @@ final class Records implements Service {
 
     @Override
     public int doWork(long nowNs) {
-        return requestImage() + collectStatements(nowNs) + payments.doWork(nowNs) + closeDays() + startExport(nowNs) + books.doWork(nowNs);
+        return requestImage()
+                + collectStatements(nowNs)
+                + payments.doWork(nowNs)
+                + closeDays()
+                + startExport(nowNs)
+                + books.doWork(nowNs);
     }
 
     @Override
     public List<Problem> problems() {
         return Stream.of(payments.problems(), tiers.problem().stream().toList(), books.problems())
-.flatMap(List::stream)
+                .flatMap(List::stream)
                 .toList();
     }
 

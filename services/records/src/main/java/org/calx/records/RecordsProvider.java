@@ -1,6 +1,5 @@
 package org.calx.records;
 
-import org.calx.records.internal.books.Bookkeeper;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
+import org.calx.records.internal.books.Bookkeeper;
 import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;

@@ -2,6 +2,7 @@ package org.calx.records;
 
 import java.util.List;
 import org.calx.records.internal.books.Bookkeeper;
+import org.calx.service.internal.Papers;
 
 /** The tables of the store. Every index of history ends in the event's sequence number, the order in which pages are read. */
 public final class Schema {
@@ -96,7 +97,8 @@ public final class Schema {
             LostRows.MIGRATION,
             Tiers.MIGRATION,
             ColdStatements.MIGRATION,
-            Bookkeeper.MIGRATION);
+            Bookkeeper.MIGRATION,
+            Papers.MIGRATION);
 
     private Schema() {}
 }

@@ -21,6 +21,7 @@ import org.calx.view.ProductView;
 import org.calx.view.Transaction;
 import org.calx.view.TransactionRows;
 import org.calx.view.VenueMirror;
+import org.calx.view.internal.HeldCash;
 
 /**
  * Makes an account's statement of a business date, or those of all, out of a venue's events: from its opening, or from a state image on.
@@ -44,6 +45,7 @@ public final class StatementReader implements EventReader, AutoCloseable {
     private final Map<Integer, AccountDay> accounts = new HashMap<>();
     private final Spill spill = new Spill();
     private final TransactionRows codec = new TransactionRows();
+    private final HeldMoves heldMoves;
     private long lastSequence;
     private long imageAfter;
     private long monthAfter;
@@ -62,6 +64,10 @@ public final class StatementReader implements EventReader, AutoCloseable {
         this.day = day;
         firstOfMonth = (int) LocalDate.ofEpochDay(day).withDayOfMonth(1).toEpochDay();
         days = new BusinessDays(day, firstOfMonth);
+        heldMoves = new HeldMoves(
+                venue,
+                day,
+                id -> venue.accounts().find(id).filter(this::isWanted).isPresent());
         venue.setListener(this::onChanges);
     }
 
@@ -120,6 +126,7 @@ public final class StatementReader implements EventReader, AutoCloseable {
 
     @Override
     public void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        heldMoves.onEvent(timestampNs, event);
         venue.onEvent(sequence, timestampNs, lastOfCommand, event);
         lastSequence = sequence;
         if (event instanceof ExchangeEvent.PositionEffectSet order && order.effect() == PositionEffect.CLOSE_TODAY) {
@@ -217,6 +224,11 @@ public final class StatementReader implements EventReader, AutoCloseable {
     /** What belongs to a statement that {@link #finish} or {@link #finishAll} has returned. */
     public ClearingDetails details(Statement statement) {
         return of(statement.account()).details;
+    }
+
+    /** What services hold of the cash of a statement that {@link #finish} or {@link #finishAll} has returned. */
+    public List<HeldCash> heldCash(Statement statement) {
+        return heldMoves.of(statement.account().accountId);
     }
 
     /** Whether the events have begun before the date's month or the earlier totals' end, so that earlier ones would change nothing. */

@@ -42,6 +42,7 @@ import org.calx.grid.api.Selling.PlaceBid;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
 import org.calx.grid.money.Focus;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
@@ -83,22 +84,41 @@ public final class Buyer {
         return confirm(demand, client.ownQuote(new Sizing.Demand(demand, Sizing.Minimum.NONE)), totalName);
     }
 
+    /** Empty at a venue that takes none, or is too old to say. */
+    private String commission() {
+        try {
+            BigDecimal percent = rpc.call("public/grid.get_commission", Map.of(), JsonNode.class)
+                    .path("percent")
+                    .decimalValue();
+            return percent.signum() == 0
+                    ? ""
+                    : ", including the venue's commission of "
+                            + percent.stripTrailingZeros().toPlainString() + " %";
+        } catch (RpcException e) {
+            if (e.isUnknownMethod()) {
+                return "";
+            }
+            throw e;
+        }
+    }
+
     Quote confirm(Demand demand, Quote quote, String totalName) {
         terminal.confirm(
                 "%d x %s, grade %s, %s tier, at %s in %s%n%s to %s at %s each per hour%n%s: %s %s"
-                        .formatted(
-                                demand.gpus(),
-                                demand.model(),
-                                quote.grade(),
-                                text(demand.tier()),
-                                provider(quote.provider(), quote.simulated()),
-                                quote.region(),
-                                time(quote.startS()),
-                                time(quote.endS()),
-                                text(quote.price()),
-                                totalName,
-                                text(quote.total()),
-                                client.info().currency()),
+                                .formatted(
+                                        demand.gpus(),
+                                        demand.model(),
+                                        quote.grade(),
+                                        text(demand.tier()),
+                                        provider(quote.provider(), quote.simulated()),
+                                        quote.region(),
+                                        time(quote.startS()),
+                                        time(quote.endS()),
+                                        text(quote.price()),
+                                        totalName,
+                                        text(quote.total()),
+                                        client.info().currency())
+                        + commission(),
                 "Reserve?");
         return quote;
     }

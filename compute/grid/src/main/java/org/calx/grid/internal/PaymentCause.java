@@ -32,7 +32,9 @@ public record PaymentCause(Purpose purpose, String subject, long subjectId, long
         COVER,
         BOND,
         CERTIFICATES,
-        CARBON_CREDITS
+        CARBON_CREDITS,
+        /** The venue's share of a payment for usage. */
+        COMMISSION
     }
 
     /** A payment for a lease. */

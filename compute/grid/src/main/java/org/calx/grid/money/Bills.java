@@ -74,7 +74,7 @@ public final class Bills {
         new UserBudgets(grid).charge(lease, micros);
         grid.sql()
                 .update(
-                        "INSERT INTO charge SELECT COALESCE(MAX(id), 0) + 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? FROM charge",
+                        "INSERT INTO charge SELECT COALESCE(MAX(id), 0) + 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? FROM charge",
                         lease.id,
                         lease.accountId,
                         lease.seller,
@@ -86,7 +86,8 @@ public final class Bills {
                         toS,
                         unitS,
                         micros,
-                        grid.nowS());
+                        grid.nowS(),
+                        kind == Kind.USAGE ? fromS : grid.nowS());
     }
 
     /** A loss on a resale is on no bill, and without this a budget could be spent again and again. */
@@ -107,6 +108,17 @@ public final class Bills {
         grid.sql()
                 .update(
                         "INSERT INTO earning VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = earning.micros + excluded.micros",
+                        accountId,
+                        thisMonth().toString(),
+                        micros);
+    }
+
+    /** Takes the venue's share off a seller's earnings of this month. */
+    void takeCommission(int accountId, long micros) {
+        earn(accountId, -micros);
+        grid.sql()
+                .update(
+                        "INSERT INTO commission VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = commission.micros + excluded.micros",
                         accountId,
                         thisMonth().toString(),
                         micros);
@@ -159,7 +171,7 @@ public final class Bills {
                                 thisMonth().toString());
     }
 
-    /** A page of the charges that were booked in a month. */
+    /** A page of a month's charges: the usage that ran in it, and what else was booked in it. */
     public Bill bill(int accountId, GetBill request) {
         if (!request.month().orElse("2000-01").matches("\\d{4}-(0[1-9]|1[0-2])")) {
             throw ApiException.invalid("month", "must be a month such as 2027-01");
@@ -172,7 +184,7 @@ public final class Bills {
                 .query(
                         """
             SELECT id, lease, cluster, model, tier, kind, from_s, to_s, unit_s, micros FROM charge
-            WHERE account = ? AND booked_s >= ? AND booked_s < ? AND id < ? ORDER BY id DESC LIMIT ?""",
+            WHERE account = ? AND billed_s >= ? AND billed_s < ? AND id < ? ORDER BY id DESC LIMIT ?""",
                         row -> new Charge(
                                 row.getLong(1),
                                 row.getLong(2),
@@ -218,15 +230,20 @@ public final class Bills {
         List<Vat.Charged> charges = grid.sql()
                 .query(
                         """
-SELECT model, kind, SUM(unit_s), SUM(micros) FROM charge WHERE account = ? AND booked_s >= ? AND booked_s < ?
+SELECT model, kind, SUM(unit_s), SUM(micros) FROM charge WHERE account = ? AND billed_s >= ? AND billed_s < ?
 GROUP BY model, kind ORDER BY model, kind DESC""",
                         row -> charged(
                                 row.getString(1), Kind.valueOf(row.getString(2)), row.getLong(3), row.getLong(4)),
                         accountId,
                         billStartS(month),
                         billStartS(month.plusMonths(1)));
+        // The month is complete only once all of its usage is billed.
+        long billedUntilS = grid.leases.open().stream()
+                .filter(lease -> lease.accountId == accountId && lease.settledS < lease.endS)
+                .mapToLong(lease -> lease.settledS)
+                .reduce(grid.nowS(), Math::min);
         return vat.invoice(
-                "compute", accountId, request, grid.settings.currency(), charges, Instant.ofEpochSecond(grid.nowS()));
+                "compute", accountId, request, grid.settings.currency(), charges, Instant.ofEpochSecond(billedUntilS));
     }
 
     private static Vat.Charged charged(String model, Kind kind, long unitS, long micros) {
@@ -248,6 +265,12 @@ GROUP BY model, kind ORDER BY model, kind DESC""",
     /** A bill covers the month of its invoice. */
     private ZoneId billZone() {
         return grid.vat.map(Vat::zone).orElse(ZoneOffset.UTC);
+    }
+
+    /** When the bill's month of a moment ends. */
+    long monthEndS(long timeS) {
+        return billStartS(
+                YearMonth.from(Instant.ofEpochSecond(timeS).atZone(billZone())).plusMonths(1));
     }
 
     private long billStartS(YearMonth month) {

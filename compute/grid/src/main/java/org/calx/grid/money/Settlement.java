@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.DiskRent;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.LeaseStates;
@@ -61,8 +62,9 @@ public final class Settlement {
         }
         if (lease.payableS > lease.settledS && (lease.isUsageAccepted || nowS >= lease.payableAtS)) {
             long fromS = lease.settledS;
-            // One charge for each cluster, so that bills and the index name the provider of the time.
-            grid.changed(lease).settledS = Math.min(lease.payableS, lease.movedAfterS(fromS));
+            // One charge for each cluster and month, so that bills and the index name the provider of the time.
+            grid.changed(lease).settledS =
+                    Math.min(Math.min(lease.payableS, lease.movedAfterS(fromS)), bills.monthEndS(fromS));
             pay(lease, fromS, Bills.Kind.USAGE);
             return nowS;
         }
@@ -205,8 +207,10 @@ public final class Settlement {
         }
         if (micros < 0) {
             escrow.claim(payee, payer, -micros, cause);
-        } else {
+        } else if (flow == Flow.CREDIT) {
             escrow.pay(payer, payee, micros, cause);
+        } else {
+            payLessCommission(lease, payer, payee, micros, cause);
         }
         return micros;
     }
@@ -222,7 +226,22 @@ public final class Settlement {
         if (micros < 0) {
             escrow.claim(payee, reseller.accountId, -micros, cause);
         } else {
-            escrow.pay(reseller.accountId, payee, micros, cause);
+            payLessCommission(lease, reseller.accountId, payee, micros, cause);
+        }
+    }
+
+    /** The payee pays the commission, and does not get it back if it later lowers its report. */
+    private void payLessCommission(Lease lease, int payer, int payee, long micros, PaymentCause cause) {
+        Commission terms = payer == payee ? Commission.NONE : Commission.of(grid.sql(), lease.contract());
+        long commissionMicros = terms.shareMicros(micros);
+        escrow.pay(payer, payee, micros - commissionMicros, cause);
+        if (commissionMicros > 0) {
+            escrow.pay(
+                    payer,
+                    terms.accountId(),
+                    commissionMicros,
+                    PaymentCause.ofLease(lease.id, Purpose.COMMISSION).during(cause.fromS(), cause.toS(), 0));
+            bills.takeCommission(payee, commissionMicros);
         }
     }
 

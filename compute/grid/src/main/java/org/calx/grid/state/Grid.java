@@ -18,6 +18,7 @@ import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Note;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.CardCredit;
+import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.DefaultImages;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.HedgeRequest;
@@ -41,6 +42,9 @@ public final class Grid {
     public final ServiceRuntime runtime;
     /** The tax that prices include. */
     public Optional<Vat> vat = Optional.empty();
+
+    /** The terms of new leases. */
+    public Commission commission = Commission.NONE;
 
     /** Whether rentals need a min volume and number of parties to reach the prices folder. */
     public boolean hasIndexFloors = true;

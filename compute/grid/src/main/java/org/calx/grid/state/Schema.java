@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.internal.CardCredit;
+import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.LinkedDebts;
 import org.calx.service.Requests;
+import org.calx.service.internal.Papers;
 import org.calx.service.money.Payments;
 
 /** The store's tables. */
@@ -133,7 +135,15 @@ public final class Schema {
             CardCredit.MIGRATION,
             LinkedDebts.MIGRATION,
             DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "tender")
-                    + DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "firm_contract"));
+                    + DOCUMENTS.replace(" request_id TEXT,", "").replace("@", "firm_contract"),
+            // Charges of earlier releases stay in the month that has invoiced them.
+            """
+        ALTER TABLE charge ADD COLUMN billed_s BIGINT NOT NULL DEFAULT 0;
+        UPDATE charge SET billed_s = booked_s;
+        CREATE INDEX charge_billed ON charge (account, billed_s);
+        """,
+            Commission.MIGRATION,
+            Papers.MIGRATION);
 
     private Schema() {}
 }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
+import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.Providers;
 import org.calx.model.Currency;
 import org.calx.service.Vat;
@@ -41,6 +42,7 @@ public record Settings(
             "real-time",
             "invoice-issuer",
             Vat.KEY,
+            Commission.KEY,
             "silence-timeout",
             "dispute-window",
             "dispute-deadline",

@@ -1,6 +1,5 @@
 package org.calx.app.bank;
 
-import org.calx.operations.internal.BookItems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.calx.app.UserError;
 import org.calx.model.Currency;
 import org.calx.operations.day.ClearingGates;
 import org.calx.operations.day.DayStep;
+import org.calx.operations.internal.BookItems;
 import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
 

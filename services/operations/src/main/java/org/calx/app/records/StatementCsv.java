@@ -1,11 +1,13 @@
 package org.calx.app.records;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.calx.app.CsvText;
 import org.calx.model.Currency;
 import org.calx.view.Transaction;
+import org.calx.view.internal.HeldCash;
 import org.calx.view.records.CashStatement;
 import org.calx.view.records.HeldPosition;
 import org.calx.view.records.Statement;
@@ -40,16 +42,47 @@ public final class StatementCsv {
     }
 
     public static void lines(Statement statement, Consumer<String> out) {
-        out.accept(CsvText.line(HEADER));
-        new StatementCsv(statement, out).write();
+        lines(statement, List.of(), out);
     }
 
-    private void write() {
+    /** The same with the cash that services hold. */
+    public static void lines(Statement statement, List<HeldCash> held, Consumer<String> out) {
+        out.accept(CsvText.line(HEADER));
+        new StatementCsv(statement, out).write(held);
+    }
+
+    private void held(HeldCash held) {
+        balance(held.currency(), "opening_held", held.openingMicros());
+        long balanceMicros = held.openingMicros();
+        for (HeldCash.Line line : held.lines()) {
+            long beforeCents = StatementLine.cents(balanceMicros);
+            balanceMicros += line.amountMicros();
+            long cents = StatementLine.cents(balanceMicros);
+            row(
+                    held.currency(),
+                    "held_" + Words.kind(line),
+                    Instant.EPOCH.plusNanos(line.timestampNs()),
+                    line.journalId(),
+                    "",
+                    "",
+                    "",
+                    Words.cents(cents - beforeCents),
+                    Words.cents(cents),
+                    line.amountMicros(),
+                    balanceMicros,
+                    "",
+                    "");
+        }
+        balance(held.currency(), "closing_held", held.closingMicros());
+    }
+
+    private void write(List<HeldCash> heldCash) {
         for (CashStatement cash : statement.cash()) {
             balance(cash.currency(), "opening_balance", cash.openingMicros());
             cash.lines().forEach(line -> line(cash.currency(), Words.kind(line), line));
             balance(cash.currency(), "closing_balance", cash.closingMicros());
         }
+        heldCash.forEach(this::held);
         for (CashStatement part : statement.defaultFund()) {
             balance(part.currency(), "opening_default_fund", part.openingMicros());
             part.lines().forEach(line -> line(part.currency(), "default_fund_" + Words.kind(line), line));

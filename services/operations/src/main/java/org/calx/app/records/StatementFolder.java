@@ -3,11 +3,13 @@ package org.calx.app.records;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.support.AtomicFile;
+import org.calx.view.internal.HeldCash;
 import org.calx.view.records.ClearingDetails;
 import org.calx.view.records.Statement;
 
@@ -29,8 +31,14 @@ public final class StatementFolder implements Consumer<Statement> {
 
     /** The same, and the mark-to-market statement in Chinese as {@code .zh.txt}. */
     public void acceptWithDetails(Statement statement, ClearingDetails details) {
-        accept(statement);
-        write(statement, ".zh.txt", (_, out) -> ChineseStatement.lines(statement, details, out));
+        keep(statement, details, List.of());
+    }
+
+    /** The same with the cash that services hold. */
+    public void keep(Statement statement, ClearingDetails details, List<HeldCash> held) {
+        write(statement, ".txt", (_, out) -> StatementText.lines(statement, held, out));
+        write(statement, ".csv", (_, out) -> StatementCsv.lines(statement, held, out));
+        write(statement, ".zh.txt", (_, out) -> ChineseStatement.lines(statement, details, held, out));
     }
 
     private void write(Statement statement, String ending, BiConsumer<Statement, Consumer<String>> form) {

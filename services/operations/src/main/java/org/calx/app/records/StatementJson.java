@@ -1,8 +1,11 @@
 package org.calx.app.records;
 
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
 import org.calx.support.Money;
 import org.calx.view.Transaction;
+import org.calx.view.internal.HeldCash;
 import org.calx.view.records.CashStatement;
 import org.calx.view.records.HeldPosition;
 import org.calx.view.records.ProductResult;
@@ -21,6 +24,11 @@ public final class StatementJson {
 
     /** The statement as one JSON document. */
     public static String text(Statement statement) {
+        return text(statement, List.of());
+    }
+
+    /** The same with the cash that services hold. */
+    public static String text(Statement statement, List<HeldCash> heldCash) {
         ObjectNode json = JSON.createObjectNode()
                 .put("date", Words.date(statement.day()))
                 .put("accountId", statement.account().accountId)
@@ -36,7 +44,23 @@ public final class StatementJson {
         statement.results().forEach(result -> results.add(result(result, Words.date(statement.monthFromDay()))));
         Conversion.of(statement)
                 .forEach(each -> json.withArrayProperty("conversions").add(conversion(each)));
+        heldCash.forEach(each -> json.withArrayProperty("held").add(held(each)));
         return JSON.writeValueAsString(json);
+    }
+
+    private static ObjectNode held(HeldCash held) {
+        ObjectNode json = JSON.createObjectNode()
+                .put("currency", held.currency().name())
+                .put("opening", decimal(held.openingMicros()))
+                .put("closing", decimal(held.closingMicros()));
+        ArrayNode lines = json.putArray("lines");
+        held.lines().forEach(line -> lines.addObject()
+                .put("kind", Words.kind(line))
+                .put("time", Instant.EPOCH.plusNanos(line.timestampNs()).toString())
+                .put("amount", decimal(line.amountMicros()))
+                .put("journalId", line.journalId())
+                .put("reference", line.reference()));
+        return json;
     }
 
     private static ObjectNode conversion(Conversion conversion) {

@@ -1,11 +1,15 @@
 package org.calx.app.records;
 
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.calx.model.JournalKind;
 import org.calx.view.Transaction;
+import org.calx.view.internal.HeldCash;
 import org.calx.view.records.CashStatement;
 import org.calx.view.records.HeldPosition;
 import org.calx.view.records.ProductResult;
@@ -18,10 +22,21 @@ public final class StatementText {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
 
+    private static final HeldWords ENGLISH =
+            new HeldWords("opening balance", "closing balance", "reference ", Words::kind);
+
+    /** The texts of the table of held cash in one language. */
+    record HeldWords(String opening, String closing, String reference, Function<HeldCash.Line, String> kind) {}
+
     private StatementText() {}
 
     /** Emits the statement as plain text, line by line. */
     public static void lines(Statement statement, Consumer<String> out) {
+        lines(statement, List.of(), out);
+    }
+
+    /** The same with the cash that services hold. */
+    public static void lines(Statement statement, List<HeldCash> held, Consumer<String> out) {
         out.accept("Account %d %s, business date %s%s"
                 .formatted(
                         statement.account().accountId,
@@ -34,6 +49,12 @@ public final class StatementText {
         if (statement.cash().isEmpty()) {
             out.accept("");
             out.accept("No cash, and none moved.");
+        }
+        for (HeldCash part : held) {
+            table(
+                    held(part, List.of(part.currency() + " held by services", "", "", "amount", "balance"), ENGLISH),
+                    3,
+                    out);
         }
         for (CashStatement part : statement.defaultFund()) {
             table(cash(part, part.currency() + " in the default fund"), 3, out);
@@ -65,11 +86,35 @@ public final class StatementText {
         return rows;
     }
 
+    static List<List<String>> held(HeldCash held, List<String> header, HeldWords words) {
+        List<List<String>> rows = new ArrayList<>(List.of(header));
+        rows.add(List.of("", words.opening, "", "", balance(held.openingMicros())));
+        long balanceMicros = held.openingMicros();
+        for (HeldCash.Line line : held.lines()) {
+            long beforeCents = StatementLine.cents(balanceMicros);
+            balanceMicros += line.amountMicros();
+            rows.add(List.of(
+                    TIME.format(Instant.EPOCH.plusNanos(line.timestampNs())),
+                    words.kind.apply(line),
+                    words.reference + line.reference(),
+                    Words.cents(StatementLine.cents(balanceMicros) - beforeCents),
+                    balance(balanceMicros)));
+        }
+        rows.add(List.of("", words.closing, "", "", balance(held.closingMicros())));
+        return rows;
+    }
+
     private static String balance(long micros) {
         return Words.cents(StatementLine.cents(micros));
     }
 
     private static String cause(Transaction cause) {
+        if (cause.entryKind() == JournalKind.HOLD) {
+            return cause.cashMicros() < 0 ? "set aside for a service" : "returned by a service";
+        }
+        if (cause.entryKind() == JournalKind.HOLD_PAYMENT) {
+            return "received through a service";
+        }
         if (cause.instrument == null) {
             return "";
         }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import org.calx.model.Decimals;
 import org.calx.support.Money;
 import org.calx.view.Transaction;
+import org.calx.view.internal.HeldCash;
 import org.calx.view.records.StatementLine;
 
 /** Numbers, times and kinds of a statement as text. */
@@ -41,6 +42,11 @@ final class Words {
                 : line.cause().moveReason();
         Enum<?> kind = line.kind() == null ? cause : line.kind();
         return kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Why held cash moved, such as {@code payment}. */
+    static String kind(HeldCash.Line line) {
+        return line.kind().name().toLowerCase(Locale.ROOT);
     }
 
     static String symbol(Transaction cause) {

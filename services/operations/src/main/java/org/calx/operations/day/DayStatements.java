@@ -17,6 +17,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.operations.OperatorError;
 import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
+import org.calx.view.internal.HeldCash;
 import org.calx.view.records.ClearingDetails;
 import org.calx.view.records.Statement;
 import org.calx.view.records.StatementException;
@@ -35,13 +36,20 @@ public final class DayStatements implements DayStep.Gate {
     private final VenueMirror venue;
     private final LongFunction<EventFeed> recording;
     private final Executor executor;
-    private final BiConsumer<Statement, ClearingDetails> keeper;
+    private final Keeper keeper;
     private volatile long neededAfter;
 
     /** Null if each statement reads its whole month. */
     private TotalsFolder totals;
 
     private Path spillFolder = Path.of(System.getProperty("java.io.tmpdir"));
+
+    /** Takes each statement with all that belongs to it. */
+    @FunctionalInterface
+    public interface Keeper {
+        /** A later statement replaces the same account's and date's. */
+        void keep(Statement statement, ClearingDetails details, List<HeldCash> held);
+    }
 
     /**
      * @param recording feeds of the recorded events after a number
@@ -59,6 +67,11 @@ public final class DayStatements implements DayStep.Gate {
             LongFunction<EventFeed> recording,
             BiConsumer<Statement, ClearingDetails> keeper,
             Executor executor) {
+        this(venue, recording, (statement, details, _) -> keeper.accept(statement, details), executor);
+    }
+
+    /** The same for a keeper that also takes the account's held cash. */
+    public DayStatements(VenueMirror venue, LongFunction<EventFeed> recording, Keeper keeper, Executor executor) {
         this.venue = venue;
         this.recording = recording;
         this.executor = executor;
@@ -103,10 +116,12 @@ public final class DayStatements implements DayStep.Gate {
     private StatementReader keep(int day, long last) {
         try (StatementReader reader = readFromTotals(day, last).orElseGet(() -> read(day, last))) {
             reader.finishEach(statement -> {
+                List<HeldCash> held = reader.heldCash(statement);
                 if (!statement.cash().isEmpty()
+                        || !held.isEmpty()
                         || !statement.defaultFund().isEmpty()
                         || !statement.positions().isEmpty()) {
-                    keeper.accept(statement, reader.details(statement));
+                    keeper.keep(statement, reader.details(statement), held);
                 }
             });
             return reader;

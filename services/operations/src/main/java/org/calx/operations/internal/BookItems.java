@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
-import org.calx.support.AtomicFile;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
+import org.calx.support.AtomicFile;
 import org.calx.support.Money;
 
 /**

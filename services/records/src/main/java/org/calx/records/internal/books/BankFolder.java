@@ -42,8 +42,8 @@ record BankFolder(Path folder, long limitMicros) {
      */
     List<String> read(Journal journal, long today) {
         List<String> faults = new ArrayList<>();
-        Set<String> known = Set.copyOf(journal.sql().query("SELECT name, version FROM book_file", row -> row.getString(1)
-                + row.getString(2)));
+        Set<String> known = Set.copyOf(
+                journal.sql().query("SELECT name, version FROM book_file", row -> row.getString(1) + row.getString(2)));
         try (Stream<Path> files = exists() ? Files.list(folder) : Stream.empty()) {
             for (Path file : files.sorted().toList()) {
                 String name = file.getFileName().toString();
@@ -72,7 +72,8 @@ record BankFolder(Path folder, long limitMicros) {
         String name = file.getFileName().toString();
         long day = dayOf(name);
         long firstDay = Math.max(
-                journal.firstOpenDay(), journal.sql().number("SELECT MIN(day) FROM book_leg WHERE kind = ?", Journal.OPENING));
+                journal.firstOpenDay(),
+                journal.sql().number("SELECT MIN(day) FROM book_leg WHERE kind = ?", Journal.OPENING));
         for (BankStatement statement : BankStatement.read(file, "", null, null, null)) {
             statement.entries().forEach(entry -> new Sweeps(journal).onBankEntry(statement.currency(), entry));
             if (day >= firstDay) {

@@ -7,11 +7,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.calx.app.CsvTable;
+import org.calx.app.CsvText;
 import org.calx.records.internal.books.BookShapes.BookBalance;
 import org.calx.records.internal.books.BookShapes.BookLine;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
-import org.calx.app.CsvTable;
-import org.calx.app.CsvText;
 
 /**
  * A month's journal for another accounting system.

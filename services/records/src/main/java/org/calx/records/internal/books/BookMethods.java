@@ -10,7 +10,6 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
 import org.calx.model.Currency;
-import org.calx.support.Money;
 import org.calx.records.internal.books.BookShapes.BankItem;
 import org.calx.records.internal.books.BookShapes.BookBalance;
 import org.calx.records.internal.books.BookShapes.BookDate;
@@ -29,6 +28,7 @@ import org.calx.service.method.Access;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 import org.calx.service.method.NoParams;
+import org.calx.support.Money;
 
 /** What operators ask of the books. */
 record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
@@ -62,7 +62,12 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
 
     void declare() {
         methods.stored(
-                query("get_books", Access.OPERATOR, "Returns a month's trial balance, income statement and journal.", MONTH, BOOKS),
+                query(
+                        "get_books",
+                        Access.OPERATOR,
+                        "Returns a month's trial balance, income statement and journal.",
+                        MONTH,
+                        BOOKS),
                 (journal, _, request) -> new Reports(journal).month(month(request)));
         methods.stored(
                 list(
@@ -77,7 +82,12 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
                 command("close_books", Access.OPERATOR, "Closes a month and all before it, for good.", MONTH, BOOKS),
                 this::close);
         methods.stored(
-                command("explain_bank_item", Access.OPERATOR, "Moves a bank charge or interest out of suspense.", ITEM, ITEM),
+                command(
+                        "explain_bank_item",
+                        Access.OPERATOR,
+                        "Moves a bank charge or interest out of suspense.",
+                        ITEM,
+                        ITEM),
                 this::explain);
         declareSweeps();
     }
@@ -130,14 +140,24 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
     private BankItem explain(Journal journal, Caller caller, BankItem item) {
         long micros = micros(item.amount());
         long day = pastDay(item.date());
-        String content = String.join(" ", item.kind(), new Money(micros).toString(), item.currency(), item.date().toString());
+        String content = String.join(
+                " ",
+                item.kind(),
+                new Money(micros).toString(),
+                item.currency(),
+                item.date().toString());
         Optional<String> earlier = journal.sql()
                 .first("SELECT content FROM book_item WHERE reference = ?", row -> row.getString(1), item.reference());
         if (earlier.isEmpty()) {
             journal.sql().update("INSERT INTO book_item VALUES (?, ?, ?)", item.reference(), content, caller.name());
             boolean isCharge = "charge".equals(item.kind());
             journal.post(
-                    new Leg(day, Currency.valueOf(item.currency()), Source.HOUSE, "bank_" + item.kind(), Chart.SUSPENSE),
+                    new Leg(
+                            day,
+                            Currency.valueOf(item.currency()),
+                            Source.HOUSE,
+                            "bank_" + item.kind(),
+                            Chart.SUSPENSE),
                     isCharge ? Chart.BANK_CHARGES : Chart.BANK_INTEREST,
                     isCharge ? -micros : micros);
         } else if (!earlier.get().equals(content)) {

@@ -13,16 +13,22 @@ public final class BookShapes {
     private BookShapes() {}
 
     /** Names a month. */
-    public record BookMonth(@Field(value = "A month such as 2027-01.", max = 7) String month) {}
+    public record BookMonth(
+            @Field(value = "A month such as 2027-01.", max = 7)
+            String month) {}
 
     /** Names a business date. */
-    public record BookDate(@Field("The business date; today's if absent.") Optional<LocalDate> date) {}
+    public record BookDate(
+            @Field("The business date; today's if absent.") Optional<LocalDate> date) {}
 
     /** A row of the trial balance. Debits are positive. */
     public record BookBalance(
             @Field("Of both amounts.") String currency,
             @Field("Its name in the chart of accounts.") String account,
-            @Field("At the start of the month; a debit is positive.") BigDecimal opening,
+
+            @Field("At the start of the month; a debit is positive.")
+            BigDecimal opening,
+
             @Field("At its end.") BigDecimal closing) {}
 
     /** An amount of one account. */
@@ -35,7 +41,10 @@ public final class BookShapes {
     public record BookLine(
             @Field("The business date.") LocalDate date,
             @Field("Of the amount.") String currency,
-            @Field("Why money moved. The lines of one date, currency and kind sum to zero.") String kind,
+
+            @Field("Why money moved. The lines of one date, currency and kind sum to zero.")
+            String kind,
+
             @Field("Its name in the chart of accounts.") String account,
             @Field("A debit is positive.") BigDecimal amount) {}
 
@@ -44,7 +53,10 @@ public final class BookShapes {
             @Field("Such as 2027-01.") String month,
             @Field("Whether it is closed, and so final.") boolean closed,
             @Field("The trial balance.") List<BookBalance> balances,
-            @Field("The income statement; expenses are negative.") List<NamedAmount> income,
+
+            @Field("The income statement; expenses are negative.")
+            List<NamedAmount> income,
+
             @Field("The journal.") List<BookLine> journal) {}
 
     /** What is owed to customers in one currency, against the banks. */
@@ -52,36 +64,73 @@ public final class BookShapes {
             @Field("The business date.") LocalDate date,
             @Field("Of all amounts.") String currency,
             @Field("What is owed, by account.") List<NamedAmount> parts,
-            @Field("Their sum. Customers' debts do not reduce it.") BigDecimal owed,
-            @Field("The last statements' balances, plus payments booked since.") BigDecimal bank,
-            @Field("The date of the last bank statement; absent if there is none.") Optional<LocalDate> statementDate,
-            @Field("What the banks have that nothing explains; negative if it is missing.") BigDecimal suspense,
-            @Field("The banks less what is owed; negative for a shortfall.") BigDecimal excess,
+
+            @Field("Their sum. Customers' debts do not reduce it.")
+            BigDecimal owed,
+
+            @Field("The last statements' balances, plus payments booked since.")
+            BigDecimal bank,
+
+            @Field("The date of the last bank statement; absent if there is none.")
+            Optional<LocalDate> statementDate,
+
+            @Field("What the banks have that nothing explains; negative if it is missing.")
+            BigDecimal suspense,
+
+            @Field("The banks less what is owed; negative for a shortfall.")
+            BigDecimal excess,
+
             @Field("What the house may sweep.") BigDecimal sweepable) {}
 
     /** Explains an item in suspense. */
     public record BankItem(
-            @Field(value = "The bank's reference. A repeat books nothing.", min = 1, max = 64) String reference,
-            @Field(value = "What it is.", values = {"charge", "interest"}) String kind,
-            @Field("The bank's date. An item of a closed month goes to the first open date.") LocalDate date,
-            @Field(value = "Of the amount.", values = {"USD", "EUR", "CNY"}) String currency,
-            @Field(value = "Negative to reverse an earlier item.", min = -MAX_AMOUNT, max = MAX_AMOUNT) BigDecimal amount) {}
+            @Field(value = "The bank's reference. A repeat books nothing.", min = 1, max = 64)
+            String reference,
+
+            @Field(
+                    value = "What it is.",
+                    values = {"charge", "interest"})
+            String kind,
+
+            @Field("The bank's date. An item of a closed month goes to the first open date.")
+            LocalDate date,
+
+            @Field(
+                    value = "Of the amount.",
+                    values = {"USD", "EUR", "CNY"})
+            String currency,
+
+            @Field(value = "Negative to reverse an earlier item.", min = -MAX_AMOUNT, max = MAX_AMOUNT)
+            BigDecimal amount) {}
 
     /** Proposes a sweep. */
     public record SweepProposal(
-            @Field(value = "Of the amount.", values = {"USD", "EUR", "CNY"}) String currency,
-            @Field(value = "In whole cents.", min = 0, max = MAX_AMOUNT) BigDecimal amount) {}
+            @Field(
+                    value = "Of the amount.",
+                    values = {"USD", "EUR", "CNY"})
+            String currency,
+
+            @Field(value = "In whole cents.", min = 0, max = MAX_AMOUNT)
+            BigDecimal amount) {}
 
     /** Names a sweep. */
-    public record SweepId(@Field(value = "The sweep's number.", min = 1) long sweepId) {}
+    public record SweepId(
+            @Field(value = "The sweep's number.", min = 1) long sweepId) {}
 
     /** A transfer of earnings to the house's own bank account. */
     public record Sweep(
             @Field("Its number.") long sweepId,
             @Field("Of the amount.") String currency,
             @Field("What is transferred.") BigDecimal amount,
-            @Field(value = "How far it is.", values = {"proposed", "approved", "paid", "cancelled"}) String state,
-            @Field("The text that the bank transfer must carry.") String reference,
+
+            @Field(
+                    value = "How far it is.",
+                    values = {"proposed", "approved", "paid", "cancelled"})
+            String state,
+
+            @Field("The text that the bank transfer must carry.")
+            String reference,
+
             @Field("The first operator.") String proposedBy,
             @Field("The second operator.") Optional<String> approvedBy) {}
 }

@@ -63,7 +63,8 @@ record Journal(Transaction sql) {
     /** @param condition a constant, never a user's text */
     Map<Chart, Long> sums(Currency currency, String condition, Object... values) {
         Map<Chart, Long> sums = new EnumMap<>(Chart.class);
-        sql.query(
+        sql
+                .query(
                         "SELECT account, SUM(micros) FROM book_leg WHERE currency = '" + currency + "' AND " + condition
                                 + " GROUP BY account",
                         row -> Map.entry(Chart.valueOf(row.getString(1)), row.getLong(2)),

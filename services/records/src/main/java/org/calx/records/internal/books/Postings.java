@@ -179,7 +179,8 @@ final class Postings {
         Journal journal = new Journal(sql);
         long openDay = journal.firstOpenDay();
         waitingMicros.forEach((leg, micros) -> journal.add(
-                new Leg(Math.max(leg.day(), openDay), leg.currency(), leg.source(), leg.kind(), leg.account()), micros));
+                new Leg(Math.max(leg.day(), openDay), leg.currency(), leg.source(), leg.kind(), leg.account()),
+                micros));
         waitingMicros.clear();
     }
 

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.model.Currency;
-import org.calx.support.Money;
 import org.calx.records.internal.books.BookShapes.BookBalance;
 import org.calx.records.internal.books.BookShapes.BookLine;
 import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.records.internal.books.BookShapes.NamedAmount;
+import org.calx.support.Money;
 
 /** What the books say of a month or a date. */
 record Reports(Journal journal) {

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.calx.app.bank.BankEntry;
 import org.calx.model.Currency;
-import org.calx.support.Money;
 import org.calx.records.internal.books.BookShapes.Sweep;
 import org.calx.records.internal.books.Journal.Leg;
 import org.calx.records.internal.books.Journal.Source;
 import org.calx.service.method.ApiException;
+import org.calx.support.Money;
 
 /** Moves the house's earnings out of the client bank accounts: one operator proposes, another approves, and a bank statement shows it paid. */
 record Sweeps(Journal journal) {
@@ -125,8 +125,8 @@ record Sweeps(Journal journal) {
     private List<Sweep> select(String condition, long value) {
         return journal.sql()
                 .query(
-                        "SELECT id, currency, micros, state, proposed_by, approved_by FROM book_sweep WHERE " + condition
-                                + " ORDER BY id DESC LIMIT " + MAX_LISTED,
+                        "SELECT id, currency, micros, state, proposed_by, approved_by FROM book_sweep WHERE "
+                                + condition + " ORDER BY id DESC LIMIT " + MAX_LISTED,
                         row -> new Sweep(
                                 row.getLong(1),
                                 row.getString(2),

@@ -1,0 +1,85 @@
+package org.calx.view.records;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.model.Currency;
+import org.calx.model.JournalKind;
+import org.calx.view.MarketView;
+import org.calx.view.VenueMirror;
+import org.calx.view.internal.HeldCash;
+
+/** Collects what moves in held cash from a date on. The exchange emits whose hold has changed, and then the journal entry. */
+final class HeldMoves {
+    private record Holder(int accountId, Currency currency) {}
+
+    private final VenueMirror venue;
+    private final int day;
+    private final IntPredicate isWanted;
+    private final Map<Holder, List<HeldCash.Line>> ofDay = new HashMap<>();
+    private final Map<Holder, Long> laterMicros = new HashMap<>();
+    private ExchangeEvent.HoldChanged hold;
+
+    HeldMoves(VenueMirror venue, int day, IntPredicate isWanted) {
+        this.venue = venue;
+        this.day = day;
+        this.isWanted = isWanted;
+    }
+
+    void onEvent(long timestampNs, ExchangeEvent event) {
+        if (event instanceof ExchangeEvent.HoldChanged changed) {
+            hold = changed;
+        } else if (event instanceof ExchangeEvent.Posted entry
+                && (entry.kind() == JournalKind.HOLD || entry.kind() == JournalKind.HOLD_PAYMENT)
+                && hold != null
+                && venue.isReady()
+                && isWanted.test(hold.accountId())) {
+            add(timestampNs, entry);
+        }
+    }
+
+    private void add(long timestampNs, ExchangeEvent.Posted entry) {
+        boolean isHeld = entry.debitAccountId() == hold.accountId();
+        long micros = isHeld ? entry.amountMicros() : -entry.amountMicros();
+        Holder holder = new Holder(hold.accountId(), entry.currency());
+        int latestDay = venue.listings().markets().stream()
+                .mapToInt(MarketView::businessDay)
+                .max()
+                .orElse(Integer.MIN_VALUE);
+        if (latestDay > day) {
+            laterMicros.merge(holder, micros, Math::addExact);
+        } else if (latestDay == day) {
+            HeldCash.Kind leaving = entry.kind() == JournalKind.HOLD ? HeldCash.Kind.RELEASE : HeldCash.Kind.PAYMENT;
+            ofDay.computeIfAbsent(holder, _ -> new ArrayList<>())
+                    .add(new HeldCash.Line(
+                            isHeld ? HeldCash.Kind.HOLD : leaving,
+                            timestampNs,
+                            entry.journalId(),
+                            hold.reference(),
+                            micros));
+        }
+    }
+
+    /** After the last event. */
+    List<HeldCash> of(int accountId) {
+        List<HeldCash> held = new ArrayList<>();
+        for (Currency currency : Currency.values()) {
+            Holder holder = new Holder(accountId, currency);
+            List<HeldCash.Line> lines = ofDay.getOrDefault(holder, List.of());
+            long closingMicros = venue.obligations().holds(accountId).stream()
+                            .filter(each -> each.currency() == currency)
+                            .mapToLong(ExchangeEvent.HoldChanged::heldMicros)
+                            .sum()
+                    - laterMicros.getOrDefault(holder, 0L);
+            long movedMicros =
+                    lines.stream().mapToLong(HeldCash.Line::amountMicros).sum();
+            if (closingMicros != 0 || !lines.isEmpty()) {
+                held.add(new HeldCash(currency, closingMicros - movedMicros, List.copyOf(lines), closingMicros));
+            }
+        }
+        return held;
+    }
+}

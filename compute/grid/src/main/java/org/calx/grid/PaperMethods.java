@@ -1,0 +1,91 @@
+package org.calx.grid;
+
+import static org.calx.service.ServiceMethods.command;
+import static org.calx.service.ServiceMethods.listing;
+import static org.calx.service.ServiceMethods.query;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.state.Grid;
+import org.calx.service.Invoice;
+import org.calx.service.ServiceMethods;
+import org.calx.service.Vat;
+import org.calx.service.internal.Papers;
+import org.calx.service.internal.Papers.Paper;
+import org.calx.service.method.Access;
+import org.calx.service.method.Caller;
+import org.calx.service.method.Field;
+import org.calx.service.method.NoParams;
+
+/** The venue's commission, and the numbered papers of a month. */
+record PaperMethods(GridService service, ServiceMethods<Grid> methods) {
+    record CommissionRate(
+            @Field("The venue's share of what sellers are paid for usage. Every price includes it.")
+            BigDecimal percent) {}
+
+    void declare() {
+        methods.inMemory(
+                query(
+                        "get_commission",
+                        Access.PUBLIC,
+                        "Returns the commission on new rentals and resales.",
+                        new NoParams(),
+                        new CommissionRate(new BigDecimal("2.50"))),
+                (_, _) -> new CommissionRate(service.grid.commission.percent()));
+        methods.stored(
+                listing(
+                        command(
+                                "issue_papers",
+                                Access.MANAGE,
+                                "Numbers a finished month's invoices, credit note and payout statement. A repeat returns the same."),
+                        Invoice.EXAMPLE_REQUEST,
+                        Papers.EXAMPLE),
+                this::issue);
+    }
+
+    private List<Paper> issue(Grid grid, Caller caller, Invoice.Request request) {
+        int accountId = caller.accountId();
+        Vat none = Vat.none(grid.settings.issuer());
+        Vat vat = grid.vat.orElse(none);
+        Instant now = Instant.ofEpochSecond(grid.nowS());
+        Papers papers = new Papers(grid.sql(), accountId, LocalDate.ofInstant(now, vat.zone()));
+        List<Paper> issued = new ArrayList<>(papers.invoices("RENT", service.bills.invoice(accountId, request)));
+        long commissionMicros = monthMicros(grid, "commission", accountId, request.yearMonth());
+        long earnedMicros = monthMicros(grid, "earning", accountId, request.yearMonth());
+        if (commissionMicros == 0 && earnedMicros == 0) {
+            return issued;
+        }
+        // Earnings are kept by UTC month, whatever the tax zone.
+        List<Vat.Charged> payout = List.of(
+                line("Rent and fees, less refunds and cover", earnedMicros + commissionMicros),
+                line("Commission", -commissionMicros));
+        papers.issue(
+                        "PAYOUT",
+                        "Payout statement",
+                        new Vat(none.rate(), none.zone(), vat.seller())
+                                .invoice("payout", accountId, request, grid.settings.currency(), payout, now))
+                .ifPresent(issued::add);
+        List<Vat.Charged> commission = List.of(line("Commission on rentals and resales", commissionMicros));
+        issued.addAll(papers.invoices(
+                "COMMISSION",
+                vat.invoice("commission", accountId, request, grid.settings.currency(), commission, now)));
+        return issued;
+    }
+
+    private static long monthMicros(Grid grid, String table, int accountId, YearMonth month) {
+        return grid.sql()
+                .number(
+                        "SELECT micros FROM " + table + " WHERE account = ? AND month = ?",
+                        accountId,
+                        month.toString());
+    }
+
+    private static Vat.Charged line(String item, long micros) {
+        return new Vat.Charged(item, Optional.empty(), Optional.empty(), micros);
+    }
+}

@@ -1,0 +1,130 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.SELLER;
+import static org.calx.grid.Market.h100;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Usage.Complete;
+import org.calx.grid.protocol.Usage.Interval;
+import org.calx.service.internal.Papers.Paper;
+import org.calx.service.method.Caller;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The commission, and a month's numbered papers. Eight GPUs at 2.50 cost 20 an hour. */
+class PapersTest extends MarketTestBase {
+    private static final int COMMISSIONS = 980;
+    private static final String NAME = "Quartz <AI> & Co";
+
+    private SimulatedCluster cluster;
+
+    @Override
+    String config() {
+        return "commission { percent = 2.5, account = " + COMMISSIONS + " }\n";
+    }
+
+    @BeforeEach
+    void offer() {
+        market.venue.done(market.venue.operator.openAccount(COMMISSIONS, "commissions"));
+        cluster = market.cluster(SELLER, 2, "2.50", 0);
+    }
+
+    private void passUntil(String time) {
+        market.pass(Instant.parse(time).getEpochSecond() - market.nowS);
+    }
+
+    private void configure(String line) throws IOException {
+        Files.writeString(folder.resolve("grid.conf"), line + "\n", StandardOpenOption.APPEND);
+        market.restart();
+    }
+
+    private List<Paper> papers(int account, String month, String name) {
+        return market.as(Caller.account(account, "key"))
+                .list("private/grid.issue_papers", Map.of("month", month, "buyer", Map.of("name", name)), Paper.class);
+    }
+
+    private List<String> totals(int account, String month) {
+        return papers(account, month, NAME).stream()
+                .map(paper -> paper.number() + " " + paper.total().setScale(2))
+                .toList();
+    }
+
+    @Test
+    void usageBelongsToTheMonthInWhichItRan() {
+        passUntil("2027-01-31T19:00:00Z");
+        long startS = market.rent(ALICE, h100(8, 8, Tier.STANDARD)).startS();
+        market.pass(8 * HOUR);
+        assertThatThrownBy(() -> totals(ALICE, "2027-01")).hasMessageContaining("not billed yet");
+        market.settle();
+        assertThat(totals(ALICE, "2027-01")).containsExactly("RENT-000001 100.00");
+
+        cluster.report(
+                List.of(new Interval(1, "n1", startS, startS + HOUR, 4, Optional.empty())),
+                List.of(new Complete(1, market.nowS)));
+        market.work();
+        passUntil("2027-03-01T00:00:00Z");
+
+        assertThat(totals(ALICE, "2027-02")).containsExactly("RENT-000002 60.00", "RENT-CN-000001 -10.00");
+        assertThat(totals(ALICE, "2027-01")).containsExactly("RENT-000001 100.00");
+        assertThat(totals(BOB, "2027-01")).isEmpty();
+        assertThat(totals(SELLER, "2027-02")).containsExactly("PAYOUT-000001 146.00", "COMMISSION-000001 4.00");
+        assertThat(market.gain(SELLER)).isEqualByComparingTo("146.00");
+    }
+
+    @Test
+    void anIssuedInvoiceNeverChanges() throws IOException {
+        configure("vat { rate = 0.25, seller.name = Venue }");
+        market.rent(ALICE, h100(8, 2, Tier.STANDARD));
+        market.settle();
+        passUntil("2027-02-01T00:00:00Z");
+        Paper invoice = papers(ALICE, "2027-01", NAME).getFirst();
+        assertThat(invoice.html())
+                .contains("Quartz &lt;AI&gt; &amp; Co", "VAT 25 %", "<td>32.00</td><td>8.00</td><td>40.00</td>");
+
+        configure("vat.rate = 0.1");
+        market.pass(48 * HOUR);
+
+        assertThat(papers(ALICE, "2027-01", NAME)).containsExactly(invoice);
+        assertThatThrownBy(() -> papers(ALICE, "2027-01", "Another")).hasMessageContaining("RENT-000001");
+    }
+
+    @Test
+    void aLeaseKeepsItsCommission() throws IOException {
+        market.rent(ALICE, h100(8, 2, Tier.STANDARD));
+        configure("commission.percent = 10");
+        market.rent(BOB, h100(8, 2, Tier.STANDARD));
+        market.settle();
+
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-40");
+        assertThat(market.gain(BOB)).isEqualByComparingTo("-40");
+        assertThat(market.gain(SELLER)).isEqualByComparingTo("75");
+        assertThat(market.gain(COMMISSIONS).add(Market.DEPOSIT)).isEqualByComparingTo("5");
+    }
+
+    @Test
+    void aResellerPaysOnItsGain() {
+        long leaseId = market.rent(ALICE, h100(8, 4, Tier.STANDARD)).leaseId();
+        market.rent(Market.RIVAL, h100(8, 4, Tier.STANDARD));
+        market.resell(ALICE, leaseId, Market.terms(8, 2, 2, "3.50"));
+        market.buy(BOB, Market.terms(8, 2, 2, "3.50"));
+        market.settle();
+        market.settle();
+
+        assertThat(market.gain(BOB)).isEqualByComparingTo("-56");
+        assertThat(market.gain(SELLER)).as("twice 80 less 2.5 %").isEqualByComparingTo("156");
+        assertThat(market.gain(ALICE)).as("its own 40, and 16 less 2.5 %").isEqualByComparingTo("-24.40");
+    }
+}
