@@ -1,7 +1,6 @@
 package org.calx.app;
 
 import java.nio.file.Path;
-import org.calx.app.bank.BooksCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
