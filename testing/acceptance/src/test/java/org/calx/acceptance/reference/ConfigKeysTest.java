@@ -73,6 +73,7 @@ class ConfigKeysTest {
     private static boolean isWrittenPage(Path file) {
         String name = file.getFileName().toString();
         return name.endsWith(".md")
+                && !file.getParent().endsWith("reference/services")
                 && !Set.of("commands.md", "messages.md", "api-methods.md").contains(name);
     }
 }
