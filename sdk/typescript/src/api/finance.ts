@@ -9,6 +9,8 @@ export type ClassReport = { symbol: string; interest: Decimal; principal: Decima
 export type ContractView = { lease_id: number; model: string; simulated: boolean; end_s: number; earned: Decimal; unpaid: Decimal };
 export type Covenant = { ratio: "dscr" | "ltv" | "hedge"; limit: Decimal; window_months?: number; first_month?: number; cure_days?: number; consequence?: "trap_cash" | "default" };
 export type CovenantView = { covenant: Covenant; state: "untested" | "met" | "breached" | "uncured" | "waived"; value?: Decimal; cure_by_s?: number };
+export type CurrencyDeal = { id: number; state: "pending" | "open" | "done" | "rejected"; time_s: number; bought_currency: string; bought: Decimal; paid_currency: string; paid: Decimal; rate: Decimal; reason?: string };
+export type CurrencyQuote = { id: number; state: "pending" | "open" | "done" | "rejected"; own: boolean; currency: string; amount: Decimal; price_currency: string; rate: Decimal; expires_s: number; reason?: string };
 export type DueInstalment = { due_s: number; interest: Decimal; principal: Decimal };
 export type FundDay = { date: string; nav: Decimal; benchmark: Decimal };
 export type FundView = { id: number; symbol: string; product: string; leverage: number; fee: Decimal; dealing_fee: Decimal; nav: Decimal; units: number; tracking_difference: Decimal; positions: Record<string, number>; history: Array<FundDay> };
@@ -86,6 +88,11 @@ export type Methods = {
   /** Withdraws a bid for units. */ 'private/finance.cancel_bid': { params: { request_id: string; id: number }; result: BidView };
   /** Sells units to a bid. */ 'private/finance.sell_units': { params: { request_id: string; id: number; units: number }; result: BidView };
   /** Lists what an account owns, owes or is owed in this service. */ 'private/finance.get_interests': { params: { account_id: number }; result: Array<string> };
+  /** Offers a currency for another at a firm rate. */ 'private/finance.quote_currency': { params: { request_id: string; currency: "USD" | "EUR" | "CNY"; amount: Decimal | number; price_currency: "USD" | "EUR" | "CNY"; rate: Decimal | number; valid_s?: number }; result: CurrencyQuote };
+  /** Ends a quote, and returns what is left of its amount. */ 'private/finance.cancel_currency_quote': { params: { request_id: string; id: number }; result: CurrencyQuote };
+  /** Lists the firm quotes, best rate first, and the account's latest own. */ 'private/finance.get_currency_quotes': { params: Record<string, never>; result: Array<CurrencyQuote> };
+  /** Buys from a quote: both currencies move, or neither. */ 'private/finance.buy_currency': { params: { request_id: string; quote_id: number; amount: Decimal | number }; result: CurrencyDeal };
+  /** Lists the account's latest exchanges of currencies, newest first. */ 'private/finance.get_currency_deals': { params: Record<string, never>; result: Array<CurrencyDeal> };
   /** Prices a lease's next rent. */ 'private/finance.quote_lease_receivable': { params: { lease: SignedLease; face: Decimal | number }; result: ReceivableQuote };
   /** Lists the account's sales and purchases of rent, and those on offer. */ 'private/finance.get_lease_receivables': { params: Record<string, never>; result: Array<LeaseReceivableView> };
   /** Offers a lease's next rent to investors. */ 'private/finance.offer_lease_receivable': { params: { request_id: string; terms: LeaseReceivableTerms; price?: Decimal | number }; result: LeaseReceivableView };

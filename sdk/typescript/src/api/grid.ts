@@ -22,6 +22,7 @@ export type Certificate = { issuer: string; serial: string; region: string; hour
 export type Chunk = { data: string };
 export type ClusterOffer = { cluster_id: number; listed: boolean; end_s?: number; features: Array<string>; maintenance: Array<MaintenanceView>; storage_price: Decimal; storage_due: Decimal; nodes: Array<NodeOffer> };
 export type ClusterView = { cluster_id: number; name: string; region: string; engine: string; simulated: boolean; nodes: number; healthy_nodes: number; units: number; leased_units: number; prices: Array<GridPrice> };
+export type CommissionRate = { percent: Decimal };
 export type Complete = { lease_id: number; until_s: number };
 export type ContractGuarantee = { held: Decimal; pending: Decimal };
 export type ContractMonth = { start_s: number; end_s: number; due_s: number; price: Decimal; rent: Decimal; lease_id?: number };
@@ -94,6 +95,7 @@ export type Offset = { emissions_g: number; retired_g: number; buying_g: number;
 export type OrphansDecided = { count: number };
 export type Outcome = { accepted: number; rejected: Array<Rejection> };
 export type Outputs = { archive: string; bytes: number; ticket: string };
+export type Paper = { number: string; title: "Invoice" | "Credit note" | "Payout statement"; issued: string; total: Decimal; html: string };
 export type Party = { name: string; tax_id?: string; address?: string; phone?: string; bank?: string; bank_account?: string };
 export type Plan = { leases: Array<Assignment>; jobs: Array<JobOrder> };
 export type PriceHistory = { points: Array<PricePoint> };
@@ -178,6 +180,8 @@ export type Methods = {
   /** Returns the charges that were booked in a month, in the FOCUS format. */ 'private/grid.get_bill': { params: { month?: string; count?: number; continuation?: string }; result: Bill };
   /** Retires certificates against a lease's energy, and buys those that are missing. */ 'private/grid.match_energy': { params: { lease_id: number; max_price?: Decimal | number }; result: Matched };
   /** Returns the data of a month's invoice for rented machines. */ 'private/grid.get_invoice': { params: { month: string; buyer: Party }; result: Invoice };
+  /** Returns the commission on new rentals and resales. */ 'public/grid.get_commission': { params: Record<string, never>; result: CommissionRate };
+  /** Numbers a finished month's invoices, credit note and payout statement. */ 'private/grid.issue_papers': { params: { month: string; buyer: Party }; result: Array<Paper> };
   /** Checks a job file, and returns what to upload and the quote of its machines. */ 'private/grid.plan_job': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string> }; result: TaskPlan };
   /** Runs a job file on a lease, or on machines that are rented for it. */ 'private/grid.run_job': { params: { request_id: string; file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; max_price?: Decimal | number; archive?: string; folder_sha256?: string }; result: JobView };
   /** Returns a ticket for uploading jobs' folders. */ 'private/grid.get_upload_ticket': { params: Record<string, never>; result: Ticket };

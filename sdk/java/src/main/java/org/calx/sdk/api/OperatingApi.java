@@ -15,7 +15,11 @@ public final class OperatingApi {
 
     /** Signs an operator in on this WebSocket. */
     public static Request<Operator> signInOperator(String publicKey, long timestamp, String nonce, String signature) {
-        return Request.of("public/calx.sign_in_operator", Operator.class).with("public_key", publicKey).with("timestamp", timestamp).with("nonce", nonce).with("signature", signature);
+        return Request.of("public/calx.sign_in_operator", Operator.class)
+                .with("public_key", publicKey)
+                .with("timestamp", timestamp)
+                .with("nonce", nonce)
+                .with("signature", signature);
     }
 
     /** Lists all accounts' balances and positions, highest margin use first. Optional: count. */

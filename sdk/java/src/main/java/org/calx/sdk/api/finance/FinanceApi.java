@@ -311,6 +311,42 @@ public final class FinanceApi {
                 .with("account_id", accountId);
     }
 
+    /** Offers a currency for another at a firm rate. Optional: valid_s. */
+    public static Request<CurrencyQuote> quoteCurrency(
+            String requestId, String currency, BigDecimal amount, String priceCurrency, BigDecimal rate) {
+        return Request.of("private/finance.quote_currency", CurrencyQuote.class)
+                .with("request_id", requestId)
+                .with("currency", currency)
+                .with("amount", amount)
+                .with("price_currency", priceCurrency)
+                .with("rate", rate);
+    }
+
+    /** Ends a quote, and returns what is left of its amount. */
+    public static Request<CurrencyQuote> cancelCurrencyQuote(String requestId, long id) {
+        return Request.of("private/finance.cancel_currency_quote", CurrencyQuote.class)
+                .with("request_id", requestId)
+                .with("id", id);
+    }
+
+    /** Lists the firm quotes, best rate first, and the account's latest own. */
+    public static Request<List<CurrencyQuote>> getCurrencyQuotes() {
+        return Request.of("private/finance.get_currency_quotes", new TypeReference<List<CurrencyQuote>>() {});
+    }
+
+    /** Buys from a quote: both currencies move, or neither. */
+    public static Request<CurrencyDeal> buyCurrency(String requestId, long quoteId, BigDecimal amount) {
+        return Request.of("private/finance.buy_currency", CurrencyDeal.class)
+                .with("request_id", requestId)
+                .with("quote_id", quoteId)
+                .with("amount", amount);
+    }
+
+    /** Lists the account's latest exchanges of currencies, newest first. */
+    public static Request<List<CurrencyDeal>> getCurrencyDeals() {
+        return Request.of("private/finance.get_currency_deals", new TypeReference<List<CurrencyDeal>>() {});
+    }
+
     /** Prices a lease's next rent. */
     public static Request<ReceivableQuote> quoteLeaseReceivable(SignedLease lease, BigDecimal face) {
         return Request.of("private/finance.quote_lease_receivable", ReceivableQuote.class)

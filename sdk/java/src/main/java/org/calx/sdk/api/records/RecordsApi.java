@@ -1,6 +1,9 @@
 package org.calx.sdk.api.records;
 
+import java.math.BigDecimal;
+import java.util.List;
 import org.calx.sdk.Request;
+import tools.jackson.core.type.TypeReference;
 
 /** Generated requests: records. */
 public final class RecordsApi {
@@ -9,6 +12,54 @@ public final class RecordsApi {
     /** Pages through the account's trades and payments in all services. Optional: group, count, continuation. */
     public static Request<ActivityPage> getActivity() {
         return Request.of("private/records.get_activity", ActivityPage.class);
+    }
+
+    /** Returns a month's trial balance, income statement and journal. */
+    public static Request<MonthBooks> getBooks(String month) {
+        return Request.of("private/records.get_books", MonthBooks.class).with("month", month);
+    }
+
+    /** Holds what is owed to customers against the banks, in each currency. Optional: date. */
+    public static Request<List<ClientMoney>> getClientMoney() {
+        return Request.of("private/records.get_client_money", new TypeReference<List<ClientMoney>>() {});
+    }
+
+    /** Closes a month and all before it, for good. */
+    public static Request<MonthBooks> closeBooks(String month) {
+        return Request.of("private/records.close_books", MonthBooks.class).with("month", month);
+    }
+
+    /** Moves a bank charge or interest out of suspense. */
+    public static Request<BankItem> explainBankItem(
+            String reference, String kind, String date, String currency, BigDecimal amount) {
+        return Request.of("private/records.explain_bank_item", BankItem.class)
+                .with("reference", reference)
+                .with("kind", kind)
+                .with("date", date)
+                .with("currency", currency)
+                .with("amount", amount);
+    }
+
+    /** Lists the last 100 sweeps, newest first. */
+    public static Request<List<Sweep>> getSweeps() {
+        return Request.of("private/records.get_sweeps", new TypeReference<List<Sweep>>() {});
+    }
+
+    /** Proposes to move earnings to the house's own bank account. */
+    public static Request<Sweep> proposeSweep(String currency, BigDecimal amount) {
+        return Request.of("private/records.propose_sweep", Sweep.class)
+                .with("currency", currency)
+                .with("amount", amount);
+    }
+
+    /** Approves another operator's sweep. */
+    public static Request<Sweep> approveSweep(long sweepId) {
+        return Request.of("private/records.approve_sweep", Sweep.class).with("sweep_id", sweepId);
+    }
+
+    /** Cancels a sweep that is not paid. */
+    public static Request<Sweep> cancelSweep(long sweepId) {
+        return Request.of("private/records.cancel_sweep", Sweep.class).with("sweep_id", sweepId);
     }
 
     /** Pages through the market's history, of expired instruments too. Optional: instrument_name, currency, kind, query, order_id, include_unfilled, start_timestamp, end_timestamp, start_seq, end_seq, start_id, end_id, resolution, oldest_first, count, offset, continuation, after_event. */
@@ -46,6 +97,14 @@ public final class RecordsApi {
     /** Returns the data of a month's invoice for exchange fees. */
     public static Request<Invoice> getInvoice(String month, String currency, Party buyer) {
         return Request.of("private/records.get_invoice", Invoice.class)
+                .with("month", month)
+                .with("currency", currency)
+                .with("buyer", buyer);
+    }
+
+    /** Numbers a finished month's invoice and credit note for exchange fees. */
+    public static Request<List<Paper>> issuePapers(String month, String currency, Party buyer) {
+        return Request.of("private/records.issue_papers", new TypeReference<List<Paper>>() {})
                 .with("month", month)
                 .with("currency", currency)
                 .with("buyer", buyer);

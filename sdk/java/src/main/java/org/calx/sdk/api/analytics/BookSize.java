@@ -1,0 +1,4 @@
+package org.calx.sdk.api.analytics;
+
+/** Generated; the API reference describes its fields. */
+public record BookSize(long entries, long billedMonths) {}
