@@ -46,16 +46,19 @@ final class DeskText {
                 notes(plan.notes()));
     }
 
-    static String of(HedgeBook book) {
-        Map<String, BigDecimal> values = book.values().stream()
-                .collect(Collectors.toMap(HoldingValue::name, HoldingValue::value, (one, _) -> one));
-        List<BookDay> days = Stream.concat(
+    private static List<BookDay> latestDays(HedgeBook book) {
+        return Stream.concat(
                         book.totals().stream(),
                         book.history().stream()
                                 .filter(day -> book.totals().stream()
                                         .noneMatch(now -> now.date().equals(day.date())))
                                 .limit(SHOWN_DAYS))
                 .toList();
+    }
+
+    static String of(HedgeBook book) {
+        Map<String, BigDecimal> values = book.values().stream()
+                .collect(Collectors.toMap(HoldingValue::name, HoldingValue::value, (one, _) -> one));
         return join(
                 book.parts().isEmpty() ? "The book is empty. Store plans and contracts with calx hedge add." : "",
                 table(
@@ -91,7 +94,7 @@ final class DeskText {
                         row -> List.of(row.product(), row.month(), row.rent(), row.hedgeGain(), row.netCost())),
                 table(
                         "DATE,CURRENCY,VALUE,VAR 99%,STRESS LOSS,CASH NEED,OPEN HOURS,OVER LIMIT",
-                        days,
+                        latestDays(book),
                         row -> List.of(
                                 row.date(),
                                 row.currency(),

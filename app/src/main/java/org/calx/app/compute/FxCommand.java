@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.calx.app.DurationConverter;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.cli.CurrencyCommands;
@@ -78,15 +77,15 @@ final class FxCommand extends GridCall {
         private BigDecimal rate;
 
         @Option(
-                names = "--valid",
-                paramLabel = "TIME",
-                converter = DurationConverter.class,
-                description = "How long it stands, up to 7d (default: 1h).")
-        private Duration valid = Duration.ofHours(1);
+                names = "--minutes",
+                paramLabel = "N",
+                defaultValue = "60",
+                description = "How long it stands, up to a week (default: 60).")
+        private int minutes;
 
         @Override
         void run() {
-            with(this, fx -> fx.quote(amount, currency, paid, rate, valid));
+            with(this, fx -> fx.quote(amount, currency, paid, rate, Duration.ofMinutes(minutes)));
         }
     }
 

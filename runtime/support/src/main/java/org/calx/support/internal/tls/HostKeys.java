@@ -15,7 +15,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.CertificateFiles;
 import org.calx.app.config.CertificateFiles.Identity;
-import org.calx.support.AtomicFile;
+import org.calx.support.internal.file.Drafts;
 
 /**
  * A host's certificate and the venue's authority. Each file holds a certificate and its key, so it is replaced in one step. Every method
@@ -75,10 +75,11 @@ public record HostKeys(Path folder) {
         issue(clientFile, Certificates.MONITOR, List.of(), now, MONITOR_LIFETIME);
         writing(
                 authorityCertificate,
-                () -> AtomicFile.write(
+                () -> Drafts.replace(
                         authorityCertificate,
-                        Certificates.pem(CERTIFICATE, authority().getEncoded()),
-                        AtomicFile.Sync.FULL));
+                        Certificates.pem(CERTIFICATE, authority().getEncoded()).getBytes(StandardCharsets.US_ASCII),
+                        true,
+                        true));
     }
 
     /** Whether this host has a certificate of this authority for exactly these addresses or names. */
@@ -136,7 +137,7 @@ public record HostKeys(Path folder) {
             throws GeneralSecurityException, IOException {
         String text = Certificates.pem(CERTIFICATE, certificate.getEncoded())
                 + Certificates.pem("PRIVATE KEY", key.getEncoded());
-        AtomicFile.writePrivate(file, text.getBytes(StandardCharsets.US_ASCII), AtomicFile.Sync.FULL);
+        Drafts.replace(file, text.getBytes(StandardCharsets.US_ASCII), true, true, Drafts.PRIVATE);
     }
 
     private static void writing(Path file, Issuing work) {

@@ -30,8 +30,9 @@ final class BillUploads implements DataHandler {
     private static final Duration MAX_READ = MAX_WAIT.minus(MAX_QUEUED).minusSeconds(1);
     private static final int MAX_TICKETS = 10_000;
     private static final int MAX_ANSWER_BYTES = 1 << 20;
-    private static final int UNREADABLE = 65;
     private static final String BILL = "bill";
+    private static final String ANSWER = "answer";
+    private static final String REJECTION = "rejection";
 
     private final Map<String, Ticket> tickets = new LinkedHashMap<>();
     private final Map<TrustLevel, Semaphore> readers = new EnumMap<>(TrustLevel.class);
@@ -44,14 +45,12 @@ final class BillUploads implements DataHandler {
         }
     }
 
-    /** The child process: reads the bill in its working folder, and writes the answer there. */
+    /** The child process: reads the bill in its working folder, and writes the answer or a rejection there. */
     static void main() throws IOException {
-        Path answer = Path.of("answer");
         try {
-            Files.writeString(answer, ApiJson.MAPPER.writeValueAsString(BillReader.read(Path.of(BILL))));
+            Files.writeString(Path.of(ANSWER), ApiJson.MAPPER.writeValueAsString(BillReader.read(Path.of(BILL))));
         } catch (InputException e) {
-            Files.writeString(answer, e.getMessage());
-            System.exit(UNREADABLE);
+            Files.writeString(Path.of(REJECTION), e.getMessage());
         }
     }
 
@@ -104,12 +103,13 @@ final class BillUploads implements DataHandler {
             Files.write(folder.resolve(BILL), bill);
             reader = command().directory(folder.toFile()).start();
             boolean isDone = reader.waitFor(MAX_READ.toMillis(), TimeUnit.MILLISECONDS);
-            if (!isDone || reader.exitValue() != 0 && reader.exitValue() != UNREADABLE) {
+            if (!isDone || reader.exitValue() != 0) {
                 return Reply.of(413, "the file is damaged, or too large to read here; use calx hedge plan");
             }
-            try (InputStream answer = Files.newInputStream(folder.resolve("answer"))) {
+            boolean isRejected = Files.exists(folder.resolve(REJECTION));
+            try (InputStream answer = Files.newInputStream(folder.resolve(isRejected ? REJECTION : ANSWER))) {
                 String text = new String(answer.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
-                return Reply.of(reader.exitValue() == 0 ? 200 : 400, text);
+                return Reply.of(isRejected ? 400 : 200, text);
             }
         } finally {
             if (reader != null) {

@@ -1,0 +1,2 @@
+/** Replaces files in one step. */
+package org.calx.support.internal.file;
