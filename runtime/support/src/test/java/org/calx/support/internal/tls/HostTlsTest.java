@@ -124,14 +124,18 @@ class HostTlsTest {
 
     @Test
     void aClientRejectsAServerOfAnotherAuthority() throws IOException {
-        Files.delete(first.authorityFile());
-        first.ensureAuthority(Instant.now());
-        Files.delete(first.hostFile());
-        first.issue(List.of("127.0.0.1"), Instant.now());
+        HostKeys client = new HostKeys(folder.resolve("client"));
+        client.ensureAuthority(Instant.now());
+        client.issue(List.of("127.0.0.1"), Instant.now());
+        Path endpoints = client.folder().resolve(HostTls.ENDPOINTS);
+        Files.createDirectories(endpoints.getParent());
+        Files.writeString(endpoints, address);
+        HostTls.use(client.folder());
 
         assertThatThrownBy(() -> HostTls.open(URI.create("http://" + address + "/status"))
                         .getResponseCode())
-                .isInstanceOf(SSLHandshakeException.class);
+                .isInstanceOf(SSLHandshakeException.class)
+                .hasMessageContaining("PKIX");
     }
 
     @Test
