@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import org.calx.api.event.ExchangeEvent;
 import org.calx.finance.internal.fx.FxApi.CurrencyDeal;
 import org.calx.finance.internal.fx.FxApi.CurrencyQuote;
 import org.calx.finance.internal.fx.FxApi.FxState;
@@ -190,9 +189,7 @@ class CurrencyExchangeTest {
                                         : deal.paid().negate())
                                 .reduce(BigDecimal.ZERO, BigDecimal::add));
             }
-            assertThat(venue.mirror.obligations().holds(account))
-                    .extracting(ExchangeEvent.HoldChanged::heldMicros)
-                    .containsOnly(0L);
+            assertThat(venue.mirror.obligations().holds(account)).allMatch(hold -> hold.heldMicros() == 0);
         }
         for (Currency currency : List.of(USD, EUR)) {
             assertThat(ACCOUNTS.stream()

@@ -25,6 +25,7 @@ import org.calx.api.client.SequencedClient;
 import org.calx.app.config.ConfigFile;
 import org.calx.core.snapshot.TextSnapshotWriter;
 import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayExtension;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.DerivedKeys;
 import org.calx.gateway.auth.MasterKey;
@@ -79,6 +80,10 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
     record Person(int id, String name, String totpSecret, JsonNode session) {}
 
     IdentityVenue(Path folder, String settings) throws IOException {
+        this(folder, settings, GatewayExtension.NONE);
+    }
+
+    IdentityVenue(Path folder, String settings, GatewayExtension extension) throws IOException {
         IdentityProvider provider = new IdentityProvider();
         done(operator.setPrivileges(SENDER, PrivilegeSet.of(provider.privileges())));
         done(operator.registerSender(SENDER, SenderRole.SERVICE, 0));
@@ -122,7 +127,9 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
                         .withLimits(generousLimits())
                         .withServices(List.of(new ServiceEndpoint(
                                 provider.name(), List.of(URI.create("http://127.0.0.1:" + server.port())), TOKEN))),
-                gatewayClient);
+                gatewayClient,
+                0,
+                extension);
         open.addAll(List.of(gateway, gatewayClient, server, runtime, store));
         TestClient probe = client();
         Poll.until("the gateway knows the service", () -> probe.call("public/identity.get_options", "{}")

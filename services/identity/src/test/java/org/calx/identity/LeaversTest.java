@@ -5,12 +5,16 @@ import static org.calx.identity.IdentityVenue.error;
 import static org.calx.identity.IdentityVenue.json;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.calx.app.config.ConfigFile;
+import org.calx.gateway.internal.TrustLimits;
 import org.calx.identity.IdentityVenue.Person;
 import org.calx.service.internal.SharedFacts;
+import org.calx.support.internal.limits.Limits;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.service.MailServer;
@@ -36,7 +40,11 @@ class LeaversTest {
     @BeforeAll
     static void open(@TempDir Path folder) throws IOException {
         mail = new MailServer();
-        venue = new IdentityVenue(folder, mail.signUpConfig() + "bank-account-wait = 0s");
+        Path limits = Files.writeString(folder.resolve("gateway.conf"), "limits {}");
+        venue = new IdentityVenue(
+                folder,
+                mail.signUpConfig() + "bank-account-wait = 0s",
+                new TrustLimits(Limits.read(ConfigFile.readWithAnyKeys(limits))));
         admin = venue.client(venue.person("boss", "admin", ACCOUNT).session());
     }
 

@@ -22,6 +22,11 @@ final class AccountConnections {
         levels = newLevels;
     }
 
+    /** Whether the venue has {@code limits}. */
+    synchronized boolean isLimited() {
+        return levels != null;
+    }
+
     synchronized boolean isUnfunded(int accountId) {
         return levels != null && levels.of(accountId) == TrustLevel.UNFUNDED;
     }

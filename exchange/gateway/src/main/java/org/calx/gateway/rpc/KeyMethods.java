@@ -33,7 +33,7 @@ final class KeyMethods {
     private static final String EXPIRES = "expires_at";
     private static final String IPS = "ip_whitelist";
 
-    /** So that one person cannot use up the account's keys. */
+    /** At a venue with {@code limits}, so that one person cannot use up the account's keys. */
     private static final int MAX_PER_PERSON = 16;
 
     /** By person: the keys that are on their way to the exchange. */
@@ -50,7 +50,11 @@ final class KeyMethods {
     }
 
     void register(MethodRegistry methods) {
-        methods.bind("private/create_api_key", this::createOwn)
+        methods.bind(
+                        "private/create_api_key",
+                        call -> methods.connections.isLimited()
+                                ? createWithinLimit(call)
+                                : create(call.params(), owner(call)))
                 .bind("private/list_api_keys", call -> listOwn(call.identity()))
                 .bind("private/reset_api_key", this::rotate)
                 .bind("private/remove_api_key", this::remove)
@@ -74,7 +78,7 @@ final class KeyMethods {
                 call.identity().keyId());
     }
 
-    private CompletionStage<ObjectNode> createOwn(Call call) {
+    private CompletionStage<ObjectNode> createWithinLimit(Call call) {
         Issuer issuer = owner(call);
         String person = owners().personOf(issuer.keyId());
         int pending = pendingKeys.merge(person, 1, Integer::sum);

@@ -189,7 +189,13 @@ class IdentityHistoryTest {
         venue.work();
         venue.store.transact(t -> {
             storeLogAsRows(t);
-            Stream.of("account", "identity_version", "reviewed_document", "customer_link", "customer_country")
+            Stream.of(
+                            "account",
+                            "identity_version",
+                            "reviewed_document",
+                            "customer_link",
+                            "customer_country",
+                            "customer_address")
                     .forEach(table -> t.update("DROP TABLE " + table));
             t.update("DELETE FROM calx_migration WHERE part = 'supervision' AND version > 2");
             return t.update("DELETE FROM setting WHERE name = ?", Identities.STARTED);
