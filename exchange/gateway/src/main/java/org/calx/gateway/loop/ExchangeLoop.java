@@ -137,7 +137,9 @@ public final class ExchangeLoop implements AutoCloseable {
 
     /** Whether the loop has just stood still, so that the requests of that time arrive at once. Any thread may ask. */
     public boolean isCatchingUp() {
-        return pauses.isCatchingUp(roundNs);
+        // The round in which it stood still goes on to read the binary connections.
+        return pauses.isCatchingUp(roundNs)
+                || Thread.currentThread() == thread && System.nanoTime() - roundNs >= Pauses.MIN_PAUSE_NS;
     }
 
     /** Code that is not compiled yet needs the CPU time of the services in this process, which can catch up later. */
