@@ -95,7 +95,7 @@ public final class ContractValue {
         return hasCurve() && contract.basisMicros != null;
     }
 
-    /** What an hour of a month would cost anew. Without a curve that is its own price, or the first month's. */
+    /** What an hour of a month would cost today. Without a curve that is its own price, or the first month's. */
     public long replacementMicros(Month month) {
         return isPriced()
                 ? Math.max(MIN_PRICE_MICROS, curveMicros(month) + contract.basisMicros)

@@ -41,7 +41,7 @@ record ContractRules(Grid grid) {
         }
     }
 
-    /** A defaulter must not rent anew at the lower price before it has paid. */
+    /** A defaulter must not rent again at the lower price before it has paid. */
     void requireNoClaim(int accountId) {
         Account account = grid.accounts.get(accountId);
         if (account != null && account.hasContractClaims && account.owedMicros > 0) {

@@ -210,7 +210,7 @@ public final class FirmContracts {
         }
     }
 
-    /** The leases of a contract that are not settled, whoever holds them. */
+    /** The leases of a contract that are not settled, including resold ones. */
     private Stream<Lease> parts(FirmContract contract) {
         return Stream.concat(
                         Stream.of(contract.id),

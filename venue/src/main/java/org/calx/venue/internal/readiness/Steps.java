@@ -18,7 +18,7 @@ import org.calx.venue.VenueProcess;
 import org.calx.venue.VenueSender;
 import org.calx.venue.internal.readiness.Check.State;
 
-/** The steps of opening a venue. A step is done when its effect can be seen, whoever took it and however. */
+/** The steps of opening a venue. A step is done when its effect can be seen. */
 record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchange) {
     private static final String GRID = "grid";
     private static final String FUNDS = "services.finance.funds";

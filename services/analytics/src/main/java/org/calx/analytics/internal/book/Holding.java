@@ -11,7 +11,7 @@ import org.calx.support.Money;
 /**
  * Anything in a book that can be valued.
  *
- * @param paysCash whether its losses are paid, and not only borne as a worse rent
+ * @param paysCash whether its losses are paid in cash, rather than as a worse rent
  * @param values what it is worth in each month that is not over
  */
 record Holding(String name, Part part, boolean paysCash, Function<Market, Map<YearMonth, Double>> values) {
