@@ -76,7 +76,7 @@ final class GatewayCommand implements Callable<Integer> {
                         gateway::isWorking,
                         gateway::isReady,
                         () -> status(settings, gateway, client))) {
-            ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
+            ops.metrics(metrics);
             System.out.println("gateway " + settings.sender() + " listens on " + url(settings, gateway) + ", ops "
                     + ops.url(settings.ops().host()));
             fix.ifPresent(acceptor -> System.out.println("fix " + acceptor.address()));

@@ -52,7 +52,7 @@ public final class MemberProcess {
                 OpsServer ops =
                         OpsServer.start(settings.ops(), () -> node.status().ready(), () -> status(node))) {
             node.keepAtLeast(minAge);
-            ops.json("/state", () -> state(node)).page("/metrics", OpsServer.METRICS, metrics::scrape);
+            ops.json("/state", () -> state(node)).metrics(metrics);
             KeepingOrders.add(ops, node);
             ops.order(
                     "/fence",

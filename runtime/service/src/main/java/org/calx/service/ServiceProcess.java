@@ -100,7 +100,7 @@ public final class ServiceProcess {
     private void listen(HostPort address) {
         metrics.flag("calx.service.ready", "Whether /readyz succeeds", this::isReady);
         ops = OpsServer.start(address, this::isLive, this::isReady, this::status);
-        ops.page("/metrics", OpsServer.METRICS, metrics::scrape);
+        ops.metrics(metrics);
         opsUrl = ops.url(address.host());
     }
 

@@ -147,6 +147,11 @@ public final class ExchangeLoop implements AutoCloseable {
         return client.unanswered() > BEHIND_COMMANDS && isCold();
     }
 
+    /** Polling would then take a whole core while the log is synced, and a new request must wait for that sync anyway. */
+    private boolean isWokenByResult() {
+        return client.unanswered() > 0 && Wakeups.wakesThisThread();
+    }
+
     private void run() {
         Wakeups.preferThisThread(this::isColdAndBehind);
         long taskNs = System.nanoTime();
@@ -166,7 +171,7 @@ public final class ExchangeLoop implements AutoCloseable {
                 thread.endBatch();
                 if (work + tasksRun > 0) {
                     workNs = roundNs;
-                } else if (roundNs - awakeUntilNs < 0) {
+                } else if (roundNs - awakeUntilNs < 0 && !isWokenByResult()) {
                     Thread.yield();
                 } else if (Wakeups.wakesThisThread()) {
                     // Only timers need this, such as a channel's interval, and they start with work.

@@ -24,7 +24,7 @@ record Overload(ExchangeClient client, ExchangeLoop loop) {
 
     /** See {@link Dispatcher#shouldWaitAfterPause}. */
     boolean shouldWaitAfterPause() {
-        return isFilling() && !isOverloaded() && loop.isCatchingUp();
+        return loop.isCatchingUp() && isFilling() && !isOverloaded();
     }
 
     /** What waits for the loop counts too, since it may be orders. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -138,6 +139,12 @@ public final class Metrics implements AutoCloseable {
     public synchronized String scrape() {
         beforeScrape.forEach(Runnable::run);
         return registry.scrape();
+    }
+
+    /** The values of one metric alone, named as in {@link #scrape()}. */
+    synchronized String scrape(String name) {
+        beforeScrape.forEach(Runnable::run);
+        return registry.scrape(OpsServer.METRICS, Set.copyOf(List.of(name, name.replaceFirst("_total$", ""))));
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.HostPort;
@@ -31,6 +32,7 @@ public final class OpsServer implements AutoCloseable {
     public static final String METRICS = "text/plain; version=0.0.4";
 
     private static final int BACKLOG = 16;
+    private static final String ONE_METRIC = "name=";
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -90,9 +92,27 @@ public final class OpsServer implements AutoCloseable {
 
     /** Adds a page; its content is asked for each time. */
     public OpsServer page(String path, String contentType, Supplier<String> content) {
+        return pageByQuery(path, contentType, _ -> content.get());
+    }
+
+    /** Adds {@code /metrics}. The query {@code name=NAME} selects one metric, which is cheap enough to ask for often. */
+    public OpsServer metrics(Metrics metrics) {
+        return pageByQuery(
+                "/metrics",
+                METRICS,
+                query -> query != null && query.startsWith(ONE_METRIC)
+                        ? metrics.scrape(query.substring(ONE_METRIC.length()))
+                        : metrics.scrape());
+    }
+
+    private OpsServer pageByQuery(String path, String contentType, UnaryOperator<String> content) {
         HostTls.route(server, path, exchange -> {
             try {
-                answer(exchange, 200, contentType, content.get());
+                answer(
+                        exchange,
+                        200,
+                        contentType,
+                        content.apply(exchange.getRequestURI().getQuery()));
             } catch (RuntimeException e) {
                 answer(exchange, 503, "text/plain", "not now: " + e.getMessage() + "\n");
             }

@@ -55,7 +55,7 @@ public final class ServiceLag {
     }
 
     private long metric(String process, String name) throws IOException {
-        URLConnection connection = URI.create("http://" + addresses.get(process) + "/metrics")
+        URLConnection connection = URI.create("http://" + addresses.get(process) + "/metrics?name=" + name)
                 .toURL()
                 .openConnection();
         connection.setReadTimeout(TIMEOUT_MS);
