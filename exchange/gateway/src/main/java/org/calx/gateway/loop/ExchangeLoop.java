@@ -156,12 +156,12 @@ public final class ExchangeLoop implements AutoCloseable {
         Wakeups.preferThisThread(this::isColdAndBehind);
         long taskNs = System.nanoTime();
         long workNs = taskNs;
+        long sleepNs = 0;
         try {
             while (running) {
                 long nowNs = System.nanoTime();
-                if (roundNs - workNs <= QUIET_AFTER_NS) {
-                    pauses.onBusyRound(roundNs, nowNs);
-                }
+                pauses.onRound(roundNs + sleepNs, nowNs);
+                sleepNs = 0;
                 roundNs = nowNs;
                 int work = client.poll();
                 thread.endBatch();
@@ -175,7 +175,8 @@ public final class ExchangeLoop implements AutoCloseable {
                     Thread.yield();
                 } else if (Wakeups.wakesThisThread()) {
                     // Only timers need this, such as a channel's interval, and they start with work.
-                    LockSupport.parkNanos(Math.clamp(roundNs - workNs, QUIET_AFTER_NS, Wakeups.MAX_READER_SLEEP_NS));
+                    sleepNs = Math.clamp(roundNs - workNs, QUIET_AFTER_NS, Wakeups.MAX_READER_SLEEP_NS);
+                    LockSupport.parkNanos(sleepNs);
                 } else if (roundNs - workNs > QUIET_AFTER_NS) {
                     LockSupport.parkNanos(QUIET_IDLE_NS);
                 } else {

@@ -1,7 +1,7 @@
 package org.calx.gateway.loop;
 
 /**
- * Notices that a busy loop stood still, as in a full garbage collection. All requests of that time then arrive at once, although the
+ * Notices that the loop stood still, as in a full garbage collection. All requests of that time then arrive at once, although the
  * exchange is not overloaded.
  */
 final class Pauses {
@@ -14,9 +14,9 @@ final class Pauses {
         caughtUpNs = nowNs;
     }
 
-    /** Takes the start and the end of a round in which the loop did not mean to sleep for long. */
-    void onBusyRound(long startNs, long endNs) {
-        if (endNs - startNs >= MIN_PAUSE_NS) {
+    /** Takes the time at which a round was due to end, after its sleep, and the time at which it did. */
+    void onRound(long dueNs, long endNs) {
+        if (endNs - dueNs >= MIN_PAUSE_NS) {
             caughtUpNs = endNs + CATCH_UP_NS;
         }
     }

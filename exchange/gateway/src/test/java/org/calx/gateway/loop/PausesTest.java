@@ -11,10 +11,10 @@ class PausesTest {
         long endNs = startNs + Pauses.MIN_PAUSE_NS;
         Pauses pauses = new Pauses(startNs);
 
-        pauses.onBusyRound(startNs, endNs - 1);
+        pauses.onRound(startNs, endNs - 1);
         assertThat(pauses.isCatchingUp(endNs)).isFalse();
 
-        pauses.onBusyRound(startNs, endNs);
+        pauses.onRound(startNs, endNs);
         assertThat(pauses.isCatchingUp(endNs)).isTrue();
         assertThat(pauses.isCatchingUp(endNs + Pauses.CATCH_UP_NS)).isFalse();
     }
