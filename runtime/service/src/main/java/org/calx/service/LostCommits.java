@@ -2,17 +2,15 @@ package org.calx.service;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
-import org.calx.api.client.EncodedCommand;
-import org.calx.api.client.ExchangeCommands;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.HoldChanged;
 import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.model.Decimals;
 import org.calx.model.JournalKind;
+import org.calx.model.RejectReason;
 import org.calx.service.internal.StoreMark;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
@@ -21,35 +19,29 @@ import org.calx.service.store.Transaction;
 /**
  * Notices a PostgreSQL store that has lost commits, as after a failover to a standby that lagged. Every payment is in the outbox before it
  * is sent, so one in the log that the outbox does not know proves the loss. The service then sends nothing until an operator consents, and
- * each such payment counts in place of the next equal one.
+ * from then on sets those {@link LostPayments} off against its next ones.
  */
 final class LostCommits {
     static final String MIGRATION = """
         CREATE TABLE calx_failover (id INTEGER PRIMARY KEY, first_event BIGINT NOT NULL, timeline TEXT);
         INSERT INTO calx_failover VALUES (1, 0, NULL);
-        CREATE TABLE calx_lost_payment (event BIGINT PRIMARY KEY, is_hold BOOLEAN NOT NULL, account INTEGER NOT NULL,
-            to_account INTEGER NOT NULL, micros BIGINT NOT NULL);
-        """;
+        """ + LostPayments.TABLE;
 
-    /** A payment's id is the tag of its command. References do not count, since the store may number things differently the second time. */
-    private static final String DELETE_EQUAL_PAYMENT = """
-        DELETE FROM calx_lost_payment WHERE event = (
-            SELECT MIN(lost.event) FROM calx_outbox sent
-            JOIN calx_payment again ON again.id = CASE WHEN sent.tag ~ '^[0-9]{1,18}$' THEN CAST(sent.tag AS BIGINT) END
-            JOIN calx_lost_payment lost ON lost.account = again.account AND lost.micros = again.micros
-                AND lost.is_hold = (again.step <> 'PAY') AND (lost.is_hold OR lost.to_account = again.to_account)
-            WHERE sent.id = ?)""";
+    /** Begins the tag of the runtime's own releases, whose results no service sees. */
+    private static final String SURPLUS_TAG = "calx surplus ";
 
     private static final System.Logger LOG = System.getLogger("org.calx.service");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MICRO_DIGITS = 6;
 
     private final int senderId;
+    private final Outbox outbox;
     private final IntSupplier protocolVersion;
     private HoldChanged hold;
     private Posted entry;
 
-    LostCommits(int senderId, IntSupplier protocolVersion) {
+    LostCommits(int senderId, Outbox outbox, IntSupplier protocolVersion) {
+        this.outbox = outbox;
         this.senderId = senderId;
         this.protocolVersion = protocolVersion;
     }
@@ -113,13 +105,11 @@ final class LostCommits {
 
     private void add(Transaction sql, long sequence) {
         boolean isHold = entry.debitAccountId() == hold.accountId();
-        sql.update(
-                "INSERT INTO calx_lost_payment VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                sequence,
-                isHold,
-                hold.accountId(),
-                isHold ? hold.accountId() : entry.creditAccountId(),
-                entry.amountMicros());
+        int toAccountId = isHold ? CashCommand.HELD : entry.creditAccountId();
+        LostPayments.add(
+                sql,
+                new CashCommand(
+                        hold.accountId(), toAccountId, entry.currency(), entry.amountMicros(), hold.reference()));
         LOG.log(
                 System.Logger.Level.ERROR,
                 "the store has lost the payment of event %d: %s %s of account %d, %s, reference %d"
@@ -135,9 +125,8 @@ final class LostCommits {
                 StoreMark.LOST_COMMITS_SUBJECT,
                 new Problem(
                         Problem.Kind.DECISION_NEEDED,
-                        "its database has lost commits, so it sends no payment; its log lists those that the store lacks ("
-                                + sql.number("SELECT COUNT(*) FROM calx_lost_payment")
-                                + "). Reconcile them, then run calx operate apply with --rewind-store SERVICE"));
+                        "its database has lost commits, so it sends no payment; its log lists those that the store lacks."
+                                + " Reconcile them, then run calx operate apply with --rewind-store SERVICE"));
     }
 
     /** Whether commands must wait for an operator. */
@@ -147,19 +136,33 @@ final class LostCommits {
                         > 0;
     }
 
-    /** Replaces each command whose payment the log has already by a heartbeat, whose result the service takes for the payment's. */
+    /** Reduces each command by what the log has moved of it already. */
     List<Outbox.Numbered> withoutRepeats(Transaction sql, List<Outbox.Numbered> due) {
-        if (sql.isSqlite() || due.isEmpty() || sql.number("SELECT COUNT(*) FROM calx_lost_payment") == 0) {
+        if (sql.isSqlite() || due.isEmpty() || LostPayments.isEmpty(sql)) {
             return due;
         }
-        EncodedCommand heartbeat = EncodedCommand.of(protocolVersion.getAsInt(), ExchangeCommands::heartbeat);
         List<Outbox.Numbered> commands = new ArrayList<>();
         for (Outbox.Numbered row : due) {
-            // A row that was replaced before a crash must not count twice.
-            boolean isRepeat = !Arrays.equals(row.command().bytes(), heartbeat.bytes())
-                    && sql.update(DELETE_EQUAL_PAYMENT, row.id()) > 0;
-            commands.add(isRepeat ? Outbox.replace(sql, row, heartbeat) : row);
+            commands.add(CashCommand.decode(row.command())
+                    .flatMap(command -> LostPayments.setOff(sql, row.tag(), command))
+                    .map(rest -> Outbox.replace(sql, row, rest.encode(protocolVersion.getAsInt())))
+                    .orElse(row));
         }
         return commands;
+    }
+
+    /**
+     * Takes the result of each command in the outbox.
+     *
+     * @param sequence the number of its event
+     * @return whether the command was the service's
+     */
+    boolean onResult(Transaction sql, long sequence, String tag, ExchangeEvent.CommandResult result) {
+        if (!sql.isSqlite()) {
+            LostPayments.onResult(sql, tag, result.reason() == RejectReason.NONE)
+                    .ifPresent(release ->
+                            outbox.add(sql, SURPLUS_TAG + sequence, release.encode(protocolVersion.getAsInt())));
+        }
+        return !tag.startsWith(SURPLUS_TAG);
     }
 }

@@ -26,7 +26,7 @@ final class Outbox {
     private static final int MAX_IN_FLIGHT = 256;
 
     /** A command whose number is recorded. */
-    record Numbered(long id, EncodedCommand command, long sequence) {}
+    record Numbered(long id, String tag, EncodedCommand command, long sequence) {}
 
     private final ExchangeClient client;
     private int epoch;
@@ -82,8 +82,9 @@ final class Outbox {
         }
         long[] next = {client.nextSequence()};
         List<Numbered> due = transaction.query(
-                "SELECT id, command FROM calx_outbox WHERE sequence IS NULL ORDER BY id LIMIT " + MAX_IN_FLIGHT,
-                row -> new Numbered(row.getLong(1), EncodedCommand.fromBytes(row.getBytes(2)), next[0]++));
+                "SELECT id, tag, command FROM calx_outbox WHERE sequence IS NULL ORDER BY id LIMIT " + MAX_IN_FLIGHT,
+                row -> new Numbered(
+                        row.getLong(1), row.getString(2), EncodedCommand.fromBytes(row.getBytes(3)), next[0]++));
         for (Numbered each : due) {
             transaction.update(
                     "UPDATE calx_outbox SET epoch = ?, sequence = ? WHERE id = ?", epoch, each.sequence(), each.id());
@@ -94,7 +95,7 @@ final class Outbox {
     /** Gives a row another command before it is sent. */
     static Numbered replace(Transaction transaction, Numbered row, EncodedCommand command) {
         transaction.update("UPDATE calx_outbox SET command = ? WHERE id = ?", command.bytes(), row.id());
-        return new Numbered(row.id(), command, row.sequence());
+        return new Numbered(row.id(), row.tag(), command, row.sequence());
     }
 
     /** Marks every command as unsent. A log that has lost a takeover gives its epoch out again, with other commands under these numbers. */

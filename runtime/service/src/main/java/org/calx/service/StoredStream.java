@@ -93,7 +93,7 @@ final class StoredStream implements AutoCloseable {
         this.standby = standby;
         this.service = service;
         outbox = new Outbox(client);
-        lostCommits = new LostCommits(client.senderId(), protocolVersion);
+        lostCommits = new LostCommits(client.senderId(), outbox, protocolVersion);
         store.migrate("runtime", MIGRATIONS);
     }
 
@@ -276,7 +276,7 @@ final class StoredStream implements AutoCloseable {
             Optional<String> tag = Optional.empty();
             if (each.event() instanceof ExchangeEvent.CommandResult result) {
                 tag = outbox.remove(transaction, result);
-                if (tag.isPresent()) {
+                if (tag.isPresent() && lostCommits.onResult(transaction, each.sequence(), tag.get(), result)) {
                     paymentLinks.onResult(transaction, tag.get());
                     service.onResult(transaction, tag.get(), result);
                 }

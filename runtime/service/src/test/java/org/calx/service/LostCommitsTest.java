@@ -1,83 +1,36 @@
 package org.calx.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.calx.service.RentingService.BUYER;
+import static org.calx.service.RentingService.LEASE;
+import static org.calx.service.RentingService.SELLER;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import org.calx.api.client.CommandOutcome;
-import org.calx.api.client.ExchangeClient;
-import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
-import org.calx.model.JournalKind;
 import org.calx.model.RejectReason;
-import org.calx.model.SenderRole;
-import org.calx.service.internal.StoreMark;
-import org.calx.service.money.Payment;
-import org.calx.service.money.Payments;
 import org.calx.service.store.Engine;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
-import org.calx.service.store.Transaction;
 import org.calx.support.Money;
-import org.calx.testkit.process.Poll;
-import org.calx.testkit.venue.ClockedVenue;
-import org.calx.view.Detail;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A store in PostgreSQL goes back to an earlier commit, as in a failover to a standby that lagged. */
-class LostCommitsTest implements Service {
-    private static final int SENDER = 9;
-    private static final int GATEWAY = 10;
-    private static final int BUYER = 1;
-    private static final int SELLER = 2;
-    private static final long STEP_NS = 50_000_000;
-    private static final int STEPS = 40;
-
-    @TempDir
-    Path folder;
-
-    /** The amounts of the ledger's holds, releases and payments. */
-    private final List<Long> moved = new ArrayList<>();
-
-    private final List<RejectReason> results = new ArrayList<>();
-    private ClockedVenue venue;
+class LostCommitsTest {
+    private final RentingService service = new RentingService();
     private Store store;
     private Store lagging;
-    private ServiceRuntime runtime;
-    private long nowNs;
 
     @BeforeEach
-    void open() {
-        venue = new ClockedVenue(Instant.parse("2027-01-15T12:00:00Z"), LocalDate.of(2027, 1, 15));
-        venue.done(venue.operator.registerSender(SENDER, SenderRole.SERVICE, 0));
-        venue.done(venue.operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
-        venue.done(venue.operator.openAccount(BUYER, "buyer"));
-        venue.done(venue.operator.openAccount(SELLER, "seller"));
-        venue.done(venue.operator.deposit(BUYER, Currency.USD, 1_000));
-        ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
-        CompletableFuture<CommandOutcome> allowance = gateway.setAllowance(BUYER, SENDER, 1_000, Currency.USD);
-        Poll.until("the allowance is set", () -> gateway.poll() >= 0 && allowance.isDone());
-        venue.done(allowance);
-        venue.operator.addReader((_, _, _, event) -> {
-            if (event instanceof ExchangeEvent.Posted entry
-                    && List.of(JournalKind.HOLD, JournalKind.HOLD_PAYMENT).contains(entry.kind())) {
-                moved.add(entry.amountMicros());
-            }
-        });
+    void open(@TempDir Path folder) {
         store = Engine.POSTGRESQL.open(folder);
         lagging = Engine.SQLITE.open(folder);
-        lagging.migrate("runtime", StoredStream.MIGRATIONS);
-        lagging.migrate("test", List.of(Payments.MIGRATION));
-        store.migrate("test", List.of(Payments.MIGRATION));
+        ServiceHost.migrate(service, lagging);
+        service.start(store);
     }
 
     @AfterEach
@@ -86,107 +39,125 @@ class LostCommitsTest implements Service {
         lagging.close();
     }
 
-    @Override
-    public void onResult(Transaction transaction, String tag, ExchangeEvent.CommandResult result) {
-        results.add(result.reason());
+    @Test
+    void paymentsThatTheStoreHasLostAreReportedAndNotRepeated() {
+        copy(store, lagging);
+        rent();
+        failOver();
+        rent();
+        service.pay(30);
+        assertThat(service.reported()).singleElement().asString().contains("has lost commits");
+        assertThat(service.results).isEmpty();
+        assertThat(service.moved).containsExactly(100L, 30L, 20L);
+
+        service.consent();
+
+        assertThat(service.paidMicros).isEqualTo(30 + 30);
+        assertThat(service.heldMicros).isEqualTo(100 - 30 - 20 - 30);
+        assertThat(service.results).hasSize(4).containsOnly(RejectReason.NONE);
+        assertThat(store.transact(LostPayments::isEmpty)).isTrue();
+    }
+
+    /** The store knows the hold of 100, and has lost the payment of 30. */
+    @ParameterizedTest
+    @CsvSource({"45, 0", "10, 25", "29, 1", "31, 31"})
+    void aRepeatWithOtherAmountsPaysOnlyTheDifference(long firstMicros, long secondMicros) {
+        service.hold(100);
+        copy(store, lagging);
+        service.pay(30);
+        failOver();
+        service.consent();
+
+        service.pay(firstMicros);
+        assertThat(service.paidMicros).isEqualTo(Math.max(30, firstMicros));
+        service.start(store);
+        service.pay(secondMicros);
+        service.release(100 - firstMicros - secondMicros);
+
+        assertThat(service.paidMicros).isEqualTo(firstMicros + secondMicros);
+        assertThat(service.heldMicros).isZero();
+        assertThat(store.transact(LostPayments::isEmpty)).isTrue();
     }
 
     @Test
-    void paymentsThatTheStoreHasLostAreReportedAndNotRepeated() {
-        start();
+    void aNewHoldIsBackedInFullAlthoughALostOneHasBeenReleased() {
         copy(store, lagging);
-        rent(7);
-        assertThat(moved).containsExactly(100L, 30L, 20L);
+        service.hold(100);
+        service.release(100);
+        failOver();
+        service.consent();
 
-        copy(lagging, store);
-        start();
-        results.clear();
-        rent(8);
-        send(sql -> payments().pay(sql, lease(8), BUYER, SELLER, new Money(30)));
-        assertThat(store.transact(StoredProblems::all))
-                .singleElement()
-                .asString()
-                .contains("has lost commits", "(3)");
-        assertThat(results).isEmpty();
+        service.hold(100);
 
-        store.transact(sql -> {
-            StoredProblems.resolve(sql, StoreMark.LOST_COMMITS_SUBJECT);
-            return null;
-        });
-        run();
-        assertThat(moved).containsExactly(100L, 30L, 20L, 30L);
-        assertThat(results).hasSize(4).containsOnly(RejectReason.NONE);
+        assertThat(service.heldMicros).isEqualTo(100);
+    }
+
+    @Test
+    void aRejectedRepeatAndAnotherCurrencyUseNothingUp() {
+        copy(store, lagging);
+        service.hold(100);
+        failOver();
+        service.consent();
+
+        service.hold(5_000);
+        assertThat(service.results).containsExactly(RejectReason.ALLOWANCE_EXCEEDED);
+        service.send((sql, payments) -> payments.in(Currency.EUR).hold(sql, LEASE, BUYER, new Money(70)));
+        service.hold(120);
+
+        assertThat(service.moved).containsExactly(100L, 70L, 20L);
+    }
+
+    @Test
+    void aSecondLossDuringTheRepeatPaysNothingTwice() {
+        service.hold(100);
+        copy(store, lagging);
+        service.pay(30);
+        failOver();
+        service.enqueue((sql, payments) -> payments.pay(sql, LEASE, BUYER, SELLER, new Money(45)));
+        copy(store, lagging);
+        service.consent();
+
+        failOver();
+        service.consent();
+
+        assertThat(service.results).containsExactly(RejectReason.NONE);
+        assertThat(service.moved).containsExactly(100L, 30L, 15L);
     }
 
     @Test
     void aCommandWhoseSendingWasLostIsNotSentAgain() {
-        start();
-        enqueue(sql -> payments().hold(sql, lease(7), BUYER, new Money(100)));
+        service.enqueue((sql, payments) -> payments.hold(sql, LEASE, BUYER, new Money(100)));
         copy(store, lagging);
-        run();
+        service.run();
 
-        copy(lagging, store);
-        start();
+        failOver();
         assertThat(store.transact(LostCommits::isUndecided)).isTrue();
-        assertThat(moved).containsExactly(100L);
+        service.consent();
+        assertThat(service.results).containsExactly(RejectReason.NONE);
+        assertThat(service.moved).containsExactly(100L);
     }
 
     @Test
     void neitherARestartNorAStoreThatWasGivenUpIsALoss() {
-        start();
-        rent(7);
-        start();
-        assertThat(store.transact(StoredProblems::all)).isEmpty();
+        rent();
+        service.start(store);
+        assertThat(service.reported()).isEmpty();
 
+        failOver();
+        rent();
+        assertThat(service.reported()).isEmpty();
+        assertThat(service.moved).hasSize(6);
+    }
+
+    private void rent() {
+        service.hold(100);
+        service.pay(30);
+        service.release(20);
+    }
+
+    private void failOver() {
         copy(lagging, store);
-        start();
-        rent(8);
-        assertThat(store.transact(StoredProblems::all)).isEmpty();
-        assertThat(moved).hasSize(6);
-    }
-
-    private void rent(long id) {
-        send(sql -> payments().hold(sql, lease(id), BUYER, new Money(100)));
-        send(sql -> payments().pay(sql, lease(id), BUYER, SELLER, new Money(30)));
-        send(sql -> payments().release(sql, lease(id), BUYER, new Money(20)));
-    }
-
-    private Payments payments() {
-        return new Payments(runtime, Currency.USD, () -> 0, Payments.Reference.SUBJECT);
-    }
-
-    private static Payment.Subject lease(long id) {
-        return new Payment.Subject("LEASE", id, 0);
-    }
-
-    private void send(Consumer<Transaction> order) {
-        enqueue(order);
-        run();
-    }
-
-    private void enqueue(Consumer<Transaction> order) {
-        runtime.transact(sql -> {
-            order.accept(sql);
-            return null;
-        });
-    }
-
-    private void start() {
-        runtime = new ServiceRuntime(
-                Connection.of(venue.exchange, venue.exchange::feed),
-                SENDER,
-                null,
-                Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false),
-                Detail.LISTINGS);
-        runtime.start(this, store);
-        run();
-    }
-
-    private void run() {
-        for (int step = 0; step < STEPS; step++, nowNs += STEP_NS) {
-            runtime.doWork(nowNs);
-            venue.steps();
-        }
+        service.start(store);
     }
 
     private static void copy(Store from, Store to) {

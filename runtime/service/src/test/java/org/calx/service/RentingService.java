@@ -1,0 +1,168 @@
+package org.calx.service;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.app.config.ConfigFile;
+import org.calx.model.Currency;
+import org.calx.model.JournalKind;
+import org.calx.model.RejectReason;
+import org.calx.model.SenderRole;
+import org.calx.service.internal.StoreMark;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.money.Payment;
+import org.calx.service.money.Payments;
+import org.calx.service.store.Store;
+import org.calx.service.store.Transaction;
+import org.calx.support.Money;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.venue.ClockedVenue;
+import org.calx.view.Detail;
+
+/** A service that holds a buyer's cash and pays a seller, on the real core in virtual time. The buyer has 1,000 micros of USD and EUR. */
+final class RentingService implements Service, ServiceProvider {
+    static final int BUYER = 1;
+    static final int SELLER = 2;
+    static final Payment.Subject LEASE = new Payment.Subject("LEASE", 7, 0);
+
+    private static final int SENDER = 9;
+    private static final int GATEWAY = 10;
+    private static final long STEP_NS = 50_000_000;
+    private static final int STEPS = 40;
+
+    /** The ledger's holds, releases and payments, in micros. */
+    final List<Long> moved = new ArrayList<>();
+
+    /** What the present process has been answered. */
+    final List<RejectReason> results = new ArrayList<>();
+
+    /** What the ledger has paid to the seller, and what it holds of the buyer. */
+    long paidMicros;
+
+    long heldMicros;
+    int losses;
+
+    private final ClockedVenue venue =
+            new ClockedVenue(Instant.parse("2027-01-15T12:00:00Z"), LocalDate.of(2027, 1, 15));
+    private ServiceRuntime runtime;
+    private long nowNs;
+
+    RentingService() {
+        venue.done(venue.operator.registerSender(SENDER, SenderRole.SERVICE, 0));
+        venue.done(venue.operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
+        venue.done(venue.operator.openAccount(BUYER, "buyer"));
+        venue.done(venue.operator.openAccount(SELLER, "seller"));
+        ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
+        for (Currency currency : List.of(Currency.USD, Currency.EUR)) {
+            venue.done(venue.operator.deposit(BUYER, currency, 1_000));
+            CompletableFuture<CommandOutcome> allowance = gateway.setAllowance(BUYER, SENDER, 1_000, currency);
+            Poll.until("the allowance is set", () -> gateway.poll() >= 0 && allowance.isDone());
+            venue.done(allowance);
+        }
+        venue.operator.addReader((_, _, _, event) -> {
+            if (event instanceof ExchangeEvent.Posted entry
+                    && List.of(JournalKind.HOLD, JournalKind.HOLD_PAYMENT).contains(entry.kind())) {
+                moved.add(entry.amountMicros());
+                paidMicros += entry.creditAccountId() == SELLER ? entry.amountMicros() : 0;
+                heldMicros += entry.debitAccountId() == BUYER ? entry.amountMicros() : -entry.amountMicros();
+            }
+        });
+    }
+
+    @Override
+    public String name() {
+        return "test";
+    }
+
+    @Override
+    public String summary() {
+        return "Pays rent.";
+    }
+
+    @Override
+    public Service create(ServiceRuntime given, ServiceApi api, ConfigFile config) {
+        return this;
+    }
+
+    @Override
+    public List<String> migrations() {
+        return List.of(Payments.MIGRATION);
+    }
+
+    @Override
+    public void afterLoss(Transaction sql) {
+        losses++;
+    }
+
+    @Override
+    public void onResult(Transaction sql, String tag, ExchangeEvent.CommandResult result) {
+        payments().answer(sql, Long.parseLong(tag), result.reason());
+        results.add(result.reason());
+    }
+
+    /** Starts a new process on a store. */
+    void start(Store store) {
+        ServiceHost.migrate(this, store);
+        runtime = new ServiceRuntime(
+                Connection.of(venue.exchange, venue.exchange::feed),
+                SENDER,
+                null,
+                Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false),
+                Detail.LISTINGS);
+        runtime.start(this, store);
+        LostCommits.checkTimeline(this, store);
+        results.clear();
+        run();
+    }
+
+    void hold(long micros) {
+        send((sql, payments) -> payments.hold(sql, LEASE, BUYER, new Money(micros)));
+    }
+
+    void pay(long micros) {
+        send((sql, payments) -> payments.pay(sql, LEASE, BUYER, SELLER, new Money(micros)));
+    }
+
+    void release(long micros) {
+        send((sql, payments) -> payments.release(sql, LEASE, BUYER, new Money(micros)));
+    }
+
+    void send(BiConsumer<Transaction, Payments> order) {
+        enqueue(order);
+        run();
+    }
+
+    void enqueue(BiConsumer<Transaction, Payments> order) {
+        runtime.transact(sql -> {
+            order.accept(sql, payments());
+            return null;
+        });
+    }
+
+    /** What {@code calx operate apply --rewind-store} does. */
+    void consent() {
+        send((sql, _) -> StoredProblems.resolve(sql, StoreMark.LOST_COMMITS_SUBJECT));
+    }
+
+    List<Problem> reported() {
+        return runtime.problems();
+    }
+
+    void run() {
+        for (int step = 0; step < STEPS; step++, nowNs += STEP_NS) {
+            runtime.doWork(nowNs);
+            venue.steps();
+        }
+    }
+
+    private Payments payments() {
+        return new Payments(runtime, Currency.USD, () -> 0, Payments.Reference.SUBJECT);
+    }
+}
