@@ -180,6 +180,8 @@ class Story:
         until("three hosts run", lambda: self.second.urls() and self.third.urls())
         hosts = calx("host", "list", self.third.folder)
         assert "on host 0 only" not in hosts, hosts
+        # No host gets the operator's key, so the operator brings a copy.
+        shutil.copy(self.first.folder / "keys/operator.pem", self.third.folder / "keys")
 
     def sign_in(self, host: Host) -> None:
         until("identity answers", lambda: host.call("private/identity.get_bank_accounts", self.alice))

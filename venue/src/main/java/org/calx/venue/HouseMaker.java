@@ -1,5 +1,6 @@
 package org.calx.venue;
 
+import com.typesafe.config.ConfigUtil;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,9 +42,9 @@ enum HouseMaker {
         return "house-" + sender.name();
     }
 
-    HostPort admin(Deployment deployment) {
-        HostPort first = deployment.admin(Deployment.Admin.MAKER, 0);
-        return this == FUTURES ? first : new HostPort(first.host(), VenuePorts.optionsMaker(deployment));
+    HostPort admin(Deployment deployment, int node) {
+        HostPort futures = deployment.admin(Deployment.Admin.MAKER, node);
+        return this == FUTURES ? futures : new HostPort(futures.host(), VenuePorts.optionsMaker(deployment));
     }
 
     /** Its terms, if a venue whose file has been checked enables it. */
@@ -87,8 +88,24 @@ enum HouseMaker {
                 : capitalMicros * DEFAULT_LOSS_PERCENT / 100;
     }
 
+    /** The keys of its process's file beyond those of every client. */
+    String processText(VenueFolder folder, VenueDefinition.Maker maker) {
+        return """
+                account = %d
+                products = %s
+                futures.on = %s
+                %s
+                recordings = "../%s"
+                """.formatted(
+                        maker.accountId(),
+                        maker.products().stream().map(ConfigUtil::quoteString).toList(),
+                        this == FUTURES,
+                        termsText(folder, maker),
+                        sender.name());
+    }
+
     /** The section of its process's file that makes it the house's. */
-    String termsText(VenueFolder folder, VenueDefinition.Maker maker) {
+    private String termsText(VenueFolder folder, VenueDefinition.Maker maker) {
         ConfigFile file = ConfigFile.readWithAnyKeys(folder.config());
         return "house { currency = %s, capital = %s, loss-limit = %s }"
                 .formatted(

@@ -199,7 +199,7 @@ public final class LocalVenue implements AutoCloseable {
     /** What it finds is advice: the venue runs whether or not the operator's key is still valid. */
     private void check() {
         try {
-            // Every host has that key, and a host that starts must not displace an operator at another.
+            // A host that starts must not displace an operator at another.
             if (folder.hasOperatorKey() && !Roster.isGrown(folder)) {
                 operate(this::awaitListings).forEach(notices);
             }

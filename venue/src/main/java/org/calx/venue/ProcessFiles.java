@@ -2,7 +2,6 @@ package org.calx.venue;
 
 import static com.typesafe.config.ConfigUtil.quoteString;
 
-import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -153,7 +152,7 @@ public final class ProcessFiles {
         venue.index().ifPresent(index -> IntStream.range(0, Standbys.copies(folder, deployment, index))
                 .forEach(node -> index(index, node)));
         for (HouseMaker house : HouseMaker.values()) {
-            house.of(folder, venue).filter(_ -> isApplied(ruleLine(house))).ifPresent(maker -> maker(house, maker));
+            house.of(folder, venue).filter(_ -> isApplied(ruleLine(house))).ifPresent(maker -> makers(house, maker));
         }
         allowedServices().forEach(service -> IntStream.range(0, Standbys.copies(folder, deployment, service))
                 .forEach(node -> service(service, node)));
@@ -271,22 +270,16 @@ public final class ProcessFiles {
                 RuleFile.CALENDAR.stem());
     }
 
-    private void maker(HouseMaker house, VenueDefinition.Maker maker) {
-        String name = house.sender().name();
-        String text = client(house.sender(), Admin.MAKER, 0, house.admin(deployment))
-                + """
-                account = %d
-                products = %s
-                futures.on = %s
-                %s
-                recordings = "../%s"
-                """.formatted(
-                        maker.accountId(),
-                        maker.products().stream().map(ConfigUtil::quoteString).toList(),
-                        house == HouseMaker.FUTURES,
-                        house.termsText(folder, maker),
-                        name);
-        add(name, Admin.MAKER, 0, house.admin(deployment), text, List.of("maker", "--config"));
+    private void makers(HouseMaker house, VenueDefinition.Maker maker) {
+        int copies = Standbys.makerCopies(folder, deployment);
+        for (int node = 0; node < copies; node++) {
+            HostPort admin = house.admin(deployment, node);
+            String text = client(house.sender(), Admin.MAKER, node, admin)
+                    + house.processText(folder, maker)
+                    + (copies > 1 ? "standby = true\n" : "");
+            String name = Standbys.process(house.sender().name(), node);
+            add(name, Admin.MAKER, node, admin, text, List.of("maker", "--config"));
+        }
     }
 
     private void service(RegisteredService service, int node) {

@@ -49,6 +49,7 @@ public final class RunningVenue implements AutoCloseable {
     private final boolean isOneProcess;
     private final Supervisor supervisor;
     private final Consumer<String> notices;
+    private final GatewayTurns turns = new GatewayTurns(process -> AdminClient.isReady(process.admin()));
     private final CountDownLatch stopped = new CountDownLatch(1);
     private Predicate<VenueProcess> selection = _ -> false;
     private final Set<String> ready = new HashSet<>();
@@ -264,8 +265,9 @@ public final class RunningVenue implements AutoCloseable {
         try {
             do {
                 pause = MoveRecord.pause(folder);
+                List<VenueProcess> due = turns.due(processes(), allProcesses.get(), System.nanoTime());
                 List<Supervisor.Exit> exits =
-                        supervisor.run(processes().stream().map(specs).toList(), System.nanoTime());
+                        supervisor.run(due.stream().map(specs).toList(), System.nanoTime());
                 pause.ifPresent(move -> move.confirmPause(folder));
                 // Ctrl-C reaches the whole process group, so an exit may precede our own signal.
                 if (!exits.isEmpty() && stopped.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -11,6 +11,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.model.Privilege;
 import org.calx.model.SenderRole;
+import org.calx.venue.internal.Roster;
 
 /**
  * An identity under which a venue's own process sends commands. Each process has its own, because a second user of a sender displaces the
@@ -72,7 +73,10 @@ public record VenueSender(String name, int id, SenderRole role, Set<Privilege> p
     /** Its private key. @throws UserError if the file is missing or damaged */
     public SigningKey key(VenueFolder folder) {
         if (!Files.exists(folder.key(name))) {
-            throw new UserError(ExitCode.NOT_FOUND, "the key " + folder.key(name) + " does not exist");
+            String remedy = equals(OPERATOR) && Roster.read(folder).isPresent()
+                    ? "; hosts do not get it when they join, so put your copy there, or act as another operator with --config"
+                    : "";
+            throw new UserError(ExitCode.NOT_FOUND, "the key " + folder.key(name) + " does not exist" + remedy);
         }
         try {
             return SigningKey.load(folder.key(name));

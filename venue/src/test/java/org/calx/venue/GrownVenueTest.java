@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.ServiceConfig;
 import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.LocalState;
 import org.calx.venue.internal.Roster;
 import org.calx.venue.internal.Standbys;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +54,26 @@ class GrownVenueTest {
                         "http://" + config("service-identity-1").text("api"));
         assertThat(config("service-identity-1").address("api").host()).isEqualTo("10.0.0.2");
         assertThat(gateway.texts("services.records.urls")).hasSize(1);
+    }
+
+    @Test
+    void bothMakersHaveAStandbyAndStatusNamesWhatHasNone() throws IOException {
+        venue.edit("enabled = false", "enabled = true");
+        venue.append("services.options-maker { account = 77, capital = 1000, products = [H100] }");
+        venue.update().apply();
+
+        for (String process : List.of("maker", "options-maker")) {
+            assertThat(config(process).yes("standby", false)).isTrue();
+            assertThat(config(process + "-1").yes("standby", false)).isTrue();
+            assertThat(config(process + "-1").address("ops").host()).isEqualTo("10.0.0.2");
+        }
+        assertThat(VenueProcess.all(folder)).extracting(VenueProcess::admin).doesNotHaveDuplicates();
+        assertThat(LocalState.notes(folder))
+                .satisfiesExactly(
+                        note -> assertThat(note)
+                                .contains("only on the first host", "service-records")
+                                .doesNotContain("maker", "identity"),
+                        note -> assertThat(note).contains("only on this host", "operator's key"));
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,7 +22,9 @@ import org.calx.support.internal.cold.ColdFile;
 import org.calx.support.internal.cold.ColdFiles;
 import org.calx.testkit.process.MemoryBucket;
 import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.LostStores;
 import org.calx.venue.internal.MoveRecord;
+import org.calx.venue.internal.Roster;
 import org.calx.venue.internal.move.Move;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +107,22 @@ class MoveTest {
         String moved = Files.readString(venue.folder.config());
         move(_ -> {});
         assertThat(venue.folder.config()).hasContent(moved);
+    }
+
+    @Test
+    void anyHostOfAGrownVenueConsentsForAMovedStore() throws IOException {
+        move(_ -> {});
+        LostStores stores = new LostStores(venue.folder);
+        List<RegisteredService> services = VenueFile.read(venue.folder).services();
+        assertThatThrownBy(() -> stores.allowRewind(services, "notes", false)).hasMessageContaining("first machine");
+
+        new Roster(20_000, true, List.of()).save(venue.folder);
+        stores.allowRewind(services, "notes", false);
+
+        try (Store moved = Store.at(Inventory.stores(services).get("notes"), "notes")) {
+            long allowed = moved.transact(sql -> sql.number("SELECT rewind_event FROM calx_cursor"));
+            assertThat(allowed).isEqualTo(5);
+        }
     }
 
     @Test

@@ -1,10 +1,13 @@
 package org.calx.app.maker;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongToIntFunction;
+import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.ExchangeClient;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -14,6 +17,7 @@ import org.calx.maker.internal.HouseTerms;
 import org.calx.maker.page.DutyState;
 import org.calx.service.ClusterConnection;
 import org.calx.service.ServiceProcess;
+import org.calx.service.Standby;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 
@@ -21,6 +25,9 @@ import org.calx.view.VenueMirror;
 final class HouseProcess {
     private static final long CANCEL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    /** That of the venue's other standbys. */
+    private static final Standby.Timing TIMING = Standby.Timing.of(Duration.ofSeconds(2), Duration.ofSeconds(8), true);
 
     private HouseProcess() {}
 
@@ -32,8 +39,11 @@ final class HouseProcess {
             VenueMirror venue = new VenueMirror(Detail.ORDERS);
             client.addReader(venue);
             HouseQuoter quoter = new HouseQuoter(client, venue, terms, System.out::println);
+            Standby standby = config.standsBy()
+                    ? new Standby(client, TIMING, connection.recentEvent(), AeronExchangeClient::epochFromClock)
+                    : null;
             AtomicReference<List<DutyState>> duties = new AtomicReference<>(List.of());
-            process.readyWhen(quoter::isAtWork);
+            process.readyWhen(() -> quoter.isAtWork() || standby != null && !standby.isActive());
             process.addStatus(quoter::status);
             process.addPage("/duties", () -> duties.get().stream()
                     .map(duty -> duty.line() + "\n")
@@ -41,23 +51,34 @@ final class HouseProcess {
                     .orElse("no duties\n"));
             process.metrics().flag("calx.maker.deciding", "Whether this maker is the one at work", quoter::isAtWork);
             System.out.println("maker of " + String.join(", ", terms.products()) + process.opsSuffix());
-            process.loop(nowNs -> {
-                int work = client.poll();
-                if (client.isReplaced()) {
+            LongToIntFunction work = nowNs -> {
+                int read = client.poll();
+                if (standby == null && client.isReplaced()) {
                     throw new UserError(ExitCode.CONFLICT, "another process sends as sender " + config.sender());
                 }
-                if (quoter.doWork(nowNs) == 0) {
-                    return work;
+                int sent = standby == null ? quoter.doWork(nowNs) : quoter.doWork(standby, nowNs);
+                if (sent > 0 && quoter.isAtWork()) {
+                    duties.set(DutyState.of(venue, terms.accountId()));
                 }
-                duties.set(DutyState.of(venue, terms.accountId()));
-                return work + 1;
-            });
-            CompletableFuture<?> cancelled = client.massCancel(terms.accountId(), 0);
-            long deadlineNs = System.nanoTime() + CANCEL_TIMEOUT_NS;
-            while (!cancelled.isDone() && System.nanoTime() - deadlineNs < 0) {
-                client.poll();
-                LockSupport.parkNanos(IDLE_NS);
+                return read + sent;
+            };
+            if (standby == null) {
+                process.loop(work);
+            } else {
+                process.loop(standby, work);
             }
+            if (standby == null || standby.isActive()) {
+                cancel(client, terms.accountId());
+            }
+        }
+    }
+
+    private static void cancel(ExchangeClient client, int accountId) {
+        CompletableFuture<?> cancelled = client.massCancel(accountId, 0);
+        long deadlineNs = System.nanoTime() + CANCEL_TIMEOUT_NS;
+        while (!cancelled.isDone() && System.nanoTime() - deadlineNs < 0) {
+            client.poll();
+            LockSupport.parkNanos(IDLE_NS);
         }
     }
 }

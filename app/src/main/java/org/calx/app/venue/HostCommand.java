@@ -69,7 +69,10 @@ public final class HostCommand {
                     VenueFolder.quoted(folder().path().getFileName()),
                     ticket.url(),
                     ticket.token());
-            System.out.println("The token works once, and gives that machine the venue's keys, also the operator's.");
+            System.out.println(
+                    "The token works once, and gives that machine the venue's keys, but no operator's. Keep a"
+                            + " copy of keys/operator.pem away from the hosts: without it, losing its host leaves you unable"
+                            + " to operate the venue.");
         }
     }
 

@@ -25,6 +25,8 @@ import org.calx.venue.VenueProcess;
 /**
  * Takes the backups of {@code venue.conf} while {@code calx up} runs. Each is a process of its own: it cannot exhaust the venue's heap, and
  * closing a file in the venue's process would release that process's locks on it.
+ *
+ * <p>In a grown venue the first two hosts each take their own. So none has to take over, and none touches the other's files.
  */
 public final class BackupSchedule implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(15);
@@ -56,7 +58,7 @@ public final class BackupSchedule implements AutoCloseable {
     }
 
     /**
-     * Starts the schedule, if this is the machine with the stores. A backup that is due is taken at once.
+     * Starts the schedule, if this machine takes backups. A backup that is due is taken at once.
      *
      * @param mainClass of the {@code calx} command
      * @return what stops it
@@ -75,15 +77,21 @@ public final class BackupSchedule implements AutoCloseable {
         return schedule::close;
     }
 
-    private static Optional<Upkeep.Backups> settings(VenueFolder folder) {
+    static Optional<Upkeep.Backups> settings(VenueFolder folder) {
         return Upkeep.read(folder)
                 .backups()
-                .filter(_ -> Deployment.inForce(folder).localNodes(folder).contains(0));
+                .filter(_ -> Deployment.inForce(folder).localNodes(folder).contains(0) || isSecondTaker(folder));
+    }
+
+    private static boolean isSecondTaker(VenueFolder folder) {
+        return Roster.Self.read(folder).filter(self -> self.node() == 1).isPresent() && LocalState.isShared(folder);
     }
 
     /** Keeps the nodes from pruning before the schedule has started. It must precede their start. */
     public static void prepare(VenueFolder folder, Upkeep upkeep) {
-        if (upkeep.backups().isPresent() && Files.exists(folder.nodeData(0)) && !LiveMark.isCopy(folder)) {
+        if (upkeep.backups().isPresent()
+                && (Files.exists(folder.nodeData(0)) || isSecondTaker(folder))
+                && !LiveMark.isCopy(folder)) {
             // The schedule reports a failure when it starts.
             holdLog(folder, true, _ -> {});
         }

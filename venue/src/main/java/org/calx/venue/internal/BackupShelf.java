@@ -16,7 +16,7 @@ import org.agrona.IoUtil;
 import org.calx.venue.JsonFile;
 import org.calx.venue.VenueFolder;
 
-/** One venue's scheduled backups in a folder. Their names carry the venue's id, so no other file there is ever removed. */
+/** One host's scheduled backups in a folder. Their names carry the venue's id and the host, so no other file there is ever removed. */
 final class BackupShelf {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -34,7 +34,11 @@ final class BackupShelf {
 
     BackupShelf(VenueFolder venue, Path path) {
         this.path = path;
-        prefix = "calx-" + venue.secret("backup name").substring(0, ID_LENGTH) + "-";
+        String host = Roster.Self.read(venue)
+                .filter(self -> self.node() > 0)
+                .map(self -> "host" + self.node() + "-")
+                .orElse("");
+        prefix = "calx-" + venue.secret("backup name").substring(0, ID_LENGTH) + "-" + host;
     }
 
     /** The folder of the pieces that its incremental backups share. */

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.support.internal.limits.CardPayers;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
 
 /**
  * The part of the {@link Inventory} that all hosts of a venue have. Of the operator's own files it has only included configuration and
@@ -50,6 +51,8 @@ public final class HostShare {
         HostShare share = new HostShare(folder);
         share.addChildren(folder.path(), all);
         share.addNamed();
+        // No process signs with it, and it would give each host control of the ledger.
+        share.names.remove("keys/" + VenueSender.OPERATOR.name() + ".pem");
         return share.names;
     }
 

@@ -41,12 +41,13 @@ public final class IdleStores {
     }
 
     /**
-     * Starts watching, if the venue prunes and this is the machine with the stores.
+     * Starts watching, if the venue prunes and this is the machine with the stores, or any host: each may supply the log of a new one.
      *
      * @return what stops it
      */
     public static Runnable start(VenueFolder folder, Consumer<String> notices) {
-        if (!Files.exists(folder.nodeData(0)) || !Upkeep.read(folder).prunes()) {
+        if (!Files.exists(folder.nodeData(0)) && !Roster.isGrown(folder)
+                || !Upkeep.read(folder).prunes()) {
             return () -> {};
         }
         IdleStores stores = new IdleStores(folder, process -> AdminClient.isReady(process.admin()), notices);

@@ -35,6 +35,11 @@ public final class LocalState {
                 notes.add(e.getMessage());
             }
             others.addAll(List.of("the log", "keys"));
+        } else {
+            withoutStandby(folder).ifPresent(notes::add);
+        }
+        if (Roster.isGrown(folder) && folder.hasOperatorKey()) {
+            others.add("the founding operator's key, so keep a copy of keys/operator.pem elsewhere");
         }
         Stream.of("statements", "prices", "index")
                 .filter(name -> !Roster.isGrown(folder)
@@ -44,6 +49,25 @@ public final class LocalState {
             notes.add("only on this host and in its backups: " + String.join(", ", others));
         }
         return notes;
+    }
+
+    private static Optional<String> withoutStandby(VenueFolder folder) {
+        try {
+            List<String> parts = new ArrayList<>(Standbys.without(folder));
+            if (Upkeep.read(folder).backups().isPresent() && !isShared(folder)) {
+                parts.add("scheduled backups");
+            }
+            return parts.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("running only on the first host: " + String.join(", ", parts));
+        } catch (UserError e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /** Whether every host can reach all that a backup needs. */
+    static boolean isShared(VenueFolder folder) {
+        return Roster.isGrown(folder) && movable(folder, "").isEmpty();
     }
 
     private static boolean hasSeveralHosts(VenueFolder folder) {

@@ -43,7 +43,7 @@ public final class LostStores {
     }
 
     private void check(String service, String location) {
-        if (!hasHadStore(service)) {
+        if (!(isShared(location) ? mark(service).hasHadStore().orElse(false) : hasHadStore(service))) {
             return;
         }
         if (!Store.holdsData(location, service)) {
@@ -84,7 +84,7 @@ public final class LostStores {
                 .flatMap(RegisteredService::store)
                 .orElseThrow(() -> new UserError(
                         ExitCode.USAGE, option + ": " + name + " is not an enabled service with a store"));
-        if (!runsServices()) {
+        if (!runsServices() && !isShared(location)) {
             throw new UserError(
                     ExitCode.USAGE,
                     option + ": the services do not run from this folder; give --dir the first machine's");
@@ -165,6 +165,11 @@ public final class LostStores {
     /** Services run beside the first node. The folders of other machines and of a remote operator have no stores. */
     private boolean runsServices() {
         return Files.exists(folder.nodeData(0));
+    }
+
+    /** Every host of a grown venue reaches such a store, and has its mark. */
+    private boolean isShared(String location) {
+        return Store.isUrl(location) && Roster.isGrown(folder);
     }
 
     private Optional<String> locationInForce(String service) {

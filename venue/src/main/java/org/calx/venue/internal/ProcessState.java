@@ -49,7 +49,7 @@ final class ProcessState {
                         files("prices/.*", BACKUP_AND_STANDBY),
                         keys("index(-\\d+)?\\.pem"),
                         generated("index(-\\d+)?"));
-            case MAKER -> List.of(output("(options-)?maker", BACKUP), generated("(options-)?maker"));
+            case MAKER -> List.of(output("(options-)?maker", BACKUP), generated("(options-)?maker(-\\d+)?"));
             case SERVICE -> ServiceState.entries();
             case SITE ->
                 List.of(
@@ -82,7 +82,7 @@ final class ProcessState {
                 files("keys/host\\.pem|run/tls-endpoints", NOWHERE),
                 output("log", NOWHERE),
                 files(
-                        "run/(backups|cold|cold-gaps|cold-scrub|disk|launch|move|move-pause|processes|targets|time-confirmed|upgrade|version)\\.json",
+                        "run/(backups|cold|cold-gaps|cold-scrub|disk|host-sync|launch|move|move-pause|processes|targets|time-confirmed|upgrade|version)\\.json",
                         NOWHERE),
                 files("run/([^/]+\\.(pid|lock|socket|proof)|claim-link|no-gateway|stores-before-upgrade/.*)", NOWHERE));
     }

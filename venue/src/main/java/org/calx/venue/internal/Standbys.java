@@ -31,12 +31,17 @@ public final class Standbys {
         return Roster.isGrown(folder) && index.pushKeys().isEmpty() ? deployment.serviceCopies() : 1;
     }
 
+    /** The same for a house maker, which keeps nothing outside the log. */
+    public static int makerCopies(VenueFolder folder, Deployment deployment) {
+        return Roster.isGrown(folder) ? deployment.serviceCopies() : 1;
+    }
+
     /** The name of a part's process on a node's host. */
     public static String process(String part, int node) {
         return node == 0 ? part : part + "-" + node;
     }
 
-    /** The part that a process of a service or the index runs. */
+    /** The part that a process of a service, a maker or the index runs. */
     public static String part(VenueProcess process) {
         return process.node() == 0 ? process.name() : process.name().replaceFirst("-\\d+$", "");
     }

@@ -17,6 +17,7 @@ public enum StatusCheck {
     BACKUP,
     CERTIFICATE,
     ONE_HOST,
+    HOST_SYNC,
     MOVE;
 
     /** With less, a node cannot begin the next file of its log. */
@@ -45,6 +46,7 @@ public enum StatusCheck {
                 case BACKUP -> BackupSchedule.problem(folder, now).filter(_ -> isRunning);
                 case CERTIFICATE -> CertificateExpiry.problem(folder, now);
                 case ONE_HOST -> LocalState.problem(folder);
+                case HOST_SYNC -> HostSync.problem(folder).filter(_ -> isRunning);
                 case MOVE -> MoveRecord.problem(folder);
             };
         } catch (UserError e) {

@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.calx.venue.ProcessFiles;
 import org.calx.venue.VenueFolder;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +105,53 @@ class UpkeepTest {
                 .containsExactlyInAnyOrder("by-hand.zip.age", "20270105T120000Z.zip.age", "20270106T120000Z.zip.age");
         assertThat(BackupSchedule.problem(folder, at(77))).isEmpty();
         assertThat(BackupSchedule.problem(folder, at(79)).orElseThrow()).startsWith("overdue");
+    }
+
+    @Test
+    void twoHostsEachKeepTheirOwnBackupsInOneFolder() throws Exception {
+        BackupSchedule first = schedule(MONDAY);
+        first.step(MONDAY);
+        folder = new VenueFolder(temp.resolve("second"));
+        becomeHost(1);
+        BackupSchedule second = schedule(MONDAY);
+        assertThat(BackupSchedule.settings(folder)).isPresent();
+
+        // The first host stands still for five days, and then goes on.
+        for (int day = 0; day < 5; day++) {
+            second.step(at(24 * day));
+        }
+        first.step(at(24 * 5));
+
+        assertThat(temp.resolve("shelf").toFile().list())
+                .extracting(name -> name.replaceFirst("calx-\\w+-(.*)T.*", "$1"))
+                .containsExactlyInAnyOrder("20270104", "20270109", "host1-20270107", "host1-20270108");
+    }
+
+    @Test
+    void theSecondHostTakesNoBackupThatWouldLackAStore() throws Exception {
+        becomeHost(1);
+        schedule(MONDAY);
+        Files.writeString(folder.config(), "\nservices.notes.enabled = true", StandardOpenOption.APPEND);
+
+        assertThat(BackupSchedule.settings(folder)).isEmpty();
+        assertThat(LocalState.notes(folder)).containsExactly("running only on the first host: scheduled backups");
+    }
+
+    private void becomeHost(int node) throws IOException {
+        Files.createDirectories(folder.keys());
+        Files.createDirectories(folder.run());
+        Files.writeString(folder.masterKey(), "master");
+        Roster roster = new Roster(
+                20_000,
+                true,
+                Stream.of("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                        .map(address -> new Roster.Host(address, address))
+                        .toList());
+        roster.save(folder);
+        new Roster.Self(roster.hosts().get(node).id(), node, true).save(folder);
+        Files.writeString(
+                folder.runConfig("deployment"),
+                "http = \"127.0.0.1:0\"\nnodes = [\"" + String.join("\", \"", roster.nodes()) + "\"]");
     }
 
     @Test

@@ -135,6 +135,11 @@ public class SmallVenue implements AutoCloseable {
         return new SequencedClient(PARTICIPANT, 1, to.apply(exchange), from.apply(exchange.feed(0)));
     }
 
+    /** Another process of the sender of {@link #participant}. */
+    public ExchangeClient sameParticipant() {
+        return exchange.client(PARTICIPANT, 1);
+    }
+
     /** Changes how orders at a price share what comes in. */
     public void setMatching(MatchingRules rules) {
         done(operator.setMatchingRules(rules));

@@ -17,6 +17,7 @@ import org.calx.model.Quote;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
+import org.calx.service.Standby;
 import org.calx.support.Money;
 import org.calx.view.AccountView;
 import org.calx.view.OrderView;
@@ -31,6 +32,7 @@ public final class HouseQuoter {
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long COUNTDOWN_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int MAX_FILLS_PER_REFRESH = 1_000;
+    private static final Map<String, Object> READING = Map.of("state", "reads", "decisions", 0L);
 
     private final ExchangeClient client;
     private final VenueMirror venue;
@@ -44,7 +46,7 @@ public final class HouseQuoter {
     private long refreshedNs;
     private long decisions;
     private volatile boolean isAtWork;
-    private volatile Map<String, Object> status = Map.of("state", "reads", "decisions", 0L);
+    private volatile Map<String, Object> status = READING;
 
     /**
      * A maker that has sent nothing.
@@ -94,6 +96,23 @@ public final class HouseQuoter {
     /** The fields of its {@code /status}. Any thread may ask. */
     public Map<String, Object> status() {
         return status;
+    }
+
+    /**
+     * {@link #doWork} for one of the processes that share the sender. Only the active one sends, and it begins by cancelling the other's quotes.
+     *
+     * @param standby of the same client
+     */
+    public int doWork(Standby standby, long nowNs) {
+        int work = standby.doWork(nowNs);
+        if (standby.isActive()) {
+            return work + doWork(nowNs);
+        }
+        group = null;
+        last = CompletableFuture.completedFuture(null);
+        isAtWork = false;
+        status = READING;
+        return work;
     }
 
     /**

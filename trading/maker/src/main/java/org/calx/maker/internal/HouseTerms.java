@@ -41,6 +41,7 @@ public record HouseTerms(
                         "products",
                         "futures",
                         "recordings",
+                        "standby",
                         "house"));
         config.refuseUnknown("house", Set.of("currency", "capital", "loss-limit"));
         return Optional.of(new HouseTerms(

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.calx.testkit.venue.SmallVenue.MAKER_ACCOUNT;
 import static org.calx.testkit.venue.SmallVenue.TRADER_ACCOUNT;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.Stream;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.model.Currency;
@@ -14,6 +16,7 @@ import org.calx.model.InstrumentSpec;
 import org.calx.model.PriceRule;
 import org.calx.model.PriceStatus;
 import org.calx.model.Side;
+import org.calx.service.Standby;
 import org.calx.testkit.venue.SmallVenue;
 import org.calx.view.Detail;
 import org.calx.view.OrderView;
@@ -169,16 +172,73 @@ class HouseQuoterTest {
         return new HousePrices().indexMicros(slow.listings().instrument(JANUARY));
     }
 
+    @Test
+    void aStandbyTakesOverAndThePausedMakerChangesNothing() {
+        Copy first = new Copy();
+        run(first);
+        Copy second = new Copy();
+        run(first, second);
+        assertThat(second.quoter.isAtWork()).isFalse();
+        assertThat(best(JANUARY)).containsExactly(248L, 252L);
+
+        // The first stands still with a decision to make, and misses the next move.
+        move(2_000_000);
+        first.link.poll();
+        move(3_000_000);
+        run(second);
+        List<Long> quotes = best(JANUARY);
+        assertThat(quotes).hasSize(2).allMatch(ticks -> Math.abs(ticks - 300) < 10);
+
+        first.quoter.doWork(first.standby, nowNs);
+        client.poll();
+        assertThat(best(JANUARY)).isEqualTo(quotes);
+        run(first, second);
+        assertThat(first.quoter.isAtWork()).isFalse();
+
+        move(2_500_000);
+        run(first);
+        assertThat(best(JANUARY)).containsExactly(248L, 252L);
+    }
+
+    /** One of the processes that share the house's sender. */
+    private final class Copy {
+        final ExchangeClient link = exchange.sameParticipant();
+        final Standby standby =
+                new Standby(link, Standby.Timing.of(Duration.ofSeconds(2), Duration.ofSeconds(8), true), 0, () -> 1);
+        final HouseQuoter quoter;
+
+        Copy() {
+            VenueMirror mirror = new VenueMirror(Detail.ORDERS);
+            link.addReader(mirror);
+            quoter = new HouseQuoter(link, mirror, terms(true), _ -> {});
+        }
+    }
+
+    /** Fifteen seconds. */
+    private void run(Copy copy, Copy... others) {
+        for (int round = 0; round < 150; round++) {
+            nowNs += 100_000_000;
+            for (Copy each : Stream.concat(Stream.of(copy), Stream.of(others)).toList()) {
+                each.link.poll();
+                each.quoter.doWork(each.standby, nowNs);
+            }
+        }
+        client.poll();
+    }
+
     private void start(boolean quotesFutures) {
-        HouseTerms terms = new HouseTerms(
+        quoter = new HouseQuoter(client, venue, terms(quotesFutures), _ -> {});
+        run();
+    }
+
+    private static HouseTerms terms(boolean quotesFutures) {
+        return new HouseTerms(
                 HOUSE,
                 List.of("H100", "B200"),
                 quotesFutures,
                 Currency.USD,
                 100_000 * Currency.MICROS,
                 25_000 * Currency.MICROS);
-        quoter = new HouseQuoter(client, venue, terms, _ -> {});
-        run();
     }
 
     private void move(long micros) {

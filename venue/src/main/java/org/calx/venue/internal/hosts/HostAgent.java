@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -14,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.calx.app.ExitCode;
@@ -26,6 +28,7 @@ import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.backup.Scratch;
+import org.calx.venue.internal.HostSync;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.Roster;
 import org.calx.venue.internal.link.LinkServer;
@@ -57,6 +60,7 @@ public final class HostAgent implements AutoCloseable {
     private HostPort address;
     private volatile HostServer server;
     private LinkServer invitations;
+    private HostSync saved;
     private long rounds;
     private long roundsUninvited;
     private volatile List<Peer> peers = List.of();
@@ -120,9 +124,6 @@ public final class HostAgent implements AutoCloseable {
     private HostClient.Status status() {
         Roster.Self self = Hosts.self(folder);
         Running now = running;
-        String problems = problem.isEmpty()
-                ? String.join("", peers.stream().map(Peer::problem).toList())
-                : problem;
         return new HostClient.Status(
                 self,
                 Files.exists(folder.nodeData(self.node())),
@@ -131,7 +132,36 @@ public final class HostAgent implements AutoCloseable {
                 Build.running(),
                 run,
                 server == null || server.isUpgrading(),
-                problems);
+                ownProblem());
+    }
+
+    private String ownProblem() {
+        return problem.isEmpty()
+                ? peers.stream()
+                        .map(Peer::problem)
+                        .filter(text -> !text.isEmpty())
+                        .collect(Collectors.joining("; "))
+                : problem;
+    }
+
+    /** Each host reports its own problem, so a link that fails one way shows on all of them. */
+    private void saveSync() {
+        List<String> problems = new ArrayList<>();
+        addProblem(problems, "this host", ownProblem());
+        for (Peer peer : peers) {
+            peer.status().ifPresent(status -> addProblem(problems, "host " + peer.node(), status.problem()));
+        }
+        HostSync sync = new HostSync(problems);
+        if (!sync.equals(saved)) {
+            sync.save(folder);
+            saved = sync;
+        }
+    }
+
+    private static void addProblem(List<String> problems, String host, String text) {
+        if (!text.isEmpty()) {
+            problems.add(host + " is out of sync: " + text);
+        }
     }
 
     private synchronized void round() {
@@ -139,6 +169,8 @@ public final class HostAgent implements AutoCloseable {
         try {
             Optional<Roster> roster = stopped.getCount() == 0 ? Optional.empty() : roster();
             if (roster.isPresent()) {
+                // First, so that it has the failure of the last round even if this one fails too.
+                saveSync();
                 listen(roster.get());
                 answerInvitations(roster.get());
                 steer(roster.get());

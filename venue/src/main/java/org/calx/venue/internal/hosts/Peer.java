@@ -25,6 +25,7 @@ final class Peer implements AutoCloseable {
     private String revision = "";
     private volatile HostClient client;
     private volatile HostClient.Status status;
+    private volatile boolean isExpected;
     private volatile long heardNs;
     private volatile String problem = "";
 
@@ -52,6 +53,7 @@ final class Peer implements AutoCloseable {
         HostClient.Status answer = null;
         try {
             Roster roster = Roster.read(folder).orElseThrow();
+            isExpected = roster.grown();
             if (!roster.hosts().get(node).equals(host)) {
                 host = roster.hosts().get(node);
                 client = new HostClient(
@@ -87,9 +89,9 @@ final class Peer implements AutoCloseable {
         return Optional.ofNullable(status).filter(_ -> System.nanoTime() - heardNs < FRESH_NS);
     }
 
-    /** Empty text if there is none. */
+    /** Why this host may lack that one's files; empty text if it has them. */
     String problem() {
-        return problem;
+        return problem.isEmpty() && isExpected && status().isEmpty() ? "gets no files from host " + node : problem;
     }
 
     /** Waits until the host has been asked once, or seems to stall. */

@@ -146,14 +146,20 @@ final class SharedFiles {
         try {
             for (Map.Entry<String, Version> file : offered.entrySet()) {
                 String name = file.getKey();
-                if ((isJoining || !HostShare.isOwnOnceJoined(name))
-                        && lacks(name, file.getValue())
-                        && fetch(name, file.getValue(), source)) {
+                if ((isJoining || !HostShare.isOwnOnceJoined(name)) && take(name, file.getValue(), source)) {
                     onChanged.accept(name);
                 }
             }
         } finally {
             save();
+        }
+    }
+
+    private boolean take(String name, Version version, Source source) throws IOException {
+        try {
+            return lacks(name, version) && fetch(name, version, source);
+        } catch (IOException e) {
+            throw new IOException(name + ": " + e.getMessage(), e);
         }
     }
 

@@ -14,11 +14,15 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.agrona.IoUtil;
 import org.calx.api.client.SigningKey;
 import org.calx.service.supervisor.FreePorts;
+import org.calx.testkit.process.Poll;
 import org.calx.venue.FolderVenue;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
 import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.StatusCheck;
 import org.calx.venue.internal.link.LinkServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +80,7 @@ class JoiningTest {
                     .hasSameBinaryContentAs(first.path().resolve(name));
         }
         assertThat(second.key("host")).exists();
+        assertThat(second.key("emergency")).exists();
         assertThat(second.path().resolve("services")).doesNotExist();
         assertThat(second.path().resolve("bank")).doesNotExist();
         assertThat(Files.getPosixFilePermissions(second.masterKey()))
@@ -131,7 +136,7 @@ class JoiningTest {
         write(first, ADMITTED, "1\n");
         VenueFolder second = join("second", invite(), "127.0.0.2");
         Files.setLastModifiedTime(write(second, ADMITTED, "1\n2\n"), FileTime.fromMillis(0));
-        Files.delete(second.key("operator"));
+        Files.delete(second.key("emergency"));
         SharedFiles theirs = new SharedFiles(second);
         theirs.scan(true);
 
@@ -139,8 +144,58 @@ class JoiningTest {
         files.pull(theirs.offered(), theirs::open, false, _ -> {});
 
         assertThat(first.path().resolve(ADMITTED)).hasContent("1\n2\n");
-        assertThat(first.key("operator")).exists();
-        assertThat(second.key("operator")).doesNotExist();
+        assertThat(first.key("emergency")).exists();
+        assertThat(second.key("emergency")).doesNotExist();
+    }
+
+    @Test
+    void noOperatorsKeyLeavesItsHost() throws IOException {
+        SigningKey.open(first.key("carol"));
+        VenueFolder second = join("second", invite(), "127.0.0.2");
+        pull(second);
+
+        for (String operator : List.of("operator", "carol")) {
+            assertThat(second.key(operator)).doesNotExist();
+            assertThatThrownBy(() -> client(second).post(HostClient.FILE, "keys/" + operator + ".pem"))
+                    .hasMessageContaining("is not shared");
+        }
+        assertThatThrownBy(() -> VenueSender.OPERATOR.key(second)).hasMessageContaining("put your copy there");
+    }
+
+    @Test
+    void aHostThatCannotTakeAFileFailsTheStatusOfAnother() throws IOException {
+        VenueFolder second = join("second", invite(), "127.0.0.2");
+        server.close();
+        invitations.close();
+        write(second, ADMITTED + "/in the way", "");
+        write(first, ADMITTED, "1\n");
+
+        try (HostAgent _ = new HostAgent(first, "unused", _ -> {});
+                HostAgent _ = new HostAgent(second, "unused", _ -> {})) {
+            Poll.until("the status fails", () -> problems(first).contains("host 1 is out of sync"));
+            assertThat(problems(first)).contains(ADMITTED);
+
+            IoUtil.delete(second.path().resolve(ADMITTED).toFile(), false);
+            Poll.until("the status passes", () -> !problems(first).contains("out of sync"));
+            assertThat(second.path().resolve(ADMITTED)).hasContent("1\n");
+        }
+    }
+
+    @Test
+    void aHostOfAGrownVenueThatHearsNoOtherFailsItsStatus() throws IOException {
+        join("second", invite(), "127.0.0.2");
+        join("third", invite(), "127.0.0.3");
+        server.close();
+        invitations.close();
+        new Roster(roster.port(), true, Roster.read(first).orElseThrow().hosts()).save(first);
+
+        try (HostAgent _ = new HostAgent(first, "unused", _ -> {})) {
+            Poll.until("the status fails", () -> problems(first).contains("gets no files from host 2"));
+        }
+    }
+
+    private String problems(VenueFolder host) {
+        return StatusCheck.problems(host, true, now).toString();
     }
 
     @Test
