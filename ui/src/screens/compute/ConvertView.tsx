@@ -17,6 +17,7 @@ import {
 } from '../../kit';
 import { useExchange } from '../../services/context';
 import type { BasisQuote, Conversion, Sum } from './bookTypes';
+import { CommissionNote } from './CommissionNote';
 import type { Offer } from './types';
 import { SLOW_MS, useGrid } from './useGrid';
 
@@ -69,6 +70,7 @@ function Position({ name }: { name: string }) {
     <Body>
       <h3>{name}</h3>
       {sum ? <SumTable sum={sum} /> : <Note>{error}</Note>}
+      {sum && <CommissionNote />}
       {sum && (
         <Row>
           <Ask
@@ -130,6 +132,7 @@ function QuoteDialog() {
       small
       label={b.postQuote}
       description={b.aboutQuote}
+      top={<CommissionNote />}
       disabled={!mayTrade}
       fields={[
         { name: 'side', label: b.side, options: { sell: b.sell, buy: b.buy }, value: side, onChange: setSide },

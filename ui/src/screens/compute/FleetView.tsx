@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { Ask, Button, List, Loaded, Meter, Money, Page, Stats, usePolled } from '../../kit';
+import { CommissionNote } from './CommissionNote';
 import { Disputes } from './Disputes';
 import { regionCell } from './inRegion';
 import { JoinGuide } from './JoinGuide';
@@ -105,6 +106,7 @@ function PriceDialog({ cluster }: { cluster: Cluster }) {
       small
       label={t.setPrice(old.model)}
       description={old.dynamic ? t.floorNote : t.priceChange}
+      top={<CommissionNote />}
       fields={[
         { name: 'price', label: t.tiers.standard, number: 'decimal', defaultValue: old.price },
         { name: 'spot', label: t.spotPrice, number: 'decimal', required: false, defaultValue: old.spot_price },

@@ -1,4 +1,5 @@
 import { Facts, Note, Time } from '../../kit';
+import { CommissionNote } from './CommissionNote';
 import { inRegion } from './inRegion';
 import { useInstances, type InstanceQuote } from './useInstances';
 
@@ -21,6 +22,7 @@ export function InstanceTerms({ quote, currency }: { quote: InstanceQuote; curre
           [i.heldNow, amount(quote.held)],
         ]}
       />
+      <CommissionNote />
       {!quote.has_network && <Note>{i.noNetwork}</Note>}
     </>
   );

@@ -98,13 +98,14 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
 }
 
 function Actions({ lease, nowS, currency }: { lease: Lease; nowS: number; currency: string }) {
-  const { l, money, call, allow } = useGrid();
+  const { t, l, money, call, allow } = useGrid();
   const id = { lease_id: lease.lease_id };
   const extend = async ({ hours }: { hours: string }) => {
     const request = { ...id, end_s: lease.end_s + Math.round(Number(hours) * HOUR_S) };
     const quote = await call<Quote>('get_extension_quote', request);
     const proceed = () => allow(quote.total).then(() => call('extend', { ...request, max_price: quote.price }));
-    return { review: l.extensionCosts(`${money(quote.total)} ${currency}`), proceed };
+    const commission = quote.commission_percent ? ` ${t.commissionNote(quote.commission_percent)}` : '';
+    return { review: l.extensionCosts(`${money(quote.total)} ${currency}`) + commission, proceed };
   };
   const moment = (name: 'from' | 'to', seconds: number) => ({
     name,

@@ -4,6 +4,7 @@ import { Form, Panel, requestId, Segmented, usePolled, type FieldProps } from '.
 import { askForKey } from '../header/loginStore';
 import { windowOf, type WindowForm } from './bookForm';
 import type { Side } from './bookTypes';
+import { CommissionNote } from './CommissionNote';
 import type { Fleet, Lease } from './types';
 import { useGrid } from './useGrid';
 
@@ -90,7 +91,9 @@ export function OrderPanel({ form, onChange, currency }: OrderPanelProps) {
         disabled={signedIn && (!total || !mayTrade)}
         done={b.sent}
         onSubmit={place}
-      />
+      >
+        <CommissionNote />
+      </Form>
     </Panel>
   );
 }

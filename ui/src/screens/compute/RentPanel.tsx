@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import { readDecimal, readWhole } from '../../format/readNumber';
 import { Facts, Form, Money, Note, Panel, requestId, Segmented, Time, usePolled } from '../../kit';
 import { askForKey } from '../header/loginStore';
+import { CommissionNote } from './CommissionNote';
 import { draft } from './draft';
 import { inRegion } from './inRegion';
 import type { Lease, Quote } from './types';
@@ -22,7 +23,6 @@ export function RentPanel({ models, model, currency }: { models: string[]; model
     demand,
   );
 
-  const { value: commission } = usePolled<{ percent: number }>('public/grid.get_commission');
   const rent = async () => {
     if (!signedIn || !quote) return askForKey();
     await allow(quote.total);
@@ -62,7 +62,7 @@ export function RentPanel({ models, model, currency }: { models: string[]; model
           options={TIERS.map((value) => ({ value, text: t.tiers[value] }))}
         />
         <Note>{t.tierNotes[form.tier]}</Note>
-        {commission && commission.percent > 0 && <Note>{t.commissionNote(commission.percent)}</Note>}
+        <CommissionNote />
         {quote ? (
           <Facts
             items={[

@@ -1,4 +1,5 @@
 import { Ask, List, requestId, Row, Time, usePolled } from '../../kit';
+import { CommissionNote } from './CommissionNote';
 import { useContractTexts } from './contractTexts';
 import type { Tender, TenderAnswer } from './contractTypes';
 import { useGrid } from './useGrid';
@@ -112,6 +113,7 @@ function Actions({ tender: { tender_id, own, terms, answers } }: { tender: Tende
         primary
         label={c.answer}
         description={c.aboutAnswer}
+        top={<CommissionNote />}
         fields={[{ name: 'price', label: isFixed ? c.price : c.basis, number: isFixed ? 'decimal' : 'signed' }]}
         onSubmit={async ({ price }) => {
           const [made] = (await call<Tender>('answer_tender', { tender_id, price: Number(price) })).answers;

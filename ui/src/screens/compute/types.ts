@@ -35,6 +35,7 @@ export interface Quote extends Provided {
   end_s: number;
   price: number;
   total: number;
+  commission_percent?: number;
 }
 
 export interface Lease extends Provided {

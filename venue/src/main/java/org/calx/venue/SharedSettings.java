@@ -16,8 +16,6 @@ final class SharedSettings {
     private static final List<String> SERVICE_KEYS = List.of("mail", "page-url", "venue-name", "proxy", "files");
     private static final List<String> PATH_KEYS =
             List.of("mail.password-file", "mail.ca-file", "mail.oauth.client-secret-file", "files.secret-file");
-    private static final String COMMISSION_ACCOUNT = "commission-account";
-    private static final String GRID_COMMISSION_ACCOUNT = "services.grid.commission.account";
     private static final String HOLIDAYS = "holidays";
     private static final String ADMIT_PROVIDERS = "admit-providers";
 
@@ -39,11 +37,6 @@ final class SharedSettings {
             if (source.isPresent() && provider.configKeys().contains(key)) {
                 completed = completed.withCopy(source.get() + key, section + "." + key);
             }
-        }
-        if (provider.configKeys().contains(COMMISSION_ACCOUNT)
-                && !file.has(section + "." + COMMISSION_ACCOUNT)
-                && file.has(GRID_COMMISSION_ACCOUNT)) {
-            completed = completed.withCopy(GRID_COMMISSION_ACCOUNT, section + "." + COMMISSION_ACCOUNT);
         }
         // Where strangers can open accounts, no operator has seen a provider before it joins.
         boolean admits = provider.configKeys().contains(ADMIT_PROVIDERS)

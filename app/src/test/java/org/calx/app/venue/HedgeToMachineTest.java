@@ -222,7 +222,8 @@ class HedgeToMachineTest {
     private void checkMoney(JsonNode lease) {
         await(LAB, "grid.get_lease", "'lease_id': " + lease, has("billed", "26.80"));
         await(OTHER, "grid.get_spending", "", has("billed", "28.00").and(has("held", "644")));
-        await(PROVIDER, "grid.get_fleet", "", has("earned", "53.60"));
+        // 53.60 less the commission of 2.5 %.
+        await(PROVIDER, "grid.get_fleet", "", has("earned", "52.26"));
         assertThat(call(LAB, "grid.get_bill", "").toString()).contains("2.60 an hour with the hedge");
         Path statement = folder.resolve("statements/2026-08-31/" + LAB + ".txt");
         Poll.slowlyUntil("the end of day writes the statement", () -> Files.exists(statement));
@@ -231,8 +232,8 @@ class HedgeToMachineTest {
                 .containsPattern("variation .* 8760.00 ")
                 .containsPattern("H100-30SEP26 +rented +16 +11680 +3.25 +0.10 +3.35 +2.50 +2.60 +30368.00");
         // 100,000 + 8,760 from the futures - 48 of fees - 3.35 for each of the 11,488 hours kept + 0.15 on 8 resold
-        // hours.
-        awaitCash(LAB, "70228.40");
+        // hours, less 2.5 % of that gain.
+        awaitCash(LAB, "70228.37");
     }
 
     private void awaitCash(int account, String amount) {

@@ -35,6 +35,7 @@ import org.calx.grid.api.internal.Batching.GetJobRuns;
 import org.calx.grid.api.internal.Batching.JobRun;
 import org.calx.grid.api.internal.Batching.JobRunPage;
 import org.calx.grid.api.internal.Batching.RunBatch;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Sizing.NodeShare;
 import org.calx.grid.api.internal.Sizing.ReportShares;
 import org.calx.grid.internal.Shape;
@@ -76,10 +77,19 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost.",
                                 batch,
-                                new BatchPlan(
-                                        plan, List.of(), 2, Optional.of(TOTAL), Optional.empty(), true, List.of()))
+                                new Quoted.BatchPlan(
+                                        new BatchPlan(
+                                                plan,
+                                                List.of(),
+                                                2,
+                                                Optional.of(TOTAL),
+                                                Optional.empty(),
+                                                true,
+                                                List.of()),
+                                        Quoted.EXAMPLE_PERCENT))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, request) -> batches.plan(caller.accountId(), request));
+                (caller, request) -> new Quoted.BatchPlan(
+                        batches.plan(caller.accountId(), request), service.grid.commission.quoted()));
         methods.stored(
                 command(
                                 "run_batch",

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.ContractApi.ContractMonth;
 import org.calx.grid.internal.ContractApi.ContractPricing;
 import org.calx.grid.internal.ContractApi.ContractSecurity;
@@ -120,7 +121,19 @@ record ContractViews(Grid grid, Tenders tenders) {
                 isFixed ? "" : "about ",
                 Amounts.decimal(value.rentMicros(_ -> true)),
                 currency);
-        return head + (contract.isSecured() ? securedTerms(contract) : "") + defaultTerms(contract, value);
+        return head
+                + commissionTerms(contract)
+                + (contract.isSecured() ? securedTerms(contract) : "")
+                + defaultTerms(contract, value);
+    }
+
+    /** A draft has no number yet, and would be signed at today's rate. */
+    private String commissionTerms(FirmContract contract) {
+        return (contract.id == 0 ? grid.commission : Commission.of(grid.sql(), contract.id))
+                .quoted()
+                .map(percent -> "Commission: the provider pays the venue %s %% of the rent for delivered hours.\n"
+                        .formatted(percent.stripTrailingZeros().toPlainString()))
+                .orElse("");
     }
 
     private static String securedTerms(FirmContract contract) {

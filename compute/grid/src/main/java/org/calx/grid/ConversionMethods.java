@@ -30,6 +30,7 @@ import org.calx.grid.api.Hedging.Convert;
 import org.calx.grid.api.Hedging.PriceConversion;
 import org.calx.grid.api.Hedging.QuoteBasis;
 import org.calx.grid.api.Trading.OrderSide;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.market.ConversionViews;
 import org.calx.grid.market.Conversions;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -121,9 +122,10 @@ record ConversionMethods(GridService service, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Returns what converting a futures position into a lease would come to.",
                                 new PriceConversion(FUTURE, Optional.empty(), Optional.empty()),
-                                SUM)
+                                new Quoted.ConversionSum(SUM, Quoted.EXAMPLE_PERCENT))
                         .errors(WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, request) -> conversions.price(caller.accountId(), request));
+                (caller, request) -> new Quoted.ConversionSum(
+                        conversions.price(caller.accountId(), request), service.grid.commission.quoted()));
         methods.stored(
                 command(
                                 "convert",

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.calx.api.client.WallClock;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.api.GridErrors;
@@ -111,9 +110,7 @@ public final class GridProvider implements ServiceProvider {
 
     @Override
     public List<OwnAccount> accounts(ConfigFile file, String prefix) {
-        return Stream.concat(
-                        CardSettings.accounts(file, prefix).stream(), Commission.read(file, prefix).accounts().stream())
-                .toList();
+        return CardSettings.accounts(file, prefix);
     }
 
     @Override
@@ -168,7 +165,7 @@ public final class GridProvider implements ServiceProvider {
         new DeliveryMethods(service, methods).declare();
         new TransferMethods(service, methods).declare();
         new SellerMethods(service, methods).declare();
-        new ProviderMethods(service.grid.providers, service.matcher, methods).declare();
+        new ProviderMethods(service.grid, service.grid.providers, service.matcher, methods).declare();
         new AvailabilityMethods(service, methods).declare();
         new AttestationMethods(service, methods, GpuVerifier.trusting(config.optionalPath(GpuVerifier.ROOTS_KEY)))
                 .declare();
@@ -197,7 +194,7 @@ public final class GridProvider implements ServiceProvider {
         }
         grid.defaultImages = DefaultImages.read(config);
         grid.vat = Vat.read(config);
-        grid.commission = Commission.read(config, "");
+        grid.commission = Commission.read(config);
         InstanceMethods.configure(grid, config);
     }
 
@@ -255,6 +252,7 @@ public final class GridProvider implements ServiceProvider {
     @Override
     public void check(ConfigFile config) {
         Vat.read(config);
+        Commission.read(config);
         CardSettings.read(config);
         DefaultImages.read(config);
         RelaySettings.of(config);

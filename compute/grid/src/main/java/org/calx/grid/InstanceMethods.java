@@ -37,6 +37,7 @@ import org.calx.grid.api.Instancing.StartInstance;
 import org.calx.grid.api.Instancing.StopInstance;
 import org.calx.grid.api.Instancing.StoragePrice;
 import org.calx.grid.api.Instancing.Template;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.instance.InstanceViews;
 import org.calx.grid.instance.Instances;
 import org.calx.grid.instance.Templates;
@@ -148,28 +149,31 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Returns what starting an instance costs, and what limits it.",
                                 SPEC,
-                                new InstanceQuote(
-                                        "north-1",
-                                        "DE",
-                                        false,
-                                        true,
-                                        IMAGE,
-                                        "H100",
-                                        1,
-                                        PRICE,
-                                        PRICE,
-                                        BUDGET,
-                                        new BigDecimal("168.0"),
-                                        20,
-                                        DISK_PER_DAY,
-                                        7,
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        new BigDecimal("3.02882"),
-                                        new BigDecimal("420.98914"),
-                                        Optional.empty()))
+                                new Quoted.InstanceQuote(
+                                        new InstanceQuote(
+                                                "north-1",
+                                                "DE",
+                                                false,
+                                                true,
+                                                IMAGE,
+                                                "H100",
+                                                1,
+                                                PRICE,
+                                                PRICE,
+                                                BUDGET,
+                                                new BigDecimal("168.0"),
+                                                20,
+                                                DISK_PER_DAY,
+                                                7,
+                                                Optional.empty(),
+                                                Optional.empty(),
+                                                new BigDecimal("3.02882"),
+                                                new BigDecimal("420.98914"),
+                                                Optional.empty()),
+                                        Quoted.EXAMPLE_PERCENT))
                         .errors(WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, spec) -> service.instances.quote(caller.accountId(), spec));
+                (caller, spec) -> new Quoted.InstanceQuote(
+                        service.instances.quote(caller.accountId(), spec), service.grid.commission.quoted()));
         methods.stored(
                 command(
                                 "start_instance",

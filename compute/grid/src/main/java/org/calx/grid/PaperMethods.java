@@ -4,6 +4,7 @@ import static org.calx.service.ServiceMethods.command;
 import static org.calx.service.ServiceMethods.listing;
 import static org.calx.service.ServiceMethods.query;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -28,6 +29,10 @@ record PaperMethods(GridService service, ServiceMethods<Grid> methods) {
             @Field("The venue's share of what sellers are paid for usage. Every price includes it.")
             BigDecimal percent) {}
 
+    record PaperRequest(
+            @JsonUnwrapped Invoice.Request invoice,
+            @JsonUnwrapped Papers.Options options) {}
+
     void declare() {
         methods.inMemory(
                 query(
@@ -43,17 +48,18 @@ record PaperMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "issue_papers",
                                 Access.MANAGE,
                                 "Numbers a finished month's invoices, credit note and payout statement. A repeat returns the same."),
-                        Invoice.EXAMPLE_REQUEST,
+                        new PaperRequest(Invoice.EXAMPLE_REQUEST, Papers.Options.NONE),
                         Papers.EXAMPLE),
                 this::issue);
     }
 
-    private List<Paper> issue(Grid grid, Caller caller, Invoice.Request request) {
+    private List<Paper> issue(Grid grid, Caller caller, PaperRequest asked) {
+        Invoice.Request request = asked.invoice();
         int accountId = caller.accountId();
         Vat none = Vat.none(grid.settings.issuer());
         Vat vat = grid.vat.orElse(none);
         Instant now = Instant.ofEpochSecond(grid.nowS());
-        Papers papers = new Papers(grid.sql(), accountId, LocalDate.ofInstant(now, vat.zone()));
+        Papers papers = new Papers(grid.sql(), accountId, LocalDate.ofInstant(now, vat.zone()), asked.options());
         List<Paper> issued = new ArrayList<>(papers.invoices("RENT", service.bills.invoice(accountId, request)));
         long commissionMicros = monthMicros(grid, "commission", accountId, request.yearMonth());
         long earnedMicros = monthMicros(grid, "earning", accountId, request.yearMonth());
@@ -64,12 +70,8 @@ record PaperMethods(GridService service, ServiceMethods<Grid> methods) {
         List<Vat.Charged> payout = List.of(
                 line("Rent and fees, less refunds and cover", earnedMicros + commissionMicros),
                 line("Commission", -commissionMicros));
-        papers.issue(
-                        "PAYOUT",
-                        "Payout statement",
-                        new Vat(none.rate(), none.zone(), vat.seller())
-                                .invoice("payout", accountId, request, grid.settings.currency(), payout, now))
-                .ifPresent(issued::add);
+        issued.addAll(papers.payout(new Vat(none.rate(), none.zone(), vat.seller())
+                .invoice("payout", accountId, request, grid.settings.currency(), payout, now)));
         List<Vat.Charged> commission = List.of(line("Commission on rentals and resales", commissionMicros));
         issued.addAll(papers.invoices(
                 "COMMISSION",

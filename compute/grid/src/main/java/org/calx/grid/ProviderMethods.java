@@ -14,6 +14,7 @@ import org.calx.grid.api.internal.Choosing.AdmitProvider;
 import org.calx.grid.api.internal.Choosing.ProviderAccount;
 import org.calx.grid.api.internal.Choosing.ProviderChoice;
 import org.calx.grid.api.internal.Choosing.ProviderView;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.internal.Providers;
 import org.calx.grid.internal.Shape;
@@ -27,7 +28,7 @@ import org.calx.service.method.MethodSpec;
 import org.calx.service.method.NoParams;
 
 /** The methods with which operators admit providers and buyers choose among them and get quotes. */
-record ProviderMethods(Providers providers, Matcher matcher, ServiceMethods<Grid> methods) {
+record ProviderMethods(Grid grid, Providers providers, Matcher matcher, ServiceMethods<Grid> methods) {
     private static final ProviderView PROVIDER = new ProviderView(
             3, "north-1", "DE", false, Admission.ADMITTED, List.of("H100"), BigDecimal.valueOf(960), BigDecimal.TWO, 0);
     private static final ProviderAccount ACCOUNT = new ProviderAccount(12, Admission.ADMITTED, List.of(PROVIDER));
@@ -87,7 +88,7 @@ record ProviderMethods(Providers providers, Matcher matcher, ServiceMethods<Grid
                 (_, request) -> providers.admit(request.accountId(), request.admitted()));
     }
 
-    private static MethodSpec<Sizing.Demand, Quote> quote(String name, Access access, String summary) {
+    private static MethodSpec<Sizing.Demand, Quoted.Quote> quote(String name, Access access, String summary) {
         Quote example = new Quote(
                 "north-1",
                 "DE",
@@ -98,11 +99,18 @@ record ProviderMethods(Providers providers, Matcher matcher, ServiceMethods<Grid
                 Examples.END_S,
                 Examples.PRICE,
                 Examples.TOTAL);
-        return query(name, access, summary, new Sizing.Demand(Examples.DEMAND, Sizing.Minimum.NONE), example)
+        return query(
+                        name,
+                        access,
+                        summary,
+                        new Sizing.Demand(Examples.DEMAND, Sizing.Minimum.NONE),
+                        new Quoted.Quote(example, Quoted.EXAMPLE_PERCENT))
                 .errors(GridErrors.NO_CAPACITY, GridErrors.LIMIT_REACHED, NOT_FOUND);
     }
 
-    private Quote bestMatch(Caller caller, Sizing.Demand asked) {
-        return matcher.quote(caller.accountId(), asked.demand(), Shape.of(asked.minimum()), asked.providerId());
+    private Quoted.Quote bestMatch(Caller caller, Sizing.Demand asked) {
+        return new Quoted.Quote(
+                matcher.quote(caller.accountId(), asked.demand(), Shape.of(asked.minimum()), asked.providerId()),
+                grid.commission.quoted());
     }
 }

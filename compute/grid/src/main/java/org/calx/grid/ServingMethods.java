@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.internal.Batching.BatchPlan;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Serving.ReplicaState;
 import org.calx.grid.api.internal.Serving.ReplicaView;
 import org.calx.grid.api.internal.Serving.ServiceBudget;
@@ -70,9 +71,12 @@ record ServingMethods(Services services, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Checks a job file with a service section, and returns what to upload and what it may cost.",
                                 FILE,
-                                new ServicePlan("llm", false, REPLICA, 1, 1, PRICE, TOTAL, TOTAL))
+                                new Quoted.ServicePlan(
+                                        new ServicePlan("llm", false, REPLICA, 1, 1, PRICE, TOTAL, TOTAL),
+                                        Quoted.EXAMPLE_PERCENT))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, file) -> services.plan(caller.accountId(), file));
+                (grid, caller, file) ->
+                        new Quoted.ServicePlan(services.plan(caller.accountId(), file), grid.commission.quoted()));
         methods.stored(
                 command(
                                 "start_service",

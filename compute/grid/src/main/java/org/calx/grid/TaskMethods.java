@@ -29,6 +29,7 @@ import org.calx.grid.api.Tasks.RunTask;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.Tasks.Ticket;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
@@ -61,9 +62,13 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Checks a job file, and returns what to upload and the quote of its machines.",
                                 task,
-                                new TaskPlan(Optional.empty(), true, true, Optional.of(DEMAND), Optional.empty()))
+                                new Quoted.TaskPlan(
+                                        new TaskPlan(
+                                                Optional.empty(), true, true, Optional.of(DEMAND), Optional.empty()),
+                                        Quoted.EXAMPLE_PERCENT))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, request) -> service.tasks.plan(caller.accountId(), request));
+                (caller, request) -> new Quoted.TaskPlan(
+                        service.tasks.plan(caller.accountId(), request), service.grid.commission.quoted()));
         methods.stored(
                 command(
                                 "run_job",

@@ -57,7 +57,6 @@ import tools.jackson.databind.JsonNode;
 class MonthEndTest extends MarketTestBase {
     private static final int RECORDS = 30;
     private static final int FUTURE = 1;
-    private static final int COMMISSIONS = 980;
     private static final long USD = Currency.MICROS;
     private static final LocalDate FIRST = LocalDate.of(2027, 1, 15);
     private static final LocalDate LAST = LocalDate.of(2027, 1, 29);
@@ -69,7 +68,7 @@ class MonthEndTest extends MarketTestBase {
 
     @Override
     String config() {
-        return "commission { percent = 2.5, account = " + COMMISSIONS + " }";
+        return "commission.percent = 2.5";
     }
 
     @BeforeEach
@@ -77,7 +76,6 @@ class MonthEndTest extends MarketTestBase {
         operator = market.venue.operator;
         Files.createDirectory(folder.resolve("bank"));
         market.venue.done(operator.registerSender(RECORDS, SenderRole.SERVICE, 0));
-        market.venue.done(operator.openAccount(COMMISSIONS, "commissions"));
         market.venue.done(operator.setHouseCapital(Currency.USD, 60_000 * USD));
         records = records(folder).restart();
         rentAndRefund();
@@ -99,8 +97,7 @@ class MonthEndTest extends MarketTestBase {
     private HostedService records(Path home) throws IOException {
         Path config = Files.writeString(
                 Files.createDirectories(home).resolve("records.conf"),
-                "statements = statements, export = off, bank = bank, suspense-limit = 100, commission-account = "
-                        + COMMISSIONS);
+                "statements = statements, export = off, bank = bank, suspense-limit = 100");
         return new HostedService(market.venue.exchange, new RecordsProvider(), RECORDS, config);
     }
 

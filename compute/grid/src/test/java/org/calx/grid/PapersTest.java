@@ -19,26 +19,26 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Usage.Complete;
 import org.calx.grid.protocol.Usage.Interval;
+import org.calx.model.Currency;
 import org.calx.service.internal.Papers.Paper;
 import org.calx.service.method.Caller;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The commission, and a month's numbered papers. Eight GPUs at 2.50 cost 20 an hour. */
 class PapersTest extends MarketTestBase {
-    private static final int COMMISSIONS = 980;
     private static final String NAME = "Quartz <AI> & Co";
 
     private SimulatedCluster cluster;
 
     @Override
     String config() {
-        return "commission { percent = 2.5, account = " + COMMISSIONS + " }\n";
+        return "commission.percent = 2.5\n";
     }
 
     @BeforeEach
     void offer() {
-        market.venue.done(market.venue.operator.openAccount(COMMISSIONS, "commissions"));
         cluster = market.cluster(SELLER, 2, "2.50", 0);
     }
 
@@ -101,6 +101,61 @@ class PapersTest extends MarketTestBase {
         assertThatThrownBy(() -> papers(ALICE, "2027-01", "Another")).hasMessageContaining("RENT-000001");
     }
 
+    private List<Paper> corrected(int account, String name) {
+        return market.as(Caller.account(account, "key"))
+                .list(
+                        "private/grid.issue_papers",
+                        Map.of("month", "2027-01", "buyer", Map.of("name", name), "correct", true, "language", "zh"),
+                        Paper.class);
+    }
+
+    @Test
+    void aWrongAddresseeIsCancelledAndReplaced() throws IOException {
+        configure("vat { rate = 0.25, seller.name = Venue }");
+        market.rent(ALICE, h100(8, 2, Tier.STANDARD));
+        market.settle();
+        passUntil("2027-02-01T00:00:00Z");
+        papers(ALICE, "2027-01", "Quarz");
+        papers(SELLER, "2027-01", "Hal");
+        configure("vat.rate = 0.1");
+
+        List<Paper> papers = corrected(ALICE, NAME);
+
+        assertThat(totals(ALICE, "2027-01")).containsExactly("RENT-CN-000001 -40.00", "RENT-000002 40.00");
+        assertThat(papers.getFirst().html()).contains("冲销抬头有误的 RENT-000001", "<td>-32.00</td><td>-8.00</td>");
+        assertThat(papers.getLast().html()).contains("替代 RENT-000001", "H100 租用", "增值税 25 %");
+        assertThat(corrected(ALICE, NAME)).as("a repeat").isEqualTo(papers);
+        assertThatThrownBy(() -> papers(ALICE, "2027-01", "Quarz")).hasMessageContaining("RENT-000002");
+        corrected(SELLER, NAME);
+        assertThat(totals(SELLER, "2027-01"))
+                .containsExactly("PAYOUT-000002 39.00", "COMMISSION-CN-000001 -1.00", "COMMISSION-000002 1.00");
+
+        List.of("B", "C", "D", "E").forEach(name -> corrected(ALICE, name));
+        assertThatThrownBy(() -> corrected(ALICE, "F")).hasMessageContaining("5 times");
+        assertThatThrownBy(() -> corrected(ALICE, " ")).hasMessageContaining("needs a name");
+    }
+
+    private double quotedPercent(String method, Map<String, ?> params) {
+        return market.as(Caller.account(ALICE, "key"))
+                .call("private/grid." + method, params, JsonNode.class)
+                .path("commission_percent")
+                .asDouble(0);
+    }
+
+    @Test
+    void aQuoteStatesTheRateThatWouldApply() throws IOException {
+        long leaseId = market.rent(ALICE, h100(8, 2, Tier.STANDARD)).leaseId();
+        configure("commission.percent = 10");
+        Map<String, String> job = Map.of("file", "resources: {accelerators: 'H100:1'}\nrun: train");
+
+        assertThat(quotedPercent("get_own_quote", Map.of("model", "H100", "gpus", 8, "hours", 1)))
+                .isEqualTo(10);
+        assertThat(quotedPercent("plan_job", job)).isEqualTo(10);
+        assertThat(quotedPercent("plan_batch", job)).isEqualTo(10);
+        assertThat(quotedPercent("get_extension_quote", Map.of("lease_id", leaseId, "end_s", market.nowS + 3 * HOUR)))
+                .isEqualTo(2.5);
+    }
+
     @Test
     void aLeaseKeepsItsCommission() throws IOException {
         market.rent(ALICE, h100(8, 2, Tier.STANDARD));
@@ -111,7 +166,7 @@ class PapersTest extends MarketTestBase {
         assertThat(market.gain(ALICE)).isEqualByComparingTo("-40");
         assertThat(market.gain(BOB)).isEqualByComparingTo("-40");
         assertThat(market.gain(SELLER)).isEqualByComparingTo("75");
-        assertThat(market.gain(COMMISSIONS).add(Market.DEPOSIT)).isEqualByComparingTo("5");
+        assertThat(market.books.accounts().feesMicros(Currency.USD)).isEqualTo(5 * Currency.MICROS);
     }
 
     @Test

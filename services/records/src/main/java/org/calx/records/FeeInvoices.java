@@ -1,5 +1,6 @@
 package org.calx.records;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +44,10 @@ record FeeInvoices(ServiceRuntime runtime, Tiers tiers, Vat tax, LongSupplier st
             @Field("To whom the invoice is made out. It is not stored.")
             Invoice.Party buyer) {}
 
+    record FeePaperRequest(
+            @JsonUnwrapped FeeInvoiceQuery invoice,
+            @JsonUnwrapped Papers.Options options) {}
+
     void declare(ServiceApi api) {
         api.blockingMethod(
                 MethodSpec.query(
@@ -60,18 +65,21 @@ record FeeInvoices(ServiceRuntime runtime, Tiers tiers, Vat tax, LongSupplier st
                                 "private/records.issue_papers",
                                 Access.MANAGE,
                                 "Numbers a finished month's invoice and credit note for exchange fees. A repeat returns the same.")
-                        .params(FeeInvoiceQuery.class)
+                        .params(FeePaperRequest.class)
                         .returnsList(Papers.Paper.class)
                         .example(
-                                new FeeInvoiceQuery("2027-01", "CNY", Invoice.EXAMPLE_REQUEST.buyer()),
+                                new FeePaperRequest(
+                                        new FeeInvoiceQuery("2027-01", "CNY", Invoice.EXAMPLE_REQUEST.buyer()),
+                                        Papers.Options.NONE),
                                 List.of(Papers.EXAMPLE)),
                 this::issue);
     }
 
-    private List<Papers.Paper> issue(Caller caller, FeeInvoiceQuery query) {
-        Invoice month = invoice(caller, query);
+    private List<Papers.Paper> issue(Caller caller, FeePaperRequest request) {
+        Invoice month = invoice(caller, request.invoice());
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(storedVenueMs.getAsLong()), tax.zone());
-        return runtime.transact(sql -> new Papers(sql, caller.accountId(), today).invoices("FEES", month));
+        return runtime.transact(
+                sql -> new Papers(sql, caller.accountId(), today, request.options()).invoices("FEES", month));
     }
 
     private Invoice invoice(Caller caller, FeeInvoiceQuery query) {

@@ -46,7 +46,9 @@ final class HoldRows {
                 addPayment(batch, sequence, timeMs, isHeld ? "hold" : "release", entry);
             } else if (entry.kind() == JournalKind.HOLD_PAYMENT) {
                 add(batch, hold.accountId(), holdSequence, timeMs, HeldCashMove.Kind.PAID, entry);
-                add(batch, entry.creditAccountId(), sequence, timeMs, HeldCashMove.Kind.RECEIVED, entry);
+                if (entry.creditAccountId() > 0) {
+                    add(batch, entry.creditAccountId(), sequence, timeMs, HeldCashMove.Kind.RECEIVED, entry);
+                }
                 addPayment(batch, sequence, timeMs, "payment", entry);
             }
             hold = null;

@@ -149,14 +149,15 @@ public final class BookCommands {
         OrderTerms terms = request.terms();
         terminal.confirm(
                 "%d x %s for %d hours from %s, at up to %s each per hour%nHeld until it fills or ends: %s %s"
-                        .formatted(
-                                terms.gpus(),
-                                text(request.model()),
-                                terms.hours(),
-                                time(terms.startS()),
-                                text(terms.price()),
-                                text(total(terms)),
-                                client.info().currency()),
+                                .formatted(
+                                        terms.gpus(),
+                                        text(request.model()),
+                                        terms.hours(),
+                                        time(terms.startS()),
+                                        text(terms.price()),
+                                        text(total(terms)),
+                                        client.info().currency())
+                        + CommissionNote.of(rpc),
                 "Bid?");
         LeaseOrder bid = placeBid(request);
         if (bid.state() == OrderState.REJECTED) {
@@ -182,7 +183,9 @@ public final class BookCommands {
 
     /** Places an offer. */
     public void sell(PlaceSell request) {
-        show(client.call("sell", request, LeaseOrder.class));
+        String note = CommissionNote.of(rpc);
+        LeaseOrder offer = client.call("sell", request, LeaseOrder.class);
+        terminal.result(offer, () -> orderTable(List.of(offer)) + note);
     }
 
     /** Cancels an order. */

@@ -39,10 +39,10 @@ import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Selling.AuctionView;
 import org.calx.grid.api.Selling.PlaceBid;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
-import org.calx.grid.client.RpcException;
 import org.calx.grid.money.Focus;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
@@ -84,22 +84,8 @@ public final class Buyer {
         return confirm(demand, client.ownQuote(new Sizing.Demand(demand, Sizing.Minimum.NONE)), totalName);
     }
 
-    /** Empty at a venue that takes none, or is too old to say. */
-    private String commission() {
-        try {
-            BigDecimal percent = rpc.call("public/grid.get_commission", Map.of(), JsonNode.class)
-                    .path("percent")
-                    .decimalValue();
-            return percent.signum() == 0
-                    ? ""
-                    : ", including the venue's commission of "
-                            + percent.stripTrailingZeros().toPlainString() + " %";
-        } catch (RpcException e) {
-            if (e.isUnknownMethod()) {
-                return "";
-            }
-            throw e;
-        }
+    String commissionNote() {
+        return CommissionNote.of(rpc);
     }
 
     Quote confirm(Demand demand, Quote quote, String totalName) {
@@ -118,7 +104,7 @@ public final class Buyer {
                                         totalName,
                                         text(quote.total()),
                                         client.info().currency())
-                        + commission(),
+                        + CommissionNote.of(rpc),
                 "Reserve?");
         return quote;
     }
@@ -269,14 +255,17 @@ public final class Buyer {
                         .setScale(0, RoundingMode.HALF_UP)
                         .min(BigDecimal.valueOf(Integer.MAX_VALUE))
                         .longValue();
-        Quote quote = client.call("get_extension_quote", new Extend(leaseId, endS, maxPrice), Quote.class);
+        Quoted.Quote quoted =
+                client.call("get_extension_quote", new Extend(leaseId, endS, maxPrice), Quoted.Quote.class);
+        Quote quote = quoted.quote();
         terminal.confirm(
                 "Until %s at %s each per hour%nTotal: %s %s"
-                        .formatted(
-                                time(endS),
-                                text(quote.price()),
-                                text(quote.total()),
-                                client.info().currency()),
+                                .formatted(
+                                        time(endS),
+                                        text(quote.price()),
+                                        text(quote.total()),
+                                        client.info().currency())
+                        + CommissionNote.of(quoted.commissionPercent()),
                 "Extend?");
         LeaseView extended = client.paid(
                 quote.total(),
@@ -321,7 +310,8 @@ public final class Buyer {
         BigDecimal total = price.multiply(BigDecimal.valueOf(
                 (long) nodes * auction.gpusPerNode() * ((auction.endS() - auction.startS()) / Amounts.HOUR_S)));
         terminal.confirm(
-                "A bid cannot be withdrawn, and " + text(total) + " is held until " + time(auction.closesS()) + ".",
+                "A bid cannot be withdrawn, and " + text(total) + " is held until " + time(auction.closesS()) + "."
+                        + CommissionNote.of(rpc),
                 "Bid?");
         show(accepted(client.paid(
                 total,

@@ -102,7 +102,7 @@ public final class ConversionCommands {
 
     private void convert(PriceConversion request, ConversionSum sum, Set<Long> tried) {
         tried.add(sum.quoteId());
-        terminal.confirm(describe(sum), "Convert?");
+        terminal.confirm(describe(sum) + CommissionNote.of(rpc), "Convert?");
         if (sum.side() == OrderSide.BUY) {
             client.allow(sum.rent());
         }

@@ -70,7 +70,7 @@ public final class InstanceCommands {
                             + ". Pass --wait to start it as soon as it can"
                             + (spec.filesOnly() ? "" : "; --files-only gets at the files of one that has run"));
         }
-        terminal.confirm(describe(spec.name(), quote, client.info().currency()), "Start?");
+        terminal.confirm(describe(spec.name(), quote, client.info().currency()) + CommissionNote.of(rpc), "Start?");
         InstanceView view;
         int round = 0;
         do {

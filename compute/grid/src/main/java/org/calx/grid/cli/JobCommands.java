@@ -99,7 +99,7 @@ public final class JobCommands {
                 ? new JobRenewal(client, Optional.empty())
                 : JobRenewal.plan(client, batch.task(), budget);
         if (plan.isQueued()) {
-            run.describe().ifPresent(terms -> terminal.confirm(terms, "Submit?"));
+            run.describe().ifPresent(terms -> terminal.confirm(terms + buyer.commissionNote(), "Submit?"));
         } else {
             plan.plan()
                     .quote()

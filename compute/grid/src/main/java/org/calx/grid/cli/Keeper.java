@@ -93,7 +93,12 @@ public final class Keeper {
     public void confirm() {
         terminal.confirm(
                 "This holds %d to %d %s at up to %s each per hour, until it is stopped.%nIt manages all of the account's standard leases and one-hour orders of that model, and sells idle hours."
-                        .formatted(terms.rule.minGpus(), terms.rule.maxGpus(), text(terms.model), text(terms.maxPrice)),
+                                .formatted(
+                                        terms.rule.minGpus(),
+                                        terms.rule.maxGpus(),
+                                        text(terms.model),
+                                        text(terms.maxPrice))
+                        + CommissionNote.of(rpc),
                 "Go on?");
     }
 

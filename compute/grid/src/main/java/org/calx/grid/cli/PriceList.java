@@ -29,7 +29,8 @@ record PriceList(Rpc rpc, BuyerClient client, Terminal terminal) {
                         : Terminal.table(HEADER, offers, PriceList::row) + "\nPrices in "
                                 + client.info().currency()
                                 + " per GPU-hour, or per core-hour for CPU. Carbon in g/kWh."
-                                + " Cores, and memory and disk in GiB, come with each GPU or core." + features(offers));
+                                + " Cores, and memory and disk in GiB, come with each GPU or core."
+                                + CommissionNote.of(rpc) + features(offers));
     }
 
     private static List<Object> row(Sizing.Offer sized) {

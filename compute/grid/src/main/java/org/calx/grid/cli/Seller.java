@@ -120,7 +120,8 @@ public final class Seller {
                                         text(fleet.earned()),
                                         text(fleet.owed()),
                                         text(fleet.bond()),
-                                        text(fleet.bondCommitted())));
+                                        text(fleet.bondCommitted()))
+                        + CommissionNote.of(rpc));
     }
 
     private Fleet fleet() {

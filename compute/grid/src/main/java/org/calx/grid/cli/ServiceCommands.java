@@ -57,7 +57,7 @@ public record ServiceCommands(Rpc rpc, DataLink data, Runnable pause, Terminal t
         ServicePlan plan = plan(file, given);
         plan.replica().notes().forEach(note -> terminal.err().println(Terminal.text(note)));
         Optional<JobUpload> upload = JobUpload.of(file, plan.replica(), terminal);
-        terminal.confirm(describe(plan), plan.isUpdate() ? "Update it?" : "Serve it?");
+        terminal.confirm(describe(plan) + CommissionNote.of(rpc), plan.isUpdate() ? "Update it?" : "Serve it?");
         Optional<String> archive = upload.map(new JobCommands(rpc, data, pause, terminal)::upload);
         client().allow(plan.allowance());
         ServiceFile confirmed = new ServiceFile(

@@ -16,6 +16,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.model.ProtocolVersion;
 
 /** Pays for usage once its dispute window has passed, and returns what is left of a lease's money. */
 public final class Settlement {
@@ -232,13 +233,14 @@ public final class Settlement {
 
     /** The payee pays the commission, and does not get it back if it later lowers its report. */
     private void payLessCommission(Lease lease, int payer, int payee, long micros, PaymentCause cause) {
-        Commission terms = payer == payee ? Commission.NONE : Commission.of(grid.sql(), lease.contract());
+        boolean takesFees = grid.runtime.venue().venue().protocolVersion() >= ProtocolVersion.THIN_VENUE.number();
+        Commission terms = takesFees && payer != payee ? Commission.of(grid.sql(), lease.contract()) : Commission.NONE;
         long commissionMicros = terms.shareMicros(micros);
         escrow.pay(payer, payee, micros - commissionMicros, cause);
         if (commissionMicros > 0) {
             escrow.pay(
                     payer,
-                    terms.accountId(),
+                    Commission.PAYEE_ID,
                     commissionMicros,
                     PaymentCause.ofLease(lease.id, Purpose.COMMISSION).during(cause.fromS(), cause.toS(), 0));
             bills.takeCommission(payee, commissionMicros);

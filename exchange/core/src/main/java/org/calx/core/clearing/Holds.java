@@ -74,6 +74,16 @@ public final class Holds {
         if (!tables.accounts().exists(toAccountId)) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
+        return payOut(key, toAccountId, amountMicros, reference);
+    }
+
+    /** Pays held cash to {@link HouseAccount#FEES}, from which no command can withdraw. */
+    public RejectReason payFee(Key key, long amountMicros, long reference) {
+        RejectReason reason = check(key, amountMicros, 1);
+        return reason == RejectReason.NONE ? payOut(key, HouseAccount.FEES, amountMicros, reference) : reason;
+    }
+
+    private RejectReason payOut(Key key, int toAccountId, long amountMicros, long reference) {
         Hold hold = find(key);
         if (amountMicros > hold.heldMicros) {
             return RejectReason.HOLD_EXCEEDED;

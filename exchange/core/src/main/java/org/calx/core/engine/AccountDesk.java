@@ -298,7 +298,12 @@ public final class AccountDesk {
             Currency currency,
             long reference) {
         if (envelope.beginAgent(header) && passes(outflows.checkOpen(accountId, toAccountId))) {
-            end.finish(house.holds.pay(ownHold(accountId, currency), toAccountId, amountMicros, reference), 0);
+            Holds.Key hold = ownHold(accountId, currency);
+            end.finish(
+                    outflows.isFee(toAccountId)
+                            ? house.holds.payFee(hold, amountMicros, reference)
+                            : house.holds.pay(hold, toAccountId, amountMicros, reference),
+                    0);
         }
     }
 

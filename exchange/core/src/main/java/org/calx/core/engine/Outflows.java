@@ -1,12 +1,14 @@
 package org.calx.core.engine;
 
 import org.calx.core.clearing.AccountStanding;
+import org.calx.core.ledger.HouseAccount;
 import org.calx.core.member.Members;
 import org.calx.model.AccountStatus;
 import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.CollateralOrder.WithdrawCollateral;
 import org.calx.model.Currency;
 import org.calx.model.OperatorCommand;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.Segregation;
 
@@ -57,6 +59,11 @@ record Outflows(Venue venue) {
         int ownerId = standing().ownerId(accountId);
         boolean staysOwn = ownerId == command.memberAccountId() && command.segregation() == Segregation.HOUSE;
         return ownerId == accountId || staysOwn ? RejectReason.NONE : check(ownerId, null, 0);
+    }
+
+    /** Whether a service's payment goes to the venue's fees, as it may from protocol version 13. */
+    boolean isFee(int toAccountId) {
+        return toAccountId == HouseAccount.FEES && venue.protocol.has(ProtocolVersion.THIN_VENUE);
     }
 
     /** A closed account can take on nothing, because it can neither deposit nor trade. */

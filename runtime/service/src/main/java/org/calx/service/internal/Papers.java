@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.calx.service.Invoice;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;
@@ -21,7 +22,7 @@ import org.calx.service.store.Transaction;
  *
  * @param today the date of papers that are issued now
  */
-public record Papers(Transaction sql, int accountId, LocalDate today) {
+public record Papers(Transaction sql, int accountId, LocalDate today, Options options) {
     /** For the migrations of a service that issues papers. */
     public static final String MIGRATION = """
             CREATE TABLE calx_paper (
@@ -33,6 +34,8 @@ public record Papers(Transaction sql, int accountId, LocalDate today) {
     /** For the reference pages. */
     public static final Paper EXAMPLE = new Paper(
             "RENT-000001", "Invoice", LocalDate.of(2027, 2, 1), new BigDecimal("106.00"), "<!doctype html>...");
+
+    private static final int MAX_CORRECTIONS = 5;
 
     /** A numbered document. */
     public record Paper(
@@ -49,70 +52,163 @@ public record Papers(Transaction sql, int accountId, LocalDate today) {
             @Field("A page to print, which needs no other file.")
             String html) {}
 
-    private record Stored(long serial, LocalDate issued, String addressee, Invoice content) {}
+    /** How papers are asked for. */
+    public record Options(
+            @Field("Whether to cancel papers that have another addressee, and to issue them again under new numbers.")
+            Optional<Boolean> correct,
+
+            @Field(
+                    value = "The language of the pages; English by default.",
+                    values = {"en", "zh"})
+            Optional<String> language) {
+        /** English, and no correction. */
+        public static final Options NONE = new Options(Optional.empty(), Optional.empty());
+    }
+
+    /** A sequence of numbers, and the title of its papers. */
+    private record Series(String name, String title) {}
+
+    private record Stored(Series series, long serial, LocalDate issued, String addressee, Invoice content) {
+        String number() {
+            return String.format(Locale.ROOT, "%s-%06d", series.name, serial);
+        }
+    }
 
     /**
-     * Issues an invoice for a month's charges and a credit note for its refunds, or returns those that it has issued.
+     * Issues an invoice for a month's charges and a credit note for its refunds, or returns those that it has issued. A corrected one is
+     * preceded by the paper that cancels the wrong one.
      *
-     * @throws ApiException if the month is not complete, or its papers have another addressee
+     * @throws ApiException if the month is not complete, or its papers have another addressee and are not to be corrected
      */
     public List<Paper> invoices(String series, Invoice month) {
-        List<Paper> papers = new ArrayList<>();
-        issue(series, "Invoice", part(month, 1)).ifPresent(papers::add);
-        issue(series + "-CN", "Credit note", part(month, -1)).ifPresent(papers::add);
+        Series invoices = new Series(series, "Invoice");
+        Series creditNotes = new Series(series + "-CN", "Credit note");
+        List<Paper> papers = new ArrayList<>(issue(invoices, Optional.of(creditNotes), part(month, 1)));
+        papers.addAll(issue(creditNotes, Optional.of(invoices), part(month, -1)));
         return papers;
     }
 
     /**
-     * Issues one paper, or returns it again.
+     * Issues a payout statement, or returns it again. It is no tax document, so a corrected one needs no cancellation.
      *
      * @return empty if it has no lines
      * @throws ApiException as {@link #invoices} does
      */
-    public Optional<Paper> issue(String series, String title, Invoice data) {
+    public List<Paper> payout(Invoice data) {
+        return issue(new Series("PAYOUT", "Payout statement"), Optional.empty(), data);
+    }
+
+    private List<Paper> issue(Series series, Optional<Series> reversals, Invoice data) {
         if (!data.complete()) {
             throw ApiException.invalid("month", "is not over, or some of its usage is not billed yet");
         }
-        String subject = data.month() + " " + data.currency();
-        String addressee = UUID.nameUUIDFromBytes(
-                        ApiJson.MAPPER.writeValueAsString(data.buyer()).getBytes(StandardCharsets.UTF_8))
-                .toString();
-        if (find(series, subject).isEmpty() && !data.lines().isEmpty()) {
-            sql.update(
-                    "INSERT INTO calx_paper VALUES (?, ?, ?, ?, ?, ?, ?)",
-                    series,
-                    sql.number("SELECT MAX(serial) FROM calx_paper WHERE series = ?", series) + 1,
-                    accountId,
-                    subject,
-                    today.toString(),
-                    addressee,
-                    ApiJson.MAPPER.writeValueAsString(copy(data, data.seller(), data.lines())));
+        if (data.buyer().name().isBlank()) {
+            throw ApiException.invalid("buyer", "needs a name");
         }
-        return find(series, subject).map(stored -> {
-            String number = String.format(Locale.ROOT, "%s-%06d", series, stored.serial);
-            if (!stored.addressee.equals(addressee)) {
-                throw ApiException.invalid("buyer", "must be as it was when " + number + " was issued");
-            }
-            Invoice content = copy(stored.content, data.buyer(), stored.content.lines());
-            return new Paper(
-                    number,
-                    title,
-                    stored.issued,
-                    content.gross(),
-                    PaperPage.html(title, number, stored.issued, content));
-        });
+        List<Stored> versions = new ArrayList<>();
+        Stream.iterate(0, version -> version + 1)
+                .map(version -> find(series, subject(data, version)))
+                .takeWhile(Optional::isPresent)
+                .forEach(found -> versions.add(found.orElseThrow()));
+        if (versions.isEmpty() && data.lines().isEmpty()) {
+            return List.of();
+        }
+        if (versions.isEmpty()) {
+            versions.add(add(series, subject(data, 0), data));
+        } else if (!versions.getLast().addressee.equals(digest(data.buyer()))) {
+            versions.add(correct(versions, reversals, data));
+        }
+        if (versions.size() == 1) {
+            return List.of(paper(versions.getLast(), data.buyer(), PaperPage.Link.NONE));
+        }
+        String wrong = versions.get(versions.size() - 2).number();
+        List<Paper> papers = new ArrayList<>();
+        reversals
+                .flatMap(other -> find(other, wrong))
+                .ifPresent(reversal -> papers.add(paper(reversal, data.buyer(), new PaperPage.Link(wrong, true))));
+        papers.add(paper(versions.getLast(), data.buyer(), new PaperPage.Link(wrong, false)));
+        return papers;
     }
 
-    private Optional<Stored> find(String series, String subject) {
+    /** Only the addressee changes: amounts, tax and seller are those of the wrong paper. */
+    private Stored correct(List<Stored> versions, Optional<Series> reversals, Invoice data) {
+        Stored wrong = versions.getLast();
+        if (!options.correct().orElse(false)) {
+            throw ApiException.invalid(
+                    "buyer", "must be as it was when " + wrong.number() + " was issued, unless you ask to correct it");
+        }
+        if (versions.size() > MAX_CORRECTIONS) {
+            throw ApiException.invalid("correct", "is possible " + MAX_CORRECTIONS + " times for one month");
+        }
+        List<Invoice.Line> lines = wrong.content.lines();
+        reversals.ifPresent(other -> add(
+                other,
+                wrong.number(),
+                copy(
+                        wrong.content,
+                        data.buyer(),
+                        lines.stream().map(Papers::negate).toList())));
+        return add(wrong.series, subject(data, versions.size()), copy(wrong.content, data.buyer(), lines));
+    }
+
+    private static Invoice.Line negate(Invoice.Line line) {
+        return new Invoice.Line(
+                line.item(),
+                line.quantity().map(BigDecimal::negate),
+                line.unit(),
+                line.unitPrice(),
+                line.net().negate(),
+                line.tax().negate(),
+                line.gross().negate());
+    }
+
+    private static String subject(Invoice data, int version) {
+        return data.month() + " " + data.currency() + (version == 0 ? "" : " " + version);
+    }
+
+    private static String digest(Invoice.Party addressee) {
+        return UUID.nameUUIDFromBytes(
+                        ApiJson.MAPPER.writeValueAsString(addressee).getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+
+    /** @param subject the month and version, or the number of the paper that this one cancels */
+    private Stored add(Series series, String subject, Invoice data) {
+        sql.update(
+                "INSERT INTO calx_paper VALUES (?, ?, ?, ?, ?, ?, ?)",
+                series.name,
+                sql.number("SELECT MAX(serial) FROM calx_paper WHERE series = ?", series.name) + 1,
+                accountId,
+                subject,
+                today.toString(),
+                digest(data.buyer()),
+                ApiJson.MAPPER.writeValueAsString(copy(data, data.seller(), data.lines())));
+        return find(series, subject).orElseThrow();
+    }
+
+    private Paper paper(Stored stored, Invoice.Party buyer, PaperPage.Link link) {
+        Invoice content = copy(stored.content, buyer, stored.content.lines());
+        PaperPage page = new PaperPage(options.language().filter("zh"::equals).isPresent());
+        String title = stored.series.title;
+        return new Paper(
+                stored.number(),
+                title,
+                stored.issued,
+                content.gross(),
+                page.html(title, stored.number(), stored.issued, content, link));
+    }
+
+    private Optional<Stored> find(Series series, String subject) {
         return sql.first(
                 "SELECT serial, issued, addressee, content FROM calx_paper WHERE account = ? AND series = ? AND subject = ?",
                 row -> new Stored(
+                        series,
                         row.getLong(1),
                         LocalDate.parse(row.getString(2)),
                         row.getString(3),
                         ApiJson.MAPPER.readValue(row.getString(4), Invoice.class)),
                 accountId,
-                series,
+                series.name,
                 subject);
     }
 

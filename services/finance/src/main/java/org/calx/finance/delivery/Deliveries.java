@@ -37,7 +37,10 @@ public final class Deliveries {
             when posted.currency() == settings.currency() -> {
                 boolean isDelivery = posted.kind() == JournalKind.DELIVERY_PAYMENT;
                 paidMicros += isDelivery ? posted.amountMicros() : 0;
-                if (isDelivery || posted.kind() == JournalKind.HOLD_PAYMENT && holdAgent == settings.gridSender()) {
+                boolean isRent = posted.kind() == JournalKind.HOLD_PAYMENT
+                        && holdAgent == settings.gridSender()
+                        && posted.creditAccountId() > 0;
+                if (isDelivery || isRent) {
                     books.accept(open -> open.sql.update(
                             "INSERT INTO revenue VALUES (?, ?) ON CONFLICT (account) DO UPDATE SET micros = revenue.micros + excluded.micros",
                             posted.creditAccountId(),

@@ -13,6 +13,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.client.SequencedClient;
 import org.calx.api.event.ExchangeEvent.HoldChanged;
+import org.calx.core.ledger.HouseAccount;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
@@ -86,6 +87,24 @@ class HoldsTest {
         assertThat(cashMicros(BUYER)).isEqualTo(55 * USD);
         assertThat(cashMicros(SELLER)).isEqualTo(45 * USD);
         assertThat(hold(SERVICE, 1)).as("a release restores no allowance").isEqualTo(RejectReason.ALLOWANCE_EXCEEDED);
+    }
+
+    @Test
+    void aServicePaysTheVenueIntoFeesFromWhichNoOperatorWithdraws() {
+        allow(GATEWAY, SERVICE, 60 * USD);
+        hold(SERVICE, 60 * USD);
+
+        assertThat(payTo(HouseAccount.FEES, 60 * USD + 1)).isEqualTo(RejectReason.HOLD_EXCEEDED);
+        assertThat(payTo(HouseAccount.CAPITAL, USD)).isEqualTo(RejectReason.UNKNOWN_ACCOUNT);
+        assertThat(payTo(HouseAccount.FEES, 2 * USD)).isEqualTo(RejectReason.NONE);
+
+        assertThat(release(58 * USD + 1)).isEqualTo(RejectReason.HOLD_EXCEEDED);
+        assertThat(venue.reason(venue.client.withdraw(HouseAccount.FEES, Currency.USD, USD)))
+                .isEqualTo(RejectReason.UNKNOWN_ACCOUNT);
+    }
+
+    private RejectReason payTo(int payeeId, long micros) {
+        return send(SERVICE, client -> client.payFunds(BUYER, payeeId, micros, Currency.USD, 7));
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.calx.view.VenueMirror;
 /** Keeps the books in the records' store, on the service's thread. */
 public final class Bookkeeper {
     /** The service's keys that concern the books. */
-    public static final Set<String> KEYS = Set.of("bank", "suspense-limit", "commission-account");
+    public static final Set<String> KEYS = Set.of("bank", "suspense-limit");
 
     /** Days count from 1970-01-01. */
     public static final String MIGRATION = """
@@ -44,30 +44,17 @@ public final class Bookkeeper {
     private static final long MAX_LIMIT_MICROS = 1_000_000 * Currency.MICROS;
 
     private final ServiceRuntime runtime;
-    private final Settings settings;
+    private final BankFolder bank;
     private VenueMirror venue;
     private Postings postings;
     private boolean isLookDue;
     private long lookedNs;
     private volatile List<Problem> problems = List.of();
 
-    /** @param commissionAccountId 0 if there is none */
-    private record Settings(BankFolder bank, int commissionAccountId) {
-        static Settings of(ConfigFile config) {
-            return new Settings(
-                    new BankFolder(
-                            config.beside(config.text("bank", "../bank")),
-                            config.has("suspense-limit")
-                                    ? config.decimal("suspense-limit", MICRO_DIGITS, 0, MAX_LIMIT_MICROS)
-                                    : 0),
-                    config.whole("commission-account", 1, Integer.MAX_VALUE, 0));
-        }
-    }
-
     /** Declares the books' methods. */
     public Bookkeeper(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         this.runtime = runtime;
-        settings = Settings.of(config);
+        bank = bankFolder(config);
         new BookMethods(this, new ServiceMethods<>(runtime, api, this::transact)).declare();
     }
 
@@ -77,7 +64,13 @@ public final class Bookkeeper {
      * @throws org.calx.app.UserError naming the key that is wrong
      */
     public static void check(ConfigFile config) {
-        Settings.of(config);
+        bankFolder(config);
+    }
+
+    private static BankFolder bankFolder(ConfigFile config) {
+        return new BankFolder(
+                config.beside(config.text("bank", "../bank")),
+                config.has("suspense-limit") ? config.decimal("suspense-limit", MICRO_DIGITS, 0, MAX_LIMIT_MICROS) : 0);
     }
 
     /**
@@ -87,7 +80,7 @@ public final class Bookkeeper {
      */
     public void resume(VenueMirror view) {
         venue = view;
-        postings = new Postings(view, settings.commissionAccountId);
+        postings = new Postings(view);
         isLookDue = true;
     }
 
@@ -117,7 +110,7 @@ public final class Bookkeeper {
         }
         isLookDue = false;
         lookedNs = nowNs;
-        return settings.bank.exists() ? transact(_ -> 1) : 0;
+        return bank.exists() ? transact(_ -> 1) : 0;
     }
 
     /** Unexplained items, shortfalls and unreadable statements, as of the last look. */
@@ -138,7 +131,7 @@ public final class Bookkeeper {
             postings.alignOnce(sql);
             postings.flush(sql);
             Journal journal = new Journal(sql);
-            List<String> unread = settings.bank.read(journal, today());
+            List<String> unread = bank.read(journal, today());
             for (Currency currency : Currency.values()) {
                 BankFolder.reconcile(journal, currency);
             }
@@ -155,7 +148,7 @@ public final class Bookkeeper {
         List<Problem> found = new ArrayList<>();
         faults.forEach(fault -> found.add(new Problem(Problem.Kind.UNREADABLE_INPUT, fault)));
         try {
-            settings.bank.writeItems(journal);
+            bank.writeItems(journal);
         } catch (IOException e) {
             found.add(new Problem(Problem.Kind.UNREADABLE_INPUT, "the bank folder cannot be written: " + e));
         }

@@ -37,7 +37,6 @@ final class Postings {
     private record LedgerAccount(int id, Currency currency) {}
 
     private final VenueMirror venue;
-    private final int commissionAccountId;
     private final Map<Leg, Long> waitingMicros = new HashMap<>();
 
     /** The ledger's balances; null once the books are known to agree with them. */
@@ -46,9 +45,8 @@ final class Postings {
     private ExchangeEvent.BankEntryBooked bankEntry;
 
     /** @param venue the view just before the events that this takes */
-    Postings(VenueMirror venue, int commissionAccountId) {
+    Postings(VenueMirror venue) {
         this.venue = venue;
-        this.commissionAccountId = commissionAccountId;
     }
 
     /** Takes an event that the store has already. */
@@ -91,7 +89,7 @@ final class Postings {
                     .forEach((account, micros) -> missing.merge(ledgerClass(account), -micros, Math::addExact));
             ledgerMicros.forEach((account, micros) -> {
                 if (account.currency == currency) {
-                    missing.merge(chart(account.id, micros < 0, JournalKind.HOLD_PAYMENT), -micros, Math::addExact);
+                    missing.merge(chart(account.id, micros < 0, null), -micros, Math::addExact);
                 }
             });
             missing.forEach((account, micros) -> add(new Leg(today(), currency, Source.LEDGER, kind, account), micros));
@@ -103,7 +101,7 @@ final class Postings {
     private static Chart ledgerClass(Chart account) {
         return switch (account) {
             case DEFAULT_LOSSES -> Chart.CAPITAL;
-            case SWEPT -> Chart.COMMISSIONS;
+            case COMMISSIONS -> Chart.FEES;
             default -> account;
         };
     }
@@ -126,10 +124,8 @@ final class Postings {
                 Math.min(0, beforeMicros) - Math.min(0, afterMicros));
     }
 
-    private Chart chart(int ledgerId, boolean isNegative, JournalKind kind) {
-        if (ledgerId == commissionAccountId) {
-            return kind == JournalKind.DEPOSIT || kind == JournalKind.WITHDRAWAL ? Chart.SWEPT : Chart.COMMISSIONS;
-        }
+    /** @param kind null for a balance */
+    private static Chart chart(int ledgerId, boolean isNegative, JournalKind kind) {
         if (ledgerId > 0) {
             return isNegative ? Chart.CUSTOMER_DEBTS : Chart.CASH;
         }
@@ -138,6 +134,9 @@ final class Postings {
         }
         // A house account of a later release counts as customers' money, which is the safe side.
         Chart account = -ledgerId <= HOUSE_ACCOUNTS.length ? HOUSE_ACCOUNTS[-ledgerId - 1] : Chart.CLEARING;
+        if (account == Chart.FEES && kind == JournalKind.HOLD_PAYMENT) {
+            return Chart.COMMISSIONS;
+        }
         return account == Chart.CAPITAL && kind == JournalKind.DEFAULT_LOSS ? Chart.DEFAULT_LOSSES : account;
     }
 

@@ -33,12 +33,16 @@ final class JavaSources {
             "\\w+/grid\\.(get_endpoints|rotate_endpoint_token|open_port|get_relay|agent_open_relay|\\w+_service(s|_budget)?)");
 
     /** A released record gains no components, so Java programs read these fields from the JSON. */
-    private static final Set<String> LATER_FIELDS = Set.of(
+    static final Set<String> LATER_FIELDS = Set.of(
             "ActivityItem.business_date",
             "ActivityItem.counterparty",
             "BankAccount.blocked",
             "Colleague.invited_budget",
             "Confirmable.has_sign_in",
+            "BatchPlan.commission_percent",
+            "ConversionSum.commission_percent",
+            "Quote.commission_percent",
+            "TaskPlan.commission_percent",
             "Offer.cpus",
             "Offer.memory_gib",
             "Offer.disk_gib",

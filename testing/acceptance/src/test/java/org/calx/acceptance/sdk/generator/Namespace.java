@@ -93,10 +93,27 @@ final class Namespace {
         String title = schema.get("title").asString();
         String base = RESERVED.contains(title) ? pascal(name) + title : title;
         String unique = base;
-        for (int i = 2; !types.computeIfAbsent(unique, unused -> type).equals(type); i++) {
+        for (int i = 2; !isSameRecord(unique, types.computeIfAbsent(unique, unused -> type), type); i++) {
             unique = base + i;
         }
+        if (type.get("properties").size() > types.get(unique).get("properties").size()) {
+            types.put(unique, type);
+        }
         return unique;
+    }
+
+    /** A record keeps its name where only some methods add an optional field to it. */
+    private static boolean isSameRecord(String name, JsonNode one, JsonNode other) {
+        return one.equals(other) || withoutLaterFields(name, one).equals(withoutLaterFields(name, other));
+    }
+
+    private static JsonNode withoutLaterFields(String name, JsonNode type) {
+        JsonNode copy = type.deepCopy();
+        ((ObjectNode) copy.get("properties"))
+                .remove(fields(type, false).keySet().stream()
+                        .filter(field -> JavaSources.LATER_FIELDS.contains(name + "." + field))
+                        .toList());
+        return copy;
     }
 
     /** A method's name without its scope and namespace. If a public and a private one share it, the public one says so. */
