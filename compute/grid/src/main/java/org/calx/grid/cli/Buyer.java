@@ -33,6 +33,7 @@ import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Replace;
+import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobPage;
 import org.calx.grid.api.Running.JobView;
@@ -299,6 +300,9 @@ public final class Buyer {
     /** Calls a method that changes a lease, and prints the lease. */
     public void act(String method, Record params) {
         show(client.call(method, params, LeaseView.class));
+        if (params instanceof Resell resale && resale.price().isPresent()) {
+            CommissionNote.of(rpc).lines().skip(1).forEach(terminal.err()::println);
+        }
     }
 
     /** Shows the most that a bid can cost, asks, and bids. */
