@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.app.config.HostPort;
 import org.calx.cluster.IdleMode;
+import org.calx.service.internal.AccountFacts;
 import org.calx.venue.Deployment.Admin;
 import org.calx.venue.internal.BackupSchedule;
 import org.calx.venue.internal.ColdMover;
@@ -244,7 +245,8 @@ public final class ProcessFiles {
         venue.liquidateAfter()
                 .ifPresent(after -> arguments.addAll(List.of("--liquidate-after", Long.toString(after.toMinutes()))));
         arguments.add("--config");
-        String text = client(VenueSender.DAYS, Admin.DAYS, node) + "standby = " + (node > 0) + "\n";
+        String text = client(VenueSender.DAYS, Admin.DAYS, node) + "standby = " + (node > 0) + "\n"
+                + facts().grant(AccountFacts.DAY_RUNNER);
         add("days-" + node, Admin.DAYS, node, text, arguments, RuleFile.CALENDAR.stem(), dayEnd);
     }
 

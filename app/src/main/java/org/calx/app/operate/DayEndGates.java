@@ -21,6 +21,7 @@ import org.calx.operations.day.ClearingGates;
 import org.calx.operations.day.DayEnd;
 import org.calx.operations.day.DayStatements;
 import org.calx.operations.day.DayStep;
+import org.calx.operations.internal.PaymentNames;
 import org.calx.table.TimeForm;
 import org.calx.view.VenueMirror;
 
@@ -37,6 +38,16 @@ public final class DayEndGates {
      * @param beside makes the statements
      */
     public static DayEnd of(DayEndFile file, VenueMirror venue, LongFunction<EventFeed> recording, Executor beside) {
+        return of(file, venue, recording, beside, new PaymentNames(List.of()));
+    }
+
+    /** The same with statements that say what services' payments are for. */
+    static DayEnd of(
+            DayEndFile file,
+            VenueMirror venue,
+            LongFunction<EventFeed> recording,
+            Executor beside,
+            PaymentNames names) {
         ClearingGates clearing = new ClearingGates(venue);
         Map<DayEndStep, DayStep.Gate> gates = new EnumMap<>(DayEndStep.class);
         gates.put(DayEndStep.CALLS, clearing.calls());
@@ -50,7 +61,12 @@ public final class DayEndGates {
         file.statements()
                 .ifPresent(folder -> gates.put(
                         DayEndStep.STATEMENTS,
-                        new DayStatements(venue, recording, new StatementFolder(folder)::keep, beside)
+                        new DayStatements(
+                                        venue,
+                                        recording,
+                                        (statement, details, held) ->
+                                                new StatementFolder(folder).keep(statement, details, names.addTo(held)),
+                                        beside)
                                 .keepingTotalsIn(folder.resolve("totals"))));
         DayStep.Gate bank = file.bank()
                 .<DayStep.Gate>map(folder -> new BankGate(venue, folder))

@@ -12,11 +12,13 @@ import java.util.concurrent.Executor;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.CalendarFile;
+import org.calx.app.config.ConfigFile;
 import org.calx.app.config.DayEndFile;
 import org.calx.app.config.EmergencyFile;
 import org.calx.operations.calendar.MarketSessions;
 import org.calx.operations.calendar.VenueCalendar;
 import org.calx.operations.day.DayEnd;
+import org.calx.operations.internal.PaymentNames;
 import org.calx.service.ClusterConnection;
 import org.calx.service.ServiceConfig;
 import org.calx.service.ServiceProcess;
@@ -63,13 +65,16 @@ final class RunDaysCommand implements Callable<Integer> {
         VenueAccess access = where.operator();
         Optional<ServiceConfig> config = where.configFile().map(EmergencyFile::readService);
         Standby.Timing timing = config.map(ServiceConfig::timing).orElse(ServiceConfig.DEFAULT_TIMING);
+        PaymentNames names = where.configFile()
+                .map(path -> PaymentNames.of(ConfigFile.readWithAnyKeys(path)))
+                .orElseGet(() -> new PaymentNames(List.of()));
         Optional<Duration> grace = Optional.ofNullable(liquidateAfterMinutes).map(Duration::ofMinutes);
         return ServiceProcess.run("operate", config.flatMap(ServiceConfig::ops), process -> {
             try (ClusterConnection connection = connect(access, config, process);
                     ServiceRuntime runtime =
                             new ServiceRuntime(connection, access.sender(), access.key(), timing, Detail.ORDERS)) {
                 runtime.start(new DayService(
-                        runtime, calendar, sessions, () -> checkedDayEnd(runtime, calendar, dayEnd), grace));
+                        runtime, calendar, sessions, () -> checkedDayEnd(runtime, calendar, dayEnd, names), grace));
                 runtime.runIn(process);
             }
         });
@@ -86,12 +91,17 @@ final class RunDaysCommand implements Callable<Integer> {
     }
 
     /** Checks the calendar against the venue, and builds the end of day. @param dayEnd null for none */
-    private DayEnd checkedDayEnd(ServiceRuntime runtime, VenueCalendar calendar, DayEndFile dayEnd) {
+    private DayEnd checkedDayEnd(
+            ServiceRuntime runtime, VenueCalendar calendar, DayEndFile dayEnd, PaymentNames names) {
         check(calendar, runtime.venue().listings());
         return dayEnd == null
                 ? DayEnd.NONE
                 : DayEndGates.of(
-                        dayEnd, ClearingOptions.checked(runtime.venue()), runtime.connection()::feedOfKept, BESIDE);
+                        dayEnd,
+                        ClearingOptions.checked(runtime.venue()),
+                        runtime.connection()::feedOfKept,
+                        BESIDE,
+                        names);
     }
 
     private DayEndFile dayEnd(VenueCalendar calendar) {

@@ -21,7 +21,7 @@ import org.calx.identity.CustomerNames;
 import org.calx.venue.Deployment;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.Isolation;
-import org.calx.view.internal.HeldCash;
+import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.Statement;
 import org.calx.view.records.StatementException;
 import org.calx.view.records.StatementReader;
@@ -72,7 +72,7 @@ public final class StatementCommand implements Callable<Integer> {
 
     private String text(StatementReader reader) {
         Statement statement = reader.finish();
-        List<HeldCash> held = reader.heldCash(statement);
+        HeldMoney held = reader.heldMoney(statement);
         StringBuilder text = new StringBuilder();
         Consumer<String> lines = line -> text.append(line).append(System.lineSeparator());
         if (form.csv) {

@@ -13,7 +13,11 @@ import static org.calx.grid.Market.terms;
 import static org.calx.grid.internal.ContractApi.ContractPricing.FIXED;
 import static org.calx.grid.internal.ContractApi.ContractPricing.INDEX;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import org.assertj.core.data.Offset;
 import org.calx.grid.api.Renting.LeaseId;
@@ -58,6 +62,23 @@ class FirmContractTest extends ContractTestBase {
                 .hasMessageContaining("free");
         assertThatThrownBy(() -> act(BOB, "get_contract")).hasMessageContaining("no contract");
         assertThat(market.grid.service.obligations(ALICE)).contains("contract " + contractId);
+    }
+
+    @Test
+    void aContractKeepsTheCommissionOfItsSigningInEveryMonth() throws IOException {
+        Path config = folder.resolve("grid.conf");
+        Files.writeString(config, "\ncommission.percent = 2.5\n", StandardOpenOption.APPEND);
+        market.restart();
+        fix("2.50");
+        sign(2, FIXED, "2.50");
+        Files.writeString(config, "commission.percent = 10\n", StandardOpenOption.APPEND);
+        market.restart();
+        passUntil(START_S + 61 * DAY);
+
+        assertThat(contract().confirmation()).contains("pays the venue 2.5 % of the rent");
+        // 59 days are 11,328 GPU-hours.
+        assertThat(gain(ALICE)).isEqualByComparingTo("-28320");
+        assertThat(gain(SELLER).doubleValue()).isCloseTo(28_320 * 0.975, CENT);
     }
 
     @Test

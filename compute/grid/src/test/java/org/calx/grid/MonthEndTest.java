@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.app.bank.BankGate;
-import org.calx.app.records.StatementText;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Usage.Complete;
@@ -46,8 +44,6 @@ import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.testkit.service.HostedService;
 import org.calx.testkit.venue.ClockedVenue;
-import org.calx.view.records.Statement;
-import org.calx.view.records.StatementReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -347,21 +343,5 @@ class MonthEndTest extends MarketTestBase {
                                     + row.closing().setScale(2) + " USD")
                             .toList());
         }
-    }
-
-    @Test
-    void aStatementShowsHeldCash() {
-        StatementReader reader = new StatementReader("" + BOB, (int) FIRST.toEpochDay());
-        market.venue.exchange.feed(0).poll(reader, Integer.MAX_VALUE);
-        Statement statement = reader.finish();
-        List<String> lines = new ArrayList<>();
-        StatementText.lines(
-                statement, reader.heldCash(statement), line -> lines.add(line.replaceAll("[\\d:]{8} | +", " ")));
-
-        assertThat(String.join("\n", lines).replaceAll(" +", " "))
-                .contains("hold set aside for a service -57.60")
-                .contains("USD held by services amount balance\n opening balance 0.00\n hold reference 1 57.60 57.60")
-                .contains("payment reference 1 -")
-                .contains("hold reference 2 28.80 28.80\n closing balance 28.80");
     }
 }

@@ -5,12 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
 import org.calx.model.JournalKind;
 import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
 import org.calx.view.internal.HeldCash;
+import org.calx.view.internal.HeldMoney.ServiceMove;
 
 /** Collects what moves in held cash from a date on. The exchange emits whose hold has changed, and then the journal entry. */
 final class HeldMoves {
@@ -21,6 +23,7 @@ final class HeldMoves {
     private final IntPredicate isWanted;
     private final Map<Holder, List<HeldCash.Line>> ofDay = new HashMap<>();
     private final Map<Holder, Long> laterMicros = new HashMap<>();
+    private final Map<Integer, List<ServiceMove>> moves = new HashMap<>();
     private ExchangeEvent.HoldChanged hold;
 
     HeldMoves(VenueMirror venue, int day, IntPredicate isWanted) {
@@ -29,38 +32,52 @@ final class HeldMoves {
         this.isWanted = isWanted;
     }
 
-    void onEvent(long timestampNs, ExchangeEvent event) {
+    void onEvent(long sequence, long timestampNs, ExchangeEvent event) {
         if (event instanceof ExchangeEvent.HoldChanged changed) {
             hold = changed;
         } else if (event instanceof ExchangeEvent.Posted entry
                 && (entry.kind() == JournalKind.HOLD || entry.kind() == JournalKind.HOLD_PAYMENT)
                 && hold != null
-                && venue.isReady()
-                && isWanted.test(hold.accountId())) {
-            add(timestampNs, entry);
+                && venue.isReady()) {
+            add(sequence, timestampNs, entry);
         }
     }
 
-    private void add(long timestampNs, ExchangeEvent.Posted entry) {
-        boolean isHeld = entry.debitAccountId() == hold.accountId();
+    private void add(long sequence, long timestampNs, ExchangeEvent.Posted entry) {
+        int payerId = hold.accountId();
+        boolean isHeld = entry.debitAccountId() == payerId;
         long micros = isHeld ? entry.amountMicros() : -entry.amountMicros();
-        Holder holder = new Holder(hold.accountId(), entry.currency());
-        int latestDay = venue.listings().markets().stream()
-                .mapToInt(MarketView::businessDay)
-                .max()
-                .orElse(Integer.MIN_VALUE);
+        Holder holder = new Holder(payerId, entry.currency());
+        int latestDay = latestDay(venue);
         if (latestDay > day) {
             laterMicros.merge(holder, micros, Math::addExact);
         } else if (latestDay == day) {
             HeldCash.Kind leaving = entry.kind() == JournalKind.HOLD ? HeldCash.Kind.RELEASE : HeldCash.Kind.PAYMENT;
-            ofDay.computeIfAbsent(holder, _ -> new ArrayList<>())
-                    .add(new HeldCash.Line(
-                            isHeld ? HeldCash.Kind.HOLD : leaving,
-                            timestampNs,
-                            entry.journalId(),
-                            hold.reference(),
-                            micros));
+            HeldCash.Line line = new HeldCash.Line(
+                    isHeld ? HeldCash.Kind.HOLD : leaving, timestampNs, entry.journalId(), hold.reference(), micros);
+            if (isWanted.test(payerId)) {
+                ofDay.computeIfAbsent(holder, _ -> new ArrayList<>()).add(line);
+            }
+            ServiceMove move = new ServiceMove(sequence, hold.agentSenderId(), payerId, line);
+            IntStream.of(payerId, entry.creditAccountId())
+                    .distinct()
+                    .filter(isWanted)
+                    .forEach(id ->
+                            moves.computeIfAbsent(id, _ -> new ArrayList<>()).add(move));
         }
+    }
+
+    /** The business date for which money counts that belongs to no market. */
+    static int latestDay(VenueMirror venue) {
+        return venue.listings().markets().stream()
+                .mapToInt(MarketView::businessDay)
+                .max()
+                .orElse(Integer.MIN_VALUE);
+    }
+
+    /** The date's entries that an account has paid or received. */
+    List<ServiceMove> moves(int accountId) {
+        return List.copyOf(moves.getOrDefault(accountId, List.of()));
     }
 
     /** After the last event. */
@@ -77,7 +94,13 @@ final class HeldMoves {
             long movedMicros =
                     lines.stream().mapToLong(HeldCash.Line::amountMicros).sum();
             if (closingMicros != 0 || !lines.isEmpty()) {
-                held.add(new HeldCash(currency, closingMicros - movedMicros, List.copyOf(lines), closingMicros));
+                held.add(new HeldCash(
+                        HeldCash.Place.HELD,
+                        "",
+                        currency,
+                        closingMicros - movedMicros,
+                        List.copyOf(lines),
+                        closingMicros));
             }
         }
         return held;

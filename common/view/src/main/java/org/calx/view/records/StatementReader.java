@@ -22,6 +22,7 @@ import org.calx.view.Transaction;
 import org.calx.view.TransactionRows;
 import org.calx.view.VenueMirror;
 import org.calx.view.internal.HeldCash;
+import org.calx.view.internal.HeldMoney;
 
 /**
  * Makes an account's statement of a business date, or those of all, out of a venue's events: from its opening, or from a state image on.
@@ -46,6 +47,7 @@ public final class StatementReader implements EventReader, AutoCloseable {
     private final Spill spill = new Spill();
     private final TransactionRows codec = new TransactionRows();
     private final HeldMoves heldMoves;
+    private final SetAsideMoves setAside;
     private long lastSequence;
     private long imageAfter;
     private long monthAfter;
@@ -68,6 +70,7 @@ public final class StatementReader implements EventReader, AutoCloseable {
                 venue,
                 day,
                 id -> venue.accounts().find(id).filter(this::isWanted).isPresent());
+        setAside = new SetAsideMoves(venue, day);
         venue.setListener(this::onChanges);
     }
 
@@ -126,7 +129,8 @@ public final class StatementReader implements EventReader, AutoCloseable {
 
     @Override
     public void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
-        heldMoves.onEvent(timestampNs, event);
+        heldMoves.onEvent(sequence, timestampNs, event);
+        setAside.onEvent(timestampNs, event);
         venue.onEvent(sequence, timestampNs, lastOfCommand, event);
         lastSequence = sequence;
         if (event instanceof ExchangeEvent.PositionEffectSet order && order.effect() == PositionEffect.CLOSE_TODAY) {
@@ -226,9 +230,12 @@ public final class StatementReader implements EventReader, AutoCloseable {
         return of(statement.account()).details;
     }
 
-    /** What services hold of the cash of a statement that {@link #finish} or {@link #finishAll} has returned. */
-    public List<HeldCash> heldCash(Statement statement) {
-        return heldMoves.of(statement.account().accountId);
+    /** The money outside the cash of a statement that {@link #finish} or {@link #finishAll} has returned. */
+    public HeldMoney heldMoney(Statement statement) {
+        int accountId = statement.account().accountId;
+        List<HeldCash> parts = new ArrayList<>(heldMoves.of(accountId));
+        parts.addAll(setAside.of(accountId));
+        return new HeldMoney(List.copyOf(parts), heldMoves.moves(accountId), Map.of());
     }
 
     /** Whether the events have begun before the date's month or the earlier totals' end, so that earlier ones would change nothing. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.calx.cluster.MemberAddress;
 import org.calx.service.ServiceConfig;
+import org.calx.service.internal.Fact;
 
 /**
  * What a tool is given that orders something without a gateway.
@@ -16,7 +17,7 @@ import org.calx.service.ServiceConfig;
  * @param doors the members' operators' doors; may be empty where they are not needed
  */
 public record EmergencyFile(List<MemberAddress> members, String host, int sender, Path key, List<HostPort> doors) {
-    private static final Set<String> KEYS = ServiceConfig.keysWith(Set.of("doors"));
+    private static final Set<String> KEYS = ServiceConfig.keysWith(Set.of("doors", Fact.SECTION));
     private static final int MAX_SENDER = 65_535;
 
     /** Reads a file. @throws org.calx.app.UserError if it is wrong */

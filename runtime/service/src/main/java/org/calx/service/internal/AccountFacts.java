@@ -23,6 +23,9 @@ import org.calx.service.method.MethodSpec;
  * @param owner the name of a service
  */
 public record AccountFacts(String owner) {
+    /** The day runner's name as a reader of facts. */
+    public static final String DAY_RUNNER = "days";
+
     private static final String HOME = "home";
     private static final String IDENTITY = "identity";
     private static final String RECORDS = "records";
@@ -84,7 +87,7 @@ public record AccountFacts(String owner) {
     Stream<Fact<?, ?>> of(Set<AccountFact> declared) {
         return declared.stream().sorted().flatMap(fact -> switch (fact) {
             case HOLDINGS -> Stream.of(holdings());
-            case PURPOSES -> Stream.of(purposes(), links());
+            case PURPOSES -> Stream.of(purposes(), links(), linksForStatements());
             case NOTICES -> Stream.of(notices());
             case CONTACTS -> Stream.of(contacts());
             case HELD_CASH, COUNTERPARTIES -> Stream.empty();
@@ -130,6 +133,13 @@ public record AccountFacts(String owner) {
     public Fact<Movements, List<PaymentLinks.Link>> links() {
         return list(
                 "links", RECORDS, Fact.query(owner, "calx_links"), new Movements(List.of()), PaymentLinks.Link.class);
+    }
+
+    /** The same for the day runner, which is no service and has no peers. */
+    public Fact<Movements, List<PaymentLinks.Link>> linksForStatements() {
+        String name = owner + "_links";
+        return new Fact<>(
+                owner, name, Set.of(DAY_RUNNER), Fact.SECTION + "." + name, links().spec(), links().resultType());
     }
 
     /** Those who manage an account. */

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.Peer;
 import org.calx.service.Problem;
@@ -40,7 +39,7 @@ public final class FactClient<P extends Record, R> {
         if (file.has(Fact.SECTION)) {
             file.refuseUnknown(
                     Fact.SECTION,
-                    Stream.concat(SharedFacts.ALL.stream(), AccountFacts.allObligations().stream())
+                    SharedFacts.all().stream()
                             .filter(each -> each.configKey().startsWith(Fact.SECTION + "."))
                             .map(Fact::name)
                             .collect(Collectors.toSet()));

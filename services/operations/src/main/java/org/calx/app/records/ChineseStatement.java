@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.model.JournalKind;
 import org.calx.view.Transaction;
-import org.calx.view.internal.HeldCash;
+import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.CashStatement;
 import org.calx.view.records.ClearingDetails;
 import org.calx.view.records.ClosedLots;
@@ -41,22 +41,14 @@ public final class ChineseStatement {
         closed = ClosedLots.of(transactions, details);
     }
 
-    /** Emits the statement line by line, one currency after another, and then the cash that services hold. */
-    public static void lines(Statement statement, ClearingDetails details, List<HeldCash> held, Consumer<String> out) {
+    /** Emits the statement line by line, one currency after another, and then the account's money outside its cash. */
+    public static void lines(Statement statement, ClearingDetails details, HeldMoney held, Consumer<String> out) {
         lines(statement, details, out);
-        StatementText.HeldWords words =
-                new StatementText.HeldWords("上日结存", "当日结存", "编号 ", line -> switch (line.kind()) {
-                    case HOLD -> "冻结";
-                    case RELEASE -> "解冻";
-                    case PAYMENT -> "支付";
-                });
-        for (HeldCash part : held) {
-            StatementText.table(
-                    StatementText.held(part, List.of("服务冻结资金 " + part.currency(), "", "", "金额", "余额"), words), 3, out);
-        }
+        HeldWords words = new HeldWords(held, true);
+        held.parts().forEach(part -> StatementText.table(StatementText.held(part, words), 3, out));
     }
 
-    /** The same without the cash that services hold. */
+    /** The same with cash alone. */
     public static void lines(Statement statement, ClearingDetails details, Consumer<String> out) {
         out.accept("交易结算单（逐日盯市）" + (statement.hasEnded() ? "" : " 初步"));
         out.accept("客户号 %d  客户名称 %s  交易日 %s"

@@ -3,11 +3,13 @@ package org.calx.app.records;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.calx.app.CsvText;
 import org.calx.model.Currency;
 import org.calx.view.Transaction;
 import org.calx.view.internal.HeldCash;
+import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.CashStatement;
 import org.calx.view.records.HeldPosition;
 import org.calx.view.records.Statement;
@@ -34,25 +36,29 @@ public final class StatementCsv {
             "order_id");
 
     private final Statement statement;
+    private final HeldWords words;
     private final Consumer<String> out;
 
-    private StatementCsv(Statement statement, Consumer<String> out) {
+    private StatementCsv(Statement statement, HeldMoney held, Consumer<String> out) {
+        words = new HeldWords(held, false);
         this.statement = statement;
         this.out = out;
     }
 
     public static void lines(Statement statement, Consumer<String> out) {
-        lines(statement, List.of(), out);
+        lines(statement, HeldMoney.NONE, out);
     }
 
-    /** The same with the cash that services hold. */
-    public static void lines(Statement statement, List<HeldCash> held, Consumer<String> out) {
+    /** The same with the account's money outside its cash. */
+    public static void lines(Statement statement, HeldMoney held, Consumer<String> out) {
         out.accept(CsvText.line(HEADER));
-        new StatementCsv(statement, out).write(held);
+        new StatementCsv(statement, held, out).write();
     }
 
     private void held(HeldCash held) {
-        balance(held.currency(), "opening_held", held.openingMicros());
+        String place = held.place().name().toLowerCase(Locale.ROOT);
+        String name = held.place() == HeldCash.Place.ESCROWED ? "delivery " + held.name() : held.name();
+        balance(held.currency(), "opening_" + place, name, held.openingMicros());
         long balanceMicros = held.openingMicros();
         for (HeldCash.Line line : held.lines()) {
             long beforeCents = StatementLine.cents(balanceMicros);
@@ -60,10 +66,10 @@ public final class StatementCsv {
             long cents = StatementLine.cents(balanceMicros);
             row(
                     held.currency(),
-                    "held_" + Words.kind(line),
+                    place + "_" + Words.kind(line),
                     Instant.EPOCH.plusNanos(line.timestampNs()),
-                    line.journalId(),
-                    "",
+                    line.journalId() == 0 ? "" : line.journalId(),
+                    name + words.subject(held, line),
                     "",
                     "",
                     Words.cents(cents - beforeCents),
@@ -73,16 +79,16 @@ public final class StatementCsv {
                     "",
                     "");
         }
-        balance(held.currency(), "closing_held", held.closingMicros());
+        balance(held.currency(), "closing_" + place, name, held.closingMicros());
     }
 
-    private void write(List<HeldCash> heldCash) {
+    private void write() {
         for (CashStatement cash : statement.cash()) {
             balance(cash.currency(), "opening_balance", cash.openingMicros());
             cash.lines().forEach(line -> line(cash.currency(), Words.kind(line), line));
             balance(cash.currency(), "closing_balance", cash.closingMicros());
         }
-        heldCash.forEach(this::held);
+        words.money().parts().forEach(this::held);
         for (CashStatement part : statement.defaultFund()) {
             balance(part.currency(), "opening_default_fund", part.openingMicros());
             part.lines().forEach(line -> line(part.currency(), "default_fund_" + Words.kind(line), line));
@@ -127,8 +133,12 @@ public final class StatementCsv {
     }
 
     private void balance(Currency currency, String kind, long micros) {
+        balance(currency, kind, "", micros);
+    }
+
+    private void balance(Currency currency, String kind, String name, long micros) {
         String cents = Words.cents(StatementLine.cents(micros));
-        row(currency, kind, "", "", "", "", "", "", cents, "", micros, "", "");
+        row(currency, kind, "", "", name, "", "", "", cents, "", micros, "", "");
     }
 
     private void line(Currency currency, String kind, StatementLine line) {
@@ -139,7 +149,7 @@ public final class StatementCsv {
                 kind,
                 Words.time(cause),
                 line.journalId() == 0 ? "" : line.journalId(),
-                Words.symbol(cause),
+                words.purpose(line.journalId()).orElse(Words.symbol(cause)),
                 isPriced ? cause.lots() : "",
                 isPriced ? Words.price(cause.priceMicros()) : "",
                 Words.cents(line.amountCents()),

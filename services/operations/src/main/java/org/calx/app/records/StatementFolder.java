@@ -3,13 +3,12 @@ package org.calx.app.records;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.support.AtomicFile;
-import org.calx.view.internal.HeldCash;
+import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.ClearingDetails;
 import org.calx.view.records.Statement;
 
@@ -31,11 +30,11 @@ public final class StatementFolder implements Consumer<Statement> {
 
     /** The same, and the mark-to-market statement in Chinese as {@code .zh.txt}. */
     public void acceptWithDetails(Statement statement, ClearingDetails details) {
-        keep(statement, details, List.of());
+        keep(statement, details, HeldMoney.NONE);
     }
 
-    /** The same with the cash that services hold. */
-    public void keep(Statement statement, ClearingDetails details, List<HeldCash> held) {
+    /** The same with the account's money outside its cash. */
+    public void keep(Statement statement, ClearingDetails details, HeldMoney held) {
         write(statement, ".txt", (_, out) -> StatementText.lines(statement, held, out));
         write(statement, ".csv", (_, out) -> StatementCsv.lines(statement, held, out));
         write(statement, ".zh.txt", (_, out) -> ChineseStatement.lines(statement, details, held, out));

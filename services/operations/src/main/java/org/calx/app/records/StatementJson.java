@@ -2,10 +2,11 @@ package org.calx.app.records;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.List;
+import java.util.Locale;
 import org.calx.support.Money;
 import org.calx.view.Transaction;
 import org.calx.view.internal.HeldCash;
+import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.CashStatement;
 import org.calx.view.records.HeldPosition;
 import org.calx.view.records.ProductResult;
@@ -24,11 +25,11 @@ public final class StatementJson {
 
     /** The statement as one JSON document. */
     public static String text(Statement statement) {
-        return text(statement, List.of());
+        return text(statement, HeldMoney.NONE);
     }
 
-    /** The same with the cash that services hold. */
-    public static String text(Statement statement, List<HeldCash> heldCash) {
+    /** The same with the account's money outside its cash. */
+    public static String text(Statement statement, HeldMoney heldCash) {
         ObjectNode json = JSON.createObjectNode()
                 .put("date", Words.date(statement.day()))
                 .put("accountId", statement.account().accountId)
@@ -44,7 +45,9 @@ public final class StatementJson {
         statement.results().forEach(result -> results.add(result(result, Words.date(statement.monthFromDay()))));
         Conversion.of(statement)
                 .forEach(each -> json.withArrayProperty("conversions").add(conversion(each)));
-        heldCash.forEach(each -> json.withArrayProperty("held").add(held(each)));
+        heldCash.parts()
+                .forEach(each -> json.withArrayProperty(each.place().name().toLowerCase(Locale.ROOT))
+                        .add(held(each)));
         return JSON.writeValueAsString(json);
     }
 
@@ -53,6 +56,9 @@ public final class StatementJson {
                 .put("currency", held.currency().name())
                 .put("opening", decimal(held.openingMicros()))
                 .put("closing", decimal(held.closingMicros()));
+        if (!held.name().isEmpty()) {
+            json.put("name", held.name());
+        }
         ArrayNode lines = json.putArray("lines");
         held.lines().forEach(line -> lines.addObject()
                 .put("kind", Words.kind(line))

@@ -6,10 +6,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.calx.model.JournalKind;
 import org.calx.view.Transaction;
 import org.calx.view.internal.HeldCash;
+import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.CashStatement;
 import org.calx.view.records.HeldPosition;
 import org.calx.view.records.ProductResult;
@@ -22,42 +22,32 @@ public final class StatementText {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneOffset.UTC);
 
-    private static final HeldWords ENGLISH =
-            new HeldWords("opening balance", "closing balance", "reference ", Words::kind);
-
-    /** The texts of the table of held cash in one language. */
-    record HeldWords(String opening, String closing, String reference, Function<HeldCash.Line, String> kind) {}
-
     private StatementText() {}
 
     /** Emits the statement as plain text, line by line. */
     public static void lines(Statement statement, Consumer<String> out) {
-        lines(statement, List.of(), out);
+        lines(statement, HeldMoney.NONE, out);
     }
 
-    /** The same with the cash that services hold. */
-    public static void lines(Statement statement, List<HeldCash> held, Consumer<String> out) {
+    /** The same with the account's money outside its cash. */
+    public static void lines(Statement statement, HeldMoney held, Consumer<String> out) {
         out.accept("Account %d %s, business date %s%s"
                 .formatted(
                         statement.account().accountId,
                         statement.account().name,
                         Words.date(statement.day()),
                         statement.hasEnded() ? "" : ", which has not ended"));
+        HeldWords words = new HeldWords(held, false);
         for (CashStatement cash : statement.cash()) {
-            table(cash(cash, cash.currency().name()), 3, out);
+            table(cash(cash, cash.currency().name(), words), 3, out);
         }
         if (statement.cash().isEmpty()) {
             out.accept("");
             out.accept("No cash, and none moved.");
         }
-        for (HeldCash part : held) {
-            table(
-                    held(part, List.of(part.currency() + " held by services", "", "", "amount", "balance"), ENGLISH),
-                    3,
-                    out);
-        }
+        held.parts().forEach(part -> table(held(part, words), 3, out));
         for (CashStatement part : statement.defaultFund()) {
-            table(cash(part, part.currency() + " in the default fund"), 3, out);
+            table(cash(part, part.currency() + " in the default fund", words), 3, out);
         }
         if (!Conversion.of(statement).isEmpty()) {
             table(conversions(Conversion.of(statement)), 2, out);
@@ -70,7 +60,7 @@ public final class StatementText {
         }
     }
 
-    private static List<List<String>> cash(CashStatement cash, String title) {
+    private static List<List<String>> cash(CashStatement cash, String title, HeldWords words) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(title, "", "", "amount", "balance"));
         rows.add(List.of("", "opening balance", "", "", balance(cash.openingMicros())));
@@ -78,7 +68,7 @@ public final class StatementText {
             rows.add(List.of(
                     TIME.format(Words.time(line.cause())),
                     Words.kind(line).replace('_', ' '),
-                    cause(line.cause()),
+                    words.purpose(line.journalId()).orElseGet(() -> cause(line.cause())),
                     Words.cents(line.amountCents()),
                     Words.cents(line.balanceCents())));
         }
@@ -86,21 +76,22 @@ public final class StatementText {
         return rows;
     }
 
-    static List<List<String>> held(HeldCash held, List<String> header, HeldWords words) {
-        List<List<String>> rows = new ArrayList<>(List.of(header));
-        rows.add(List.of("", words.opening, "", "", balance(held.openingMicros())));
+    static List<List<String>> held(HeldCash held, HeldWords words) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(words.title(held), "", "", words.text("amount"), words.text("balance")));
+        rows.add(List.of("", words.text("opening balance"), "", "", balance(held.openingMicros())));
         long balanceMicros = held.openingMicros();
         for (HeldCash.Line line : held.lines()) {
             long beforeCents = StatementLine.cents(balanceMicros);
             balanceMicros += line.amountMicros();
             rows.add(List.of(
                     TIME.format(Instant.EPOCH.plusNanos(line.timestampNs())),
-                    words.kind.apply(line),
-                    words.reference + line.reference(),
+                    words.text(Words.kind(line)),
+                    words.subject(held, line),
                     Words.cents(StatementLine.cents(balanceMicros) - beforeCents),
                     balance(balanceMicros)));
         }
-        rows.add(List.of("", words.closing, "", "", balance(held.closingMicros())));
+        rows.add(List.of("", words.text("closing balance"), "", "", balance(held.closingMicros())));
         return rows;
     }
 

@@ -17,7 +17,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.operations.OperatorError;
 import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
-import org.calx.view.internal.HeldCash;
+import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.ClearingDetails;
 import org.calx.view.records.Statement;
 import org.calx.view.records.StatementException;
@@ -48,7 +48,7 @@ public final class DayStatements implements DayStep.Gate {
     @FunctionalInterface
     public interface Keeper {
         /** A later statement replaces the same account's and date's. */
-        void keep(Statement statement, ClearingDetails details, List<HeldCash> held);
+        void keep(Statement statement, ClearingDetails details, HeldMoney held);
     }
 
     /**
@@ -70,7 +70,7 @@ public final class DayStatements implements DayStep.Gate {
         this(venue, recording, (statement, details, _) -> keeper.accept(statement, details), executor);
     }
 
-    /** The same for a keeper that also takes the account's held cash. */
+    /** The same for a keeper that also takes the account's money outside its cash. */
     public DayStatements(VenueMirror venue, LongFunction<EventFeed> recording, Keeper keeper, Executor executor) {
         this.venue = venue;
         this.recording = recording;
@@ -116,9 +116,9 @@ public final class DayStatements implements DayStep.Gate {
     private StatementReader keep(int day, long last) {
         try (StatementReader reader = readFromTotals(day, last).orElseGet(() -> read(day, last))) {
             reader.finishEach(statement -> {
-                List<HeldCash> held = reader.heldCash(statement);
+                HeldMoney held = reader.heldMoney(statement);
                 if (!statement.cash().isEmpty()
-                        || !held.isEmpty()
+                        || !held.parts().isEmpty()
                         || !statement.defaultFund().isEmpty()
                         || !statement.positions().isEmpty()) {
                     keeper.keep(statement, reader.details(statement), held);

@@ -1,0 +1,31 @@
+package org.calx.view.internal;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What a statement shows beside an account's cash.
+ *
+ * @param moves the date's entries in which a service has held, released or paid the account's cash, or has paid the account
+ * @param purposes what those are for, by journal id. The log does not have this, so only a running service can add it.
+ */
+public record HeldMoney(List<HeldCash> parts, List<ServiceMove> moves, Map<Long, Purpose> purposes) {
+    /** Nothing beside cash. */
+    public static final HeldMoney NONE = new HeldMoney(List.of(), List.of(), Map.of());
+
+    /**
+     * A journal entry that a service has ordered.
+     *
+     * @param eventSequence the number of the entry's event
+     * @param line the entry as its payer sees it
+     */
+    public record ServiceMove(long eventSequence, int senderId, int payerId, HeldCash.Line line) {}
+
+    /**
+     * A service's words for a payment.
+     *
+     * @param word such as {@code rent}
+     * @param subject such as {@code lease}; empty for none
+     */
+    public record Purpose(String word, String subject, long subjectId) {}
+}
