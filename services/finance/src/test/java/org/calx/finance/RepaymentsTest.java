@@ -53,6 +53,7 @@ class RepaymentsTest extends VenueTestBase {
     @Test
     void repayingHalfHalvesTheInstalmentsAndKeepsTheLastDate() {
         venue.lend("'rate': 0.12");
+        assertThat(venue.loan(1).instalment()).isEqualByComparingTo("3321.43");
         venue.pass(HALF_A_MONTH);
         venue.act(BORROWER, "repay", "'id': 1, 'amount': 50250");
         assertThat(venue.loan(1).loan().outstanding()).isEqualByComparingTo("50000");
