@@ -35,6 +35,6 @@ export type Methods = {
   /** Confirms a daily statement. */ 'private/records.confirm_statement': { params: { date: string }; result: StatementConfirmation };
   /** Returns whether a daily statement is confirmed. */ 'private/records.get_statement_confirmation': { params: { date: string }; result: StatementConfirmation };
   /** Returns the data of a month's invoice for exchange fees. */ 'private/records.get_invoice': { params: { month: string; currency: "USD" | "EUR" | "CNY"; buyer: Party }; result: Invoice };
-  /** Numbers a finished month's invoice and credit note for exchange fees. */ 'private/records.issue_papers': { params: { month: string; currency: "USD" | "EUR" | "CNY"; buyer: Party }; result: Array<Paper> };
+  /** Numbers a finished month's invoice and credit note for exchange fees. */ 'private/records.issue_papers': { params: { month: string; currency: "USD" | "EUR" | "CNY"; buyer: Party; correct?: boolean; language?: "en" | "zh" }; result: Array<Paper> };
 };
 export type Channels = never;

@@ -37,4 +37,4 @@ def get_statement(*, date: str, format: str | None = None) -> Request[StatementF
 def confirm_statement(*, date: str) -> Request[StatementConfirmation]: "Confirms a daily statement."; return Request("private/records.confirm_statement", locals())
 def get_statement_confirmation(*, date: str) -> Request[StatementConfirmation]: "Returns whether a daily statement is confirmed."; return Request("private/records.get_statement_confirmation", locals())
 def get_invoice(*, month: str, currency: str, buyer: Mapping[str, Any]) -> Request[Invoice]: "Returns the data of a month's invoice for exchange fees."; return Request("private/records.get_invoice", locals())
-def issue_papers(*, month: str, currency: str, buyer: Mapping[str, Any]) -> Request[list[Paper]]: "Numbers a finished month's invoice and credit note for exchange fees."; return Request("private/records.issue_papers", locals())
+def issue_papers(*, month: str, currency: str, buyer: Mapping[str, Any], correct: bool | None = None, language: str | None = None) -> Request[list[Paper]]: "Numbers a finished month's invoice and credit note for exchange fees."; return Request("private/records.issue_papers", locals())

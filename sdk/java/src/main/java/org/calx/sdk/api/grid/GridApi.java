@@ -247,7 +247,7 @@ public final class GridApi {
         return Request.of("public/grid.get_commission", CommissionRate.class);
     }
 
-    /** Numbers a finished month's invoices, credit note and payout statement. */
+    /** Numbers a finished month's invoices, credit note and payout statement. Optional: correct, language. */
     public static Request<List<Paper>> issuePapers(String month, Party buyer) {
         return Request.of("private/grid.issue_papers", new TypeReference<List<Paper>>() {})
                 .with("month", month)

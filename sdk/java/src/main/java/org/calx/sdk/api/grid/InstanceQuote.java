@@ -22,4 +22,5 @@ public record InstanceQuote(
         Long maxKeptUntilS,
         BigDecimal held,
         BigDecimal allowance,
-        String obstacle) {}
+        String obstacle,
+        BigDecimal commissionPercent) {}

@@ -11,4 +11,5 @@ public record ServicePlan(
         long maxReplicas,
         BigDecimal maxPrice,
         BigDecimal budget,
-        BigDecimal allowance) {}
+        BigDecimal allowance,
+        BigDecimal commissionPercent) {}

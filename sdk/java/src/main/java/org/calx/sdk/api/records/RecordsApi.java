@@ -102,7 +102,7 @@ public final class RecordsApi {
                 .with("buyer", buyer);
     }
 
-    /** Numbers a finished month's invoice and credit note for exchange fees. */
+    /** Numbers a finished month's invoice and credit note for exchange fees. Optional: correct, language. */
     public static Request<List<Paper>> issuePapers(String month, String currency, Party buyer) {
         return Request.of("private/records.issue_papers", new TypeReference<List<Paper>>() {})
                 .with("month", month)
