@@ -6,6 +6,7 @@ Needs: pip install QuantLib pricelib pyarrow
 import datetime as dt
 import sys
 import types
+from decimal import Decimal
 from pathlib import Path
 
 import pyarrow as pa
@@ -135,6 +136,30 @@ def write_bills() -> None:
         "credits": [[{"name": "a", "amount": -15.0}, {"name": "b", "amount": -5.0}], []],
     }
     pq.write_table(pa.table(google), OUT / "bill/google.parquet")
+    amount = pa.decimal128(38, 18)
+    focus = {
+        "ChargePeriodStart": pa.array([start, start], pa.timestamp("ms")),
+        "ChargeCategory": ["Usage", "Tax"],
+        "ChargeDescription": ["$55.04 per On Demand Linux p5.48xlarge Instance Hour", None],
+        "ConsumedQuantity": pa.array([Decimal(3), None], amount),
+        "ConsumedUnit": ["Hours", None],
+        "BilledCost": pa.array([Decimal("165.12"), Decimal(9)], amount),
+        "EffectiveCost": pa.array([Decimal(120), Decimal(9)], amount),
+        "BillingCurrency": ["USD", "USD"],
+        "Tags": pa.array([[("team", "training")], None], pa.map_(pa.string(), pa.string())),
+    }
+    pq.write_table(pa.table(focus), OUT / "bill/focus.parquet", compression="zstd")
+    azure = {
+        "date": [start.date(), start.date()],
+        "meterCategory": ["Virtual Machines", "Storage"],
+        "meterName": ["ND96isrH100v5", "P30 LRS Disk"],
+        "unitOfMeasure": ["1 Hour", "1/Month"],
+        "quantity": pa.array([Decimal(3), Decimal(1)], amount),
+        "costInBillingCurrency": pa.array([Decimal(120), Decimal(135)], amount),
+        "billingCurrency": ["USD", "USD"],
+        "chargeType": ["Usage", "Usage"],
+    }
+    pq.write_table(pa.table(azure), OUT / "bill/azure.parquet", compression="gzip")
 
 
 if __name__ == "__main__":

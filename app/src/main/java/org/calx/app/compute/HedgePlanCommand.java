@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -128,10 +129,19 @@ final class HedgePlanCommand implements Runnable {
             String currency = Underlying.PLAIN_CURRENCY;
             Map<String, Double> prices = new HashMap<>();
             for (String[] cells = table.next(); cells != null; cells = table.next()) {
-                if (prices.put(cells[date], new Decimals('.').number(cells[price])) != null) {
+                if (!TimeForm.isTime(cells[date])) {
+                    throw table.fault("'" + cells[date] + "' is not " + TimeForm.ALLOWED);
+                }
+                if (prices.put(cells[date], price(table, cells[price])) != null) {
                     throw table.fault(cells[date] + " appears twice; the file must hold one index");
                 }
-                currency = currencyAt < 0 ? currency : cells[currencyAt];
+                currency = currencyAt < 0 ? currency : cells[currencyAt].toUpperCase(Locale.ROOT);
+                if (!Underlying.isCurrency(currency)) {
+                    throw table.fault("the currency must be a code such as USD, not '" + currency + "'");
+                }
+            }
+            if (prices.isEmpty()) {
+                throw new IllegalArgumentException("has no prices");
             }
             TimeForm form = TimeForm.of(new ArrayList<>(prices.keySet()));
             return futures(
@@ -143,6 +153,14 @@ final class HedgePlanCommand implements Runnable {
                                             form.read(each.getKey()).day()),
                                     Collectors.averagingDouble(Map.Entry::getValue))));
         });
+    }
+
+    private static double price(UserTable table, String cell) {
+        try {
+            return new Decimals('.').number(cell);
+        } catch (IllegalArgumentException _) {
+            throw table.fault("price " + Decimals.refusalOfCell(cell));
+        }
     }
 
     private static Futures futures(String model, String currency, Map<YearMonth, Double> index) {

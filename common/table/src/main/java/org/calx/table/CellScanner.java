@@ -14,6 +14,9 @@ final class CellScanner {
     /** Most characters of a record, and so the memory that a file can ask for. */
     static final int MOST_CHARACTERS = 1 << 20;
 
+    /** Stands for a skipped cell that holds something. */
+    private static final String SKIPPED = "...";
+
     private static final int END = -1;
     private static final int FEW = 1 << 6;
     private static final int MANY = 1 << 13;
@@ -23,6 +26,7 @@ final class CellScanner {
     private final Reader more;
     private final ArrayList<String> cells = new ArrayList<>();
     private final SharedText shared;
+    private boolean[] skipped = {};
     private char[] text;
     private int limit;
     private int record;
@@ -41,6 +45,11 @@ final class CellScanner {
         this.limit = limit;
         this.more = more;
         this.shared = new SharedText(more == null ? FEW : MANY);
+    }
+
+    /** From now on, makes no text of these columns' cells, but only says whether they are empty. */
+    void skip(boolean[] columns) {
+        skipped = columns.clone();
     }
 
     /** The line on which the last record began, from 1. */
@@ -111,13 +120,34 @@ final class CellScanner {
         // Places are counted from the record's start: the text moves when more is read.
         int start = at - record;
         while (true) {
-            while (at < limit && !endsCell(text[at])) {
-                at++;
-            }
+            passUntil(separator);
             if (at < limit || peek() == END) {
-                return shared.text(text, record + start, at);
+                return text(record + start, at);
             }
         }
+    }
+
+    /** Moves to the next such character or line end, or to the end of what has been read. */
+    private void passUntil(char stop) {
+        char[] letters = text;
+        int end = limit;
+        int place = at;
+        while (place < end && letters[place] != stop && letters[place] != '\n' && letters[place] != '\r') {
+            place++;
+        }
+        at = place;
+    }
+
+    private String text(int from, int to) {
+        if (cells.size() >= skipped.length || !skipped[cells.size()]) {
+            return shared.text(text, from, to);
+        }
+        for (int place = from; place < to; place++) {
+            if (!SharedText.isBlank(text[place])) {
+                return SKIPPED;
+            }
+        }
+        return "";
     }
 
     private boolean endsCell(char letter) {
@@ -130,6 +160,7 @@ final class CellScanner {
         int start = at - record;
         boolean doubled = false;
         while (true) {
+            passUntil('"');
             int letter = peek();
             if (letter == END) {
                 throw new TableFault(name, opened, "a quotation mark is opened and never closed");
@@ -153,7 +184,7 @@ final class CellScanner {
             throw new TableFault(
                     name, line, "has text behind a closed quotation mark; a mark inside a cell is doubled");
         }
-        String cell = shared.text(text, record + start, record + end);
+        String cell = text(record + start, record + end);
         return doubled ? cell.replace("\"\"", "\"") : cell;
     }
 

@@ -142,7 +142,8 @@ public final class Decimals {
     /** Why a text that {@link #cell} gave is no number. */
     public static String refusalOfCell(String cell) {
         return TWO_READINGS.matcher(cell).matches()
-                ? "can be " + cell + "; write one number of the file with two decimals, so that its decimal sign shows"
+                ? "can be " + cell + "; write one number of the file with two decimals, so that its decimal sign shows,"
+                        + " and no groups of thousands"
                 : refusal(cell);
     }
 

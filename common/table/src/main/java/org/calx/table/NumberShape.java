@@ -42,8 +42,14 @@ enum NumberShape {
         return this == POINT_OR_GROUP || this == COMMA_OR_GROUP;
     }
 
+    /** Spares most other text the patterns. */
+    private static boolean endsLikeNumber(String text) {
+        char last = text.charAt(text.length() - 1);
+        return last >= '0' && last <= '9' || last == '.' || last == ',';
+    }
+
     static NumberShape of(String text) {
-        if (text.isEmpty() || text.length() > MOST_LENGTH) {
+        if (text.isEmpty() || text.length() > MOST_LENGTH || !endsLikeNumber(text)) {
             return NONE;
         }
         String unsigned = text.charAt(0) == '-' || text.charAt(0) == '+' ? text.substring(1) : text;

@@ -132,6 +132,17 @@ public final class TableRows implements AutoCloseable {
         }
     }
 
+    /** Makes a wide table cheaper to read: in later rows, the other columns' cells are only empty or not. */
+    public void skipColumnsExcept(int[] needed) {
+        boolean[] skipped = new boolean[columns.size()];
+        // The first cell tells a note from a row.
+        Arrays.fill(skipped, 1, skipped.length, true);
+        for (int column : needed) {
+            skipped[column] = false;
+        }
+        scanner.skip(skipped);
+    }
+
     /** The next row, with as many cells as the header has; null at the end. @throws TableFault if it has others */
     public Row next() {
         Row row = nextOfAnyWidth();

@@ -55,6 +55,18 @@ class TableRowsTest {
     }
 
     @Test
+    void skippedColumnsStillCountAsCells() {
+        TableRows table = TableRows.ofText("t", "a,b,c\n1,\"x,\"\"y\"\"\nz\",3\n, ,\n# note\n,only here,\n4,5,6\n");
+        table.skipColumnsExcept(new int[] {2});
+        assertThat(table.next().cells()[2]).isEqualTo("3");
+        assertThat(table.next().line())
+                .as("the empty row and the note are passed over")
+                .isEqualTo(6);
+        assertThat(table.next().cells()[2]).isEqualTo("6");
+        assertThat(table.next()).isNull();
+    }
+
+    @Test
     void findsSemicolonsAndDecimalCommas() throws IOException {
         TableRows table = read("forward;type\n2,50;call\n1.250,5;put\n");
         assertThat(table.form()).isEqualTo(new TableForm(';', ','));

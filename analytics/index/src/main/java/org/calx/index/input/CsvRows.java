@@ -55,6 +55,7 @@ final class CsvRows implements Rows {
         needed = IntStream.range(0, header().size())
                 .filter(at -> isNeeded.test(header().get(at)))
                 .toArray();
+        rows.skipColumnsExcept(needed);
         return this;
     }
 

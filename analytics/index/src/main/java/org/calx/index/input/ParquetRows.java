@@ -8,12 +8,16 @@ import dev.hardwood.row.StructAccessor;
 import dev.hardwood.schema.ColumnProjection;
 import dev.hardwood.schema.ColumnSchema;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.temporal.Temporal;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -22,13 +26,20 @@ final class ParquetRows implements Rows {
     /** The names that writers give the inner levels of a list. */
     private static final Set<String> LIST_LEVELS = Set.of("list", "element", "item", "array", "bag", "array_element");
 
+    private static final int MAX_REMEMBERED_TIMES = 20_000;
+
+    /** Times repeat, and are dear to write. */
+    private final Map<Temporal, String> times = new HashMap<>();
+
+    private final Path path;
     private final ParquetFileReader file;
     private final RowReader rows;
     private final List<String> header;
     /** Each column's field names from the top; null if the table is read whole. */
     private final List<List<String>> paths;
 
-    private ParquetRows(ParquetFileReader file) {
+    private ParquetRows(Path path, ParquetFileReader file) {
+        this.path = path;
         this.file = file;
         this.rows = file.rowReader();
         this.header = file.getFileSchema().getColumns().stream()
@@ -37,10 +48,11 @@ final class ParquetRows implements Rows {
         this.paths = null;
     }
 
-    private ParquetRows(ParquetFileReader file, List<List<String>> paths) {
+    private ParquetRows(Path path, ParquetFileReader file, List<List<String>> paths) {
+        this.path = path;
         this.file = file;
         this.paths = paths;
-        this.header = paths.stream().map(path -> String.join(".", path)).toList();
+        this.header = paths.stream().map(names -> String.join(".", names)).toList();
         String[] fields = paths.stream().map(List::getFirst).distinct().toArray(String[]::new);
         this.rows = file.buildRowReader()
                 .projection(fields.length == 0 ? ColumnProjection.all() : ColumnProjection.columns(fields))
@@ -52,6 +64,7 @@ final class ParquetRows implements Rows {
         try {
             ParquetFileReader file = ParquetFileReader.open(InputFile.of(path));
             return new ParquetRows(
+                    path,
                     file,
                     file.getFileSchema().getColumns().stream()
                             .map(column -> column.fieldPath().elements().stream()
@@ -59,19 +72,19 @@ final class ParquetRows implements Rows {
                                     .toList())
                             .filter(names -> isNeeded.test(String.join(".", names)))
                             .toList());
-        } catch (IllegalArgumentException | IllegalStateException | IOException e) {
+        } catch (IllegalArgumentException | IllegalStateException | IOException | UncheckedIOException e) {
             throw new InputException(path + " is not a Parquet file that can be read: " + e.getMessage(), e);
         }
     }
 
-    private static String nested(Object value, List<String> path, int depth) {
+    private String nested(Object value, List<String> names, int depth) {
         return switch (value) {
             case null -> "";
             case StructAccessor struct ->
-                struct.isNull(path.get(depth)) ? "" : nested(struct.getValue(path.get(depth)), path, depth + 1);
+                struct.isNull(names.get(depth)) ? "" : nested(struct.getValue(names.get(depth)), names, depth + 1);
             case PqList list ->
                 list.values().stream()
-                        .map(item -> nested(item, path, depth))
+                        .map(item -> nested(item, names, depth))
                         .filter(item -> !item.isEmpty())
                         .map(BigDecimal::new)
                         .reduce(BigDecimal.ZERO, BigDecimal::add)
@@ -87,8 +100,8 @@ final class ParquetRows implements Rows {
                 file.close();
                 throw new InputException(path + " has nested columns; a flat table is needed");
             }
-            return new ParquetRows(file);
-        } catch (IllegalArgumentException | IllegalStateException | IOException e) {
+            return new ParquetRows(path, file);
+        } catch (IllegalArgumentException | IllegalStateException | IOException | UncheckedIOException e) {
             throw new InputException(path + " is not a Parquet file that can be read: " + e.getMessage(), e);
         }
     }
@@ -100,6 +113,21 @@ final class ParquetRows implements Rows {
 
     @Override
     public String[] next() {
+        try {
+            return cells();
+        } catch (InputException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // The library decodes on its own threads, and wraps what they throw.
+            Throwable cause = e;
+            while (cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            throw new InputException(path + " is a Parquet file that cannot be decoded: " + cause, e);
+        }
+    }
+
+    private String[] cells() {
         if (!rows.hasNext()) {
             return null;
         }
@@ -115,8 +143,10 @@ final class ParquetRows implements Rows {
         return cells;
     }
 
-    private static String text(Object value) {
+    private String text(Object value) {
         return switch (value) {
+            case String text -> text;
+            case Temporal time -> remembered(time);
             case Double number ->
                 Double.isFinite(number) ? BigDecimal.valueOf(number).toPlainString() : "";
             case Float number -> Float.isFinite(number) ? new BigDecimal(number.toString()).toPlainString() : "";
@@ -125,6 +155,13 @@ final class ParquetRows implements Rows {
             case byte[] bytes -> utf8(bytes);
             default -> value.toString();
         };
+    }
+
+    private String remembered(Temporal time) {
+        if (times.size() > MAX_REMEMBERED_TIMES) {
+            times.clear();
+        }
+        return times.computeIfAbsent(time, Object::toString);
     }
 
     /** Text that its writer did not mark as such. */

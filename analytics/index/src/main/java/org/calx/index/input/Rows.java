@@ -27,7 +27,7 @@ interface Rows extends AutoCloseable {
         return start.contains(OmieRows.TITLE) ? new OmieRows(file) : CsvRows.open(file);
     }
 
-    /** Opens a wide file of which few columns are needed. The others may be missing, or hold their text as it was written. */
+    /** Opens a wide file of which few columns are needed. The others may be missing, or hold a placeholder. */
     static Rows open(Path file, Predicate<String> isNeeded) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new InputException("there is no file " + file);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The columns of each kind of export, in order of preference. Names are compared by their letters and digits, so that the legacy CUR's
@@ -127,7 +128,8 @@ enum BillFormat {
     }
 
     private List<String> missing(List<String> header) {
-        return REQUIRED.stream()
+        // Without its type, a savings plan's negation would count as hours.
+        return Stream.concat(REQUIRED.stream(), this == AWS ? Stream.of(Role.KIND) : Stream.empty())
                 .filter(role -> places(role, header).length == 0)
                 .map(role -> names.get(role).getFirst())
                 .toList();

@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import org.calx.analytics.internal.bill.BillFormat.Role;
 import org.calx.analytics.internal.bill.CloudBill.GpuUsage;
 import org.calx.analytics.internal.bill.GpuNames.Named;
 import org.calx.index.input.UserTable;
+import org.calx.table.TableTime;
 import org.calx.table.TimeForm;
 import org.calx.table.internal.Accelerators;
 import org.calx.table.internal.CurrencyText;
@@ -91,8 +93,8 @@ public final class BillReader {
         for (String[] cells = table.next(); cells != null; cells = table.next()) {
             row.set(cells);
             String day = day(row.text(Role.START));
-            if (!day.isEmpty()) {
-                starts.add(day);
+            if (!day.isEmpty() && starts.add(day)) {
+                requireTime(day);
             }
             Named named = named(cells);
             if (named != null) {
@@ -159,7 +161,9 @@ public final class BillReader {
         hasFreeHours |= seconds.signum() > 0 && cost.signum() == 0 && !named.isGpuOnly();
         String end = row.text(Role.END);
         if (seconds.signum() > 0 && !end.isEmpty()) {
-            ends.add(day(end));
+            if (ends.add(day(end))) {
+                requireTime(end);
+            }
             isEndIncluded = row.format == BillFormat.GOOGLE && end.indexOf(':') < 0;
         }
     }
@@ -183,16 +187,40 @@ public final class BillReader {
         }
     }
 
-    private static String day(String time) {
-        return time.length() > ISO_DAY && time.charAt(ISO_MONTH) == '-' && time.charAt("2026".length()) == '-'
-                ? time.substring(0, ISO_DAY)
-                : time;
+    private void requireTime(String text) {
+        if (!TimeForm.isTime(text)) {
+            throw table.fault("'" + text + "' is not " + TimeForm.ALLOWED);
+        }
+    }
+
+    /** Cuts an ISO time to its day, unless its offset may move it to another. */
+    private String day(String time) {
+        boolean isIso = time.length() > ISO_DAY && time.charAt(ISO_MONTH) == '-' && time.charAt("2026".length()) == '-';
+        boolean mayMove = isBilledInUtc() && (time.indexOf('+') > 0 || time.lastIndexOf('-') > ISO_DAY);
+        return isIso && !mayMove ? time.substring(0, ISO_DAY) : time;
+    }
+
+    private boolean isBilledInUtc() {
+        return row.format == BillFormat.FOCUS || row.format == BillFormat.AWS;
+    }
+
+    private TimeForm form() {
+        TimeForm found =
+                TimeForm.of(Stream.concat(starts.stream(), ends.stream()).toList());
+        if (row.format != BillFormat.AZURE) {
+            return found;
+        }
+        // Several months without a day above 12 are rather one month, which a spreadsheet has saved with the day first.
+        TimeForm american = found.orElse(AMERICAN);
+        long months = starts.stream()
+                .map(text -> YearMonth.from(date(american, text)))
+                .distinct()
+                .count();
+        return months == 1 ? american : found;
     }
 
     private CloudBill result() {
-        TimeForm found =
-                TimeForm.of(Stream.concat(starts.stream(), ends.stream()).toList());
-        TimeForm form = row.format == BillFormat.AZURE ? found.orElse(AMERICAN) : found;
+        TimeForm form = form();
         List<LocalDate> days =
                 starts.stream().map(text -> date(form, text)).sorted().toList();
         boolean isMonthly = row.format == BillFormat.TABLE;
@@ -219,10 +247,11 @@ public final class BillReader {
         return new CloudBill(isMonthly ? days.getFirst().withDayOfMonth(1) : days.getFirst(), last, usage, notes());
     }
 
-    private static LocalDate date(TimeForm form, String text) {
-        return text.matches("\\d{4}-(0[1-9]|1[0-2])")
-                ? YearMonth.parse(text).atDay(1)
-                : form.read(text).day();
+    private LocalDate date(TimeForm form, String text) {
+        TableTime time = form.read(text);
+        return time.offset() == null || !isBilledInUtc()
+                ? time.day()
+                : LocalDate.ofInstant(time.start().toInstant(time.offset()), ZoneOffset.UTC);
     }
 
     private List<String> notes() {

@@ -13,6 +13,7 @@ import org.calx.table.Decimals;
 /** The current row of an export, and what its format makes of it. */
 final class BillRow {
     private static final int MAX_DIGITS = 40;
+    private static final char NO_BREAK_SPACE = 0xa0;
     private static final long SECONDS_PER_HOUR = 3_600;
     private static final long SECONDS_PER_MINUTE = 60;
     private static final Pattern CREDIT = Pattern.compile("\"amount\"\\s*:\\s*\"?(-?[\\d.]+(?:[eE][-+]?\\d+)?)");
@@ -32,6 +33,7 @@ final class BillRow {
     final BillFormat format;
     private final UserTable table;
     private final Map<Role, int[]> places = new EnumMap<>(Role.class);
+    private final Decimals decimals = new Decimals('.');
     private String[] cells;
 
     BillRow(UserTable table) {
@@ -67,7 +69,7 @@ final class BillRow {
 
     Kind kind() {
         String kind = text(Role.KIND).toLowerCase(Locale.ROOT);
-        String service = text(Role.SERVICE);
+        String service = text(Role.SERVICE).replace(NO_BREAK_SPACE, ' ');
         String status = text(Role.STATUS);
         return switch (kind) {
             case "tax", "savingsplannegation", "savingsplanrecurringfee", "savingsplanupfrontfee" -> Kind.NONE;
@@ -137,12 +139,12 @@ final class BillRow {
     private BigDecimal parse(String text, int place) {
         String column = table.header().get(place);
         try {
-            BigDecimal number = new BigDecimal(text);
+            BigDecimal number = new BigDecimal(decimals.plain(text));
             if (Math.abs((long) number.scale()) > MAX_DIGITS || number.precision() > MAX_DIGITS) {
                 throw table.fault(column + " has more than " + MAX_DIGITS + " digits");
             }
             return number;
-        } catch (NumberFormatException _) {
+        } catch (IllegalArgumentException _) {
             throw table.fault(column + " " + Decimals.refusalOfCell(text));
         }
     }

@@ -45,7 +45,7 @@ final class GpuNames {
     }
 
     private static Named find(String written) {
-        String text = written.toLowerCase(Locale.ROOT);
+        String text = written.toLowerCase(Locale.ROOT).replaceAll("\\h+", " ");
         Matcher instance = AWS.matcher(text);
         if (instance.find() || instance.usePattern(AZURE).reset().find()) {
             GpuInstance known = INSTANCES.get(key(instance.group()));

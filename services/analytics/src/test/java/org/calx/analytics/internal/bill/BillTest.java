@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.YearMonth;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,8 +110,8 @@ class BillTest {
     }
 
     @Test
-    void nestedParquetIsRead() throws Exception {
-        for (String name : List.of("cur2.parquet", "google.parquet")) {
+    void eachCloudsParquetIsRead() throws Exception {
+        for (String name : List.of("focus.parquet", "cur2.parquet", "azure.parquet", "google.parquet")) {
             assertThat(rows(BillReader.read(
                             Path.of(BillTest.class.getResource(name).toURI()))))
                     .containsExactly("H100 USD 2026-10 24 120");
@@ -144,6 +145,39 @@ class BillTest {
                 .hasMessageContaining("BilledCost");
         assertThatThrownBy(() -> read("month,GPUs,GPU-hours,cost\n2026-10,64,47616,120000\n"))
                 .hasMessageContaining("lacks the column model");
+    }
+
+    @Test
+    void aBillThatASpreadsheetHasSavedAgainKeepsItsMonthsAndHours() throws IOException {
+        String local = FOCUS.replace("2026-10-01T00:00:00Z", "2026-09-30T20:00:00-04:00")
+                .replace("40949.76", "40 949.76");
+        assertThat(rows(read(local))).containsExactly("H100 USD 2026-10 5952 40949.76");
+
+        String azure = "Date,MeterCategory,MeterName,Quantity,Cost\n"
+                + "02/09/2026,Virtual Machines,ND96isr H100 v5,1,90\n03/09/2026,Virtual Machines,ND96isr H100 v5,1,90\n";
+        assertThatThrownBy(() -> read(azure)).hasMessageContaining("write days as");
+        assertThat(rows(read(azure.replace("03/09", "13/09").replace(' ', (char) 0xa0))))
+                .containsExactly("H100 USD 2026-09 16 180");
+        assertThatThrownBy(() -> read(azure + "Total,,,2,180\n")).hasMessageContaining("line 4): 'Total'");
+    }
+
+    @Test
+    void aReportWithoutItsRowsTypesIsRejected() {
+        assertThatThrownBy(() -> read("""
+            lineItem/UsageStartDate,lineItem/UsageType,lineItem/UsageAmount,lineItem/UnblendedCost
+            2026-10-03T00:00:00Z,BoxUsage:p5.48xlarge,1,-55
+            """)).hasMessageContaining("lineItem/LineItemType");
+    }
+
+    @Test
+    void aDamagedParquetPageIsNamed() throws Exception {
+        byte[] bytes = Files.readAllBytes(
+                Path.of(BillTest.class.getResource("focus.parquet").toURI()));
+        Arrays.fill(bytes, "PAR1".length(), 200, (byte) -1);
+        Path file = Files.write(folder.resolve("bill.parquet"), bytes);
+        assertThatThrownBy(() -> BillReader.read(file))
+                .isInstanceOf(InputException.class)
+                .hasMessageContaining("bill.parquet");
     }
 
     @Test
