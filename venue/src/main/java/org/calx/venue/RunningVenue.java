@@ -34,7 +34,7 @@ import org.calx.venue.internal.Roster;
 /** The processes of a venue on this machine, or threads in their place, from their start until they are stopped. One thread calls it, except for {@link #stop}. */
 public final class RunningVenue implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
-    /** Asking threads whether they are ready costs little, and each step of a start waits for the answer. */
+    /** Asking the threads beside an only node whether they are ready costs little, and each step of a start waits for the answer. */
     private static final Duration THREAD_CHECK_INTERVAL = Duration.ofMillis(25);
 
     private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
@@ -258,7 +258,7 @@ public final class RunningVenue implements AutoCloseable {
     }
 
     private boolean superviseUntil(BooleanSupplier condition) {
-        return superviseUntil(condition, isOneProcess ? THREAD_CHECK_INTERVAL : CHECK_INTERVAL);
+        return superviseUntil(condition, host != null ? THREAD_CHECK_INTERVAL : CHECK_INTERVAL);
     }
 
     private boolean superviseUntil(BooleanSupplier condition, Duration interval) {

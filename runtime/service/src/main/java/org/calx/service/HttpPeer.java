@@ -17,11 +17,15 @@ import tools.jackson.databind.JsonNode;
 
 /** Calls a service over the {@link Wire} protocol, at the first of its URLs that is active. */
 final class HttpPeer implements Peer {
+    private static final int CONNECT_TIMEOUT_MS = 3_000;
     private static final int TIMEOUT_MS = 15_000;
 
     private final List<String> urls;
     private final String token;
     private final Caller caller;
+
+    /** The index of the URL that answered last. A lost host would otherwise delay every call by the timeout. */
+    private volatile int preferred;
 
     HttpPeer(ConfigFile file, String section, int senderId) {
         file.refuseUnknown(section, Set.of("urls", "token-file"));
@@ -41,9 +45,13 @@ final class HttpPeer implements Peer {
 
     private JsonNode result(String method, byte[] body) {
         String failure = "";
-        for (String url : urls) {
+        int first = preferred;
+        for (int tried = 0; tried < urls.size(); tried++) {
+            int index = (first + tried) % urls.size();
+            String url = urls.get(index);
             try {
                 Wire.Reply reply = post(url, body);
+                preferred = index;
                 if (reply.error().isEmpty()) {
                     return reply.result();
                 }
@@ -57,7 +65,7 @@ final class HttpPeer implements Peer {
 
     private Wire.Reply post(String url, byte[] body) throws IOException {
         HttpURLConnection connection = HostTls.open(URI.create(url + Wire.CALL_PATH));
-        connection.setConnectTimeout(TIMEOUT_MS);
+        connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
         connection.setReadTimeout(TIMEOUT_MS);
         connection.setRequestProperty("Authorization", "Bearer " + token);
         connection.setDoOutput(true);

@@ -82,6 +82,12 @@ public final class HttpRpc implements Rpc, DataLink, AutoCloseable {
             int gateway = (first + tried) % urls.size();
             try {
                 return result(post(urls.get(gateway) + "/api/v2/" + method, body));
+            } catch (RpcException e) {
+                // A gateway that is cut off from the other hosts still answers.
+                if (e.isTransient()) {
+                    leave(gateway);
+                }
+                throw e;
             } catch (ConnectException | NoRouteToHostException | HttpConnectTimeoutException e) {
                 leave(gateway);
             } catch (IOException | JacksonException | IllegalArgumentException e) {

@@ -49,6 +49,19 @@ class SeveralGatewaysTest {
     }
 
     @Test
+    void aGatewayThatIsCutOffFromItsServicesIsLeft() throws IOException {
+        HttpServer cutOff = gateway("cut off", "{\"error\": {\"message\": \"service_unavailable\"}}");
+        try (HttpRpc client = new HttpRpc(url(cutOff) + "," + url(second))) {
+            assertThatThrownBy(() -> client.call("public/ping", Map.of(), String.class))
+                    .hasMessageContaining("service_unavailable");
+
+            assertThat(client.call("public/ping", Map.of(), String.class)).isEqualTo("pong");
+        } finally {
+            cutOff.stop(0);
+        }
+    }
+
+    @Test
     void theRelayIsLookedForAtTheNextGateway() {
         int relayPort = first.getAddress().getPort();
         first.stop(0);

@@ -39,8 +39,8 @@ final class RelayLink implements AutoCloseable {
     private static final long UNWANTED_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_RETRY_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** A spare that the venue has not closed by then is lost on the way. */
-    private static final long MAX_SPARE_NS = TimeUnit.SECONDS.toNanos(2L * RelayProtocol.SPARE_LIFE_S);
+    /** A spare that the venue has not closed by then is lost on the way, as with its host. Jobs' URLs wait for that. */
+    private static final long MAX_SPARE_NS = TimeUnit.SECONDS.toNanos(RelayProtocol.SPARE_LIFE_S + 5L);
 
     private final ExecutorService threads = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("calx-relay-", 0).factory());

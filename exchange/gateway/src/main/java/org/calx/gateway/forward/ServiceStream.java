@@ -78,17 +78,22 @@ final class ServiceStream implements Runnable {
         http.setInstanceFollowRedirects(false);
         http.setConnectTimeout((int) Services.CONNECT_TIMEOUT.toMillis());
         http.setReadTimeout(MAX_SILENCE_MS);
+        int status = 0;
         try {
-            switch (http.getResponseCode()) {
+            status = http.getResponseCode();
+            switch (status) {
                 case HttpURLConnection.HTTP_OK ->
                     read(url, new BufferedReader(new InputStreamReader(http.getInputStream(), StandardCharsets.UTF_8)));
                 case HttpURLConnection.HTTP_UNAUTHORIZED ->
                     throw new IOException("it rejects the token; give it and the gateway the same one");
                 case HttpURLConnection.HTTP_UNAVAILABLE -> throw new IOException("it is starting, or a standby");
-                default -> throw new IOException("HTTP status " + http.getResponseCode() + "; check the URL");
+                default -> throw new IOException("HTTP status " + status + "; check the URL");
             }
         } finally {
-            http.disconnect();
+            // A standby is asked again at once, and each new connection to another host costs a TLS handshake.
+            if (status != HttpURLConnection.HTTP_UNAVAILABLE || http.getContentLength() != 0) {
+                http.disconnect();
+            }
         }
     }
 

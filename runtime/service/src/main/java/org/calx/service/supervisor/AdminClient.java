@@ -51,8 +51,11 @@ public final class AdminClient {
             connection.setRequestMethod(method);
             connection.setConnectTimeout(TIMEOUT_MS);
             connection.setReadTimeout(TIMEOUT_MS);
-            try (InputStream body = connection.getInputStream()) {
-                return Optional.of(new String(body.readAllBytes(), StandardCharsets.UTF_8));
+            boolean isRejected = connection.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
+            // An unread rejection would cost the connection, and each question for readiness a TLS handshake.
+            try (InputStream body = isRejected ? connection.getErrorStream() : connection.getInputStream()) {
+                byte[] content = body == null ? new byte[0] : body.readAllBytes();
+                return isRejected ? Optional.empty() : Optional.of(new String(content, StandardCharsets.UTF_8));
             }
         } catch (IOException _) {
             return Optional.empty();

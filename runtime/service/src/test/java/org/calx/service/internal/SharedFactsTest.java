@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.Peer;
@@ -41,6 +42,7 @@ class SharedFactsTest {
     Path folder;
 
     private final List<ApiServer> servers = new ArrayList<>();
+    private final List<Integer> asked = new CopyOnWriteArrayList<>();
     private volatile int activeServer;
 
     @BeforeEach
@@ -53,8 +55,11 @@ class SharedFactsTest {
                 ServiceMethods.query("supervision.whoami", Access.READ, "Names the caller.", new NoParams(), ""),
                 (caller, _) -> caller.name() + " " + caller.scopes());
         for (int server : List.of(0, 1)) {
-            servers.add(
-                    ApiServer.start(api, new InetSocketAddress("127.0.0.1", 0), TOKEN, () -> activeServer == server));
+            servers.add(ApiServer.start(
+                    api,
+                    new InetSocketAddress("127.0.0.1", 0),
+                    TOKEN,
+                    () -> asked.add(server) && activeServer == server));
         }
     }
 
@@ -82,6 +87,17 @@ class SharedFactsTest {
 
         assertThat(register.isCurrent()).isTrue();
         assertThat(Stream.of(3, 4, 5, 7, 9).map(register::partyOf)).containsExactly(3, 4, 3, 3, 3);
+    }
+
+    @Test
+    void aReaderStaysWithTheOwnerThatAnswered() throws IOException {
+        PartyRegister register = PartyRegister.of(config(GRANT));
+        activeServer = 1;
+
+        register.refresh(0);
+        register.refresh(0);
+
+        assertThat(asked).containsExactly(0, 1, 1);
     }
 
     @Test
