@@ -54,7 +54,7 @@ it('a buyer reads the confirmation before it signs', async () => {
 });
 
 it('a provider whose buyer has not met a call can terminate, and has nothing to pay', async () => {
-  const security = { held: 33_600, guaranteed: 0, required: 168_000 };
+  const security = { held: 33_600, guaranteed: 0, titles: 0, required: 168_000 };
   const contract = {
     ...{ contract_id: 7, state: 'active', side: 'provider', ...terms, ...answer, damages: 0 },
     months: [{ start_s: terms.start_s, due_s: 0, rent: 14_880 }],

@@ -50,10 +50,10 @@ function Summary({ contract }: { contract: Contract }) {
       </div>
       {contract.reason && <div lang="en">{contract.reason}</div>}
       {SIDES.map((side) => {
-        const { held, guaranteed, required, call_due_s: dueS } = contract[`${side}_security`];
+        const { held, guaranteed, titles, required, call_due_s: dueS } = contract[`${side}_security`];
         return (
           <div key={side}>
-            {`${c.security[side]}: ${c.heldOf(money(held + guaranteed), money(required))}`}
+            {`${c.security[side]}: ${c.heldOf(money(held + guaranteed + titles), money(required))}`}
             <Deadline label={c.callDue} dueS={dueS} />
           </div>
         );

@@ -62,8 +62,9 @@ export function ConvertView() {
 function Position({ name }: { name: string }) {
   const { b, money, call, allow, mayTrade } = useGrid();
   const { value: sum, error } = usePolled<Sum>('private/grid.price_conversion', { instrument_name: name });
-  const convert = async ({ side, rent, quote_id, lots }: Sum) => {
-    if (side === 'buy') await allow(rent);
+  const convert = async ({ rent, quote_id, lots }: Sum) => {
+    // The buyer's rent, or the provider's security.
+    await allow(rent);
     await call('convert', { quote_id, lots, request_id: requestId() });
   };
   return (
@@ -145,6 +146,7 @@ function QuoteDialog() {
         if (allowance) await allow(Number(allowance));
         const quote = { instrument_name: future, side, lots: Number(lots), basis: Number(basis) };
         await call('quote_basis', { ...quote, request_id: requestId() });
+        if (side === 'sell') await allow(0);
       }}
     />
   );

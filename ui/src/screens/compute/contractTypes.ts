@@ -28,6 +28,7 @@ export interface Tender {
 export interface Security {
   held: number;
   guaranteed: number;
+  titles: number;
   required: number;
   call_due_s?: number;
 }

@@ -72,6 +72,7 @@ import picocli.CommandLine.Spec;
             TenderCommands.SignCommand.class,
             TenderCommands.FirmContractsCommand.class,
             TenderCommands.GuaranteeCommand.class,
+            PledgeCommand.class,
             SellerCommands.AuctionsCommand.class,
             BuyerCommands.BidCommand.class,
             SellerCommands.TokenCommand.class,

@@ -190,6 +190,23 @@ final class AccountCommand {
         });
     }
 
+    @Command(name = "rate", description = "Rate an account's credit, which sets its deposits under new firm contracts.")
+    int rate(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int id,
+            @Option(
+                            names = "--rating",
+                            required = true,
+                            paramLabel = "A|B|C|D",
+                            description = "An unrated account counts as D.")
+                    Rating rating) {
+        return AdmitProviderCommand.call(
+                venue,
+                "rate_account",
+                Map.of("account_id", id, "rating", rating),
+                rated -> "account " + id + " deposits " + rated.get("deposit_percent") + " % of a new contract's rent");
+    }
+
     @Command(name = "limits", description = "Set an account's rating and limits. Omitted values do not change.")
     int limits(
             @Mixin OperatorOptions venue,

@@ -190,6 +190,7 @@ class HedgeToMachineTest {
 
     /** @return the lease's number */
     private JsonNode convert(Runnable crash) {
+        allow(PROVIDER, 50_000);
         call(
                 PROVIDER,
                 "grid.quote_basis",

@@ -10,6 +10,7 @@ import static org.calx.grid.api.GridErrors.OVER_BUDGET;
 import static org.calx.grid.api.GridErrors.WRONG_STATE;
 import static org.calx.service.ServiceMethods.command;
 import static org.calx.service.ServiceMethods.query;
+import static org.calx.service.method.Access.OPERATOR;
 import static org.calx.service.method.Access.READ;
 import static org.calx.service.method.Access.TRADE;
 
@@ -20,28 +21,33 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.ContractApi.AcceptAnswer;
+import org.calx.grid.internal.ContractApi.AccountRating;
 import org.calx.grid.internal.ContractApi.AnswerTender;
 import org.calx.grid.internal.ContractApi.ContractGuarantee;
 import org.calx.grid.internal.ContractApi.ContractMonth;
 import org.calx.grid.internal.ContractApi.ContractPricing;
 import org.calx.grid.internal.ContractApi.ContractSecurity;
 import org.calx.grid.internal.ContractApi.ContractSide;
+import org.calx.grid.internal.ContractApi.ContractStatement;
 import org.calx.grid.internal.ContractApi.FirmContractId;
 import org.calx.grid.internal.ContractApi.FirmContractPage;
 import org.calx.grid.internal.ContractApi.FirmContractState;
 import org.calx.grid.internal.ContractApi.FirmContractView;
 import org.calx.grid.internal.ContractApi.GuaranteeContract;
 import org.calx.grid.internal.ContractApi.PostTender;
+import org.calx.grid.internal.ContractApi.RateAccount;
 import org.calx.grid.internal.ContractApi.TenderId;
 import org.calx.grid.internal.ContractApi.TenderList;
 import org.calx.grid.internal.ContractApi.TenderTerms;
 import org.calx.grid.internal.ContractApi.TenderView;
+import org.calx.grid.internal.Deposits;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.Tender;
 import org.calx.grid.market.Tenders;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
+import org.calx.model.Rating;
 import org.calx.service.ServiceMethods;
 import org.calx.service.method.NoParams;
 
@@ -55,7 +61,7 @@ final class ContractMethods {
     private static final TenderView TENDER = new TenderView(3, TERMS, true, true, START_S, List.of());
     private static final FirmContractId ID = new FirmContractId(17);
     private static final ContractSecurity SECURITY =
-            new ContractSecurity(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO, Optional.empty());
+            new ContractSecurity(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO, Optional.empty());
     private static final FirmContractView CONTRACT = new FirmContractView(
             17,
             FirmContractState.PENDING,
@@ -94,6 +100,7 @@ final class ContractMethods {
         declareTenders();
         declareContracts();
         declareRemedies();
+        declareSecurity();
     }
 
     private void declareTenders() {
@@ -219,6 +226,27 @@ final class ContractMethods {
                         ID,
                         new ContractGuarantee(RENT, BigDecimal.ZERO)),
                 (caller, id) -> guarantee(caller.accountId(), id));
+    }
+
+    private void declareSecurity() {
+        methods.stored(
+                query(
+                                "get_contract_statement",
+                                TRADE,
+                                "Returns a signed statement of a firm contract's parties, with which titles are pledged for it.",
+                                ID,
+                                new ContractStatement("{}", "c2ln"))
+                        .errors(NOT_FOUND, WRONG_STATE),
+                (caller, id) -> new TitleSecurity(grid).statement(ofParty(caller.accountId(), id), caller.accountId()));
+        methods.stored(
+                command(
+                                "rate_account",
+                                OPERATOR,
+                                "Rates an account, which sets its deposits under new firm contracts.",
+                                new RateAccount(12, Rating.A),
+                                new AccountRating(12, Rating.A, 10))
+                        .errors(NOT_FOUND),
+                (_, request) -> new Deposits(grid).rate(request));
     }
 
     private ContractGuarantee guarantee(int accountId, FirmContractId id) {

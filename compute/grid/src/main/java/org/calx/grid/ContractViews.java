@@ -90,6 +90,7 @@ record ContractViews(Grid grid, Tenders tenders) {
         return new ContractSecurity(
                 Amounts.decimal(party.heldMicros),
                 Amounts.decimal(party.guaranteedMicros()),
+                Amounts.decimal(value.titlesMicros(side)),
                 Amounts.decimal(value.requiredMicros(side)),
                 unlessZero(party.callDueS));
     }
@@ -123,7 +124,7 @@ record ContractViews(Grid grid, Tenders tenders) {
                 currency);
         return head
                 + commissionTerms(contract)
-                + (contract.isSecured() ? securedTerms(contract) : "")
+                + (contract.isTendered() ? securedTerms(contract) : convertedTerms(contract))
                 + defaultTerms(contract, value);
     }
 
@@ -152,6 +153,16 @@ record ContractViews(Grid grid, Tenders tenders) {
                 FirmContract.CURE_S / DAY_S);
     }
 
+    private static String convertedTerms(FirmContract contract) {
+        return contract.isSecured()
+                ? String.format(
+                        Locale.ROOT,
+                        "Security: the provider deposits %d %% of the rent, and adds any rise of the curve within %d days of a call.\n",
+                        contract.provider.depositPercent,
+                        FirmContract.CURE_S / DAY_S)
+                : "";
+    }
+
     private static String defaultTerms(FirmContract contract, ContractValue value) {
         return String.format(
                 Locale.ROOT,
@@ -160,7 +171,7 @@ record ContractViews(Grid grid, Tenders tenders) {
                 Losing half the GPUs for %d days after notice is a default.
                 Default: the defaulter pays the other's loss on the remaining hours at the replacement price, which is %s. \
                 What exceeds its security is an unsecured claim. The venue guarantees neither party.""",
-                contract.isSecured() ? ", and at least " + FirmContract.MIN_CREDIT_PERCENT + " % of its price" : "",
+                contract.isTendered() ? ", and at least " + FirmContract.MIN_CREDIT_PERCENT + " % of its price" : "",
                 FirmContract.CURE_S / DAY_S,
                 value.isPriced()
                         ? "the curve plus "

@@ -189,6 +189,7 @@ public final class GridProvider implements ServiceProvider {
             grid.useRealTime();
         }
         grid.hasIndexFloors = config.yes("index-floors", true);
+        grid.hasFirmLeases = config.yes("firm-leases", false);
         if (config.yes(Providers.ADMIT_KEY, false)) {
             grid.providers.requireAdmission();
         }
@@ -220,6 +221,8 @@ public final class GridProvider implements ServiceProvider {
                         "cancel_basis",
                         "cancel_hedge_request",
                         "cancel_tender",
+                        "pay_contract",
+                        "terminate_contract",
                         "delete_outputs",
                         "delete_uploads",
                         "set_budget",
@@ -259,6 +262,7 @@ public final class GridProvider implements ServiceProvider {
         InstanceMethods.storagePriceMicros(config, Settings.of(config));
         Templates.of(config);
         config.yes("index-floors", true);
+        config.yes("firm-leases", false);
         config.yes(Providers.ADMIT_KEY, false);
         GpuVerifier.trusting(config.optionalPath(GpuVerifier.ROOTS_KEY));
         config.yes("real-time", false);

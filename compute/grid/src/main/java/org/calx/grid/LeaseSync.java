@@ -40,7 +40,8 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                                 .toList(),
                         query.meters().stream()
                                 .flatMap(meter -> hours(facts, meter).stream())
-                                .toList())));
+                                .toList(),
+                        query.titles().map(new TitleSecurity(service.grid)::sync))));
     }
 
     private static Optional<BilledHours> hours(LeaseFacts facts, HoursQuery of) {

@@ -85,6 +85,7 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                 (caller, _) ->
                         new RenewalAllowance(Amounts.decimal(service.instances.allowanceMicros(caller.accountId())
                                         + service.services.allowanceMicros(caller.accountId())
+                                        + service.conversions.allowanceMicros(caller.accountId())
                                         + ContractValue.allowanceMicros(service.grid, caller.accountId()))
                                 .add(JobQueue.maxTotal(service.grid, caller.accountId()))));
         methods.stored(

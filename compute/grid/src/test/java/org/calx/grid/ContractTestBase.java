@@ -19,6 +19,7 @@ import org.calx.grid.internal.ContractApi.ContractPricing;
 import org.calx.grid.internal.ContractApi.FirmContractId;
 import org.calx.grid.internal.ContractApi.FirmContractView;
 import org.calx.grid.internal.ContractApi.PostTender;
+import org.calx.grid.internal.ContractApi.RateAccount;
 import org.calx.grid.internal.ContractApi.TenderTerms;
 import org.calx.grid.internal.ContractApi.TenderView;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -26,10 +27,11 @@ import org.calx.grid.state.Amounts;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
+import org.calx.model.Rating;
 import org.calx.testkit.venue.ClockedVenue;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Alice wants 8 H100 from 16 January 2027, and the seller has one node. Each account has a million. */
+/** Alice wants 8 H100 from 16 January 2027, and the seller has one node. Each account has a million, and those two are rated A. */
 abstract class ContractTestBase extends MarketTestBase {
     static final long START_S = Instant.parse("2027-01-16T00:00:00Z").getEpochSecond();
     static final long DAY = 24 * HOUR;
@@ -46,6 +48,14 @@ abstract class ContractTestBase extends MarketTestBase {
             market.allow(account, 5_000_000);
         }
         cluster = market.cluster(SELLER, 1, "2.50", 0);
+        rate(ALICE, Rating.A);
+        rate(SELLER, Rating.A);
+    }
+
+    int rate(int account, Rating rating) {
+        return market.unlisted("rate_account", new RateAccount(account, rating))
+                .get("deposit_percent")
+                .asInt();
     }
 
     /** Publishes the next fixing. No future is listed, so it is the whole curve. */

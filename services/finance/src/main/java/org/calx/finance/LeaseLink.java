@@ -2,6 +2,7 @@ package org.calx.finance;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.calx.finance.credit.ContractPledges;
 import org.calx.finance.delivery.LeaseContract;
 import org.calx.finance.delivery.LeaseContracts;
 import org.calx.finance.delivery.Swap;
@@ -15,7 +16,7 @@ import org.calx.service.internal.ComputeFacts.RevenueQuery;
 import org.calx.service.internal.ComputeFacts.Revenues;
 import org.calx.service.internal.FactClient;
 
-/** Asks the compute market what the financed leases have earned, and how many hours the swaps' holders were billed. */
+/** Asks the compute market what the financed leases have earned, what the swaps' holders were billed, and what pledged titles owe. */
 final class LeaseLink {
     private static final long INTERVAL_S = 10;
 
@@ -34,7 +35,9 @@ final class LeaseLink {
         if (call == null && service.realS() >= nextCallS) {
             nextCallS = service.realS() + INTERVAL_S;
             RevenueQuery question = service.transact(LeaseLink::question);
-            if (!question.leases().isEmpty() || !question.meters().isEmpty()) {
+            if (!question.leases().isEmpty()
+                    || !question.meters().isEmpty()
+                    || question.titles().isPresent()) {
                 call = grid.read(question, service.realNs());
             }
         }
@@ -51,6 +54,7 @@ final class LeaseLink {
         service.transact(books -> {
             answer.leases().stream().map(LeaseLink::stored).forEach(new LeaseContracts(books)::update);
             answer.readings().forEach(reading -> books.get(Swap.class, reading.id()).meteredGpuS = reading.gpuS());
+            answer.claims().ifPresent(claims -> claims.forEach(new ContractPledges(books)::settle));
             return null;
         });
     }
@@ -83,7 +87,8 @@ final class LeaseLink {
                                         swap.terms.model(),
                                         swap.startS(),
                                         swap.endS()))
-                                .toList());
+                                .toList(),
+                Optional.of(new ContractPledges(books).accepted()).filter(titles -> !titles.isEmpty()));
     }
 
     Optional<Problem> problem() {

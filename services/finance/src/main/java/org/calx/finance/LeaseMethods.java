@@ -19,12 +19,16 @@ import org.calx.finance.api.Leasing.RequestSwap;
 import org.calx.finance.api.Leasing.SignedLease;
 import org.calx.finance.api.Leasing.SwapTerms;
 import org.calx.finance.api.Leasing.SwapView;
+import org.calx.finance.credit.ContractPledges;
 import org.calx.finance.credit.Loans;
 import org.calx.finance.credit.Pledges;
 import org.calx.finance.delivery.LeaseReceivables;
 import org.calx.finance.delivery.Receivables;
 import org.calx.finance.delivery.Swap;
 import org.calx.finance.delivery.Swaps;
+import org.calx.finance.internal.TitleApi.ContractTitles;
+import org.calx.finance.internal.TitleApi.PledgeTitles;
+import org.calx.finance.internal.TitleApi.SignedContract;
 import org.calx.finance.state.Books;
 import org.calx.model.Side;
 import org.calx.service.method.Access;
@@ -39,6 +43,7 @@ record LeaseMethods(FinanceService service, Methods methods) {
     void declare() {
         receivables();
         swaps();
+        titles();
         methods.command(
                 "pledge_lease",
                 "Pledges a lease for a loan, until that is closed. All its rent is then swept.",
@@ -60,6 +65,32 @@ record LeaseMethods(FinanceService service, Methods methods) {
             Books.require(service.leaseLink.isPresent(), "the service is not connected to a compute market");
             return handler.handle(books, account, request);
         };
+    }
+
+    private void titles() {
+        ContractTitles example = new ContractTitles(17, 8, Examples.LOAN);
+        Methods.Result<ContractTitles> result =
+                new Methods.Result<>(example, (books, id) -> new ContractPledges(books).view(id));
+        methods.command(
+                "pledge_titles",
+                "Offers titles to the other party of a firm contract, as security in place of cash.",
+                new PledgeTitles(REQUEST, new SignedContract("{}", "c2ln"), "H100", 8, FACE),
+                result,
+                linked((books, account, request) ->
+                        new ContractPledges(books).offer(account, request, service.realS())));
+        methods.command(
+                "accept_titles",
+                "Accepts the other party's titles as security, until their firm contract ends.",
+                ACT,
+                result,
+                linked((books, account, request) -> new ContractPledges(books).accept(account, request.id())));
+        methods.list(
+                Access.READ,
+                "get_contract_titles",
+                "Lists the titles that are offered or accepted under the account's firm contracts.",
+                NONE,
+                example,
+                (books, account, _) -> new ContractPledges(books).list(account));
     }
 
     private void receivables() {

@@ -142,6 +142,23 @@ class LeasesTest extends VenueTestBase {
     }
 
     @Test
+    void anInvestorHasRecourseWhenTheMachinesFailAndTheBuyerLeaves() {
+        rent(10);
+        sell();
+        run(2);
+        venue.cluster.set("n1", NodeState.FAILED);
+        run(3);
+        venue.grid(CUSTOMER, "release", "{'lease_id': 1}");
+        run(3);
+
+        assertThat(sold().writtenOff()).isZero();
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("10");
+        assertThat(venue.gain(BORROWER))
+                .as("two hours' rent, less the discount")
+                .isEqualByComparingTo("30");
+    }
+
+    @Test
     void pledgedRentIsSweptInFullAndIsFreeAgainAfterTheLoan() {
         long loan = venue.lend("'sweep_share': 0.25");
         rent(30);

@@ -91,7 +91,8 @@ final class Venue implements AutoCloseable {
     /** The same with another month as {@link #FEBRUARY}, and the next as {@link #MARCH}. Their symbols stay. */
     Venue(Path folder, YearMonth first) throws IOException {
         this.folder = folder;
-        Files.writeString(folder.resolve("grid.conf"), "dispute-window = 1h\nsilence-timeout = 1d\n");
+        Files.writeString(
+                folder.resolve("grid.conf"), "dispute-window = 1h\nsilence-timeout = 1d\nfirm-leases = true\n");
         Files.writeString(
                 folder.resolve("finance.conf"),
                 "grid-sender = 22\ncustody-accounts = [6]\nfunds.H100-2X { account = 7, sender = 107, manager = 6, product = H100, leverage = 2, fee = 0.0365 }");

@@ -237,12 +237,13 @@ public final class ContractCommands {
                         Map.entry("provider", contract.providerSecurity()))
                 .toList();
         lines.add(table(
-                "SECURITY,HELD,GUARANTEED,REQUIRED,CALL DUE",
+                "SECURITY,HELD,GUARANTEED,TITLES,REQUIRED,CALL DUE",
                 securities,
                 each -> List.of(
                         each.getKey(),
                         cents(each.getValue().held()),
                         cents(each.getValue().guaranteed()),
+                        cents(each.getValue().titles()),
                         cents(each.getValue().required()),
                         each.getValue().callDueS().map(Terminal::time))));
         lines.add("\n"

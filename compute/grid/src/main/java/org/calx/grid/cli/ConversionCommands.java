@@ -56,10 +56,18 @@ public final class ConversionCommands {
         terminal.result(Map.of("quotes", quotes), () -> quotes.isEmpty() ? "No basis quotes." : quoteTable(quotes));
     }
 
-    /** Posts a basis quote. @param allowance what the service may hold when a quote to buy is taken */
+    /**
+     * Posts a basis quote. For one to sell, it allows the provider's security to be held.
+     *
+     * @param allowance what the service may hold when a quote to buy is taken
+     */
     public void quote(QuoteBasis request, Optional<BigDecimal> allowance) {
         allowance.ifPresent(client::allow);
-        show(client.call("quote_basis", request, BasisView.class));
+        BasisView quote = client.call("quote_basis", request, BasisView.class);
+        if (request.side() == OrderSide.SELL) {
+            client.allow(BigDecimal.ZERO);
+        }
+        show(quote);
     }
 
     /** Withdraws a basis quote. */
@@ -103,9 +111,8 @@ public final class ConversionCommands {
     private void convert(PriceConversion request, ConversionSum sum, Set<Long> tried) {
         tried.add(sum.quoteId());
         terminal.confirm(describe(sum) + CommissionNote.of(rpc), "Convert?");
-        if (sum.side() == OrderSide.BUY) {
-            client.allow(sum.rent());
-        }
+        // The buyer's rent, or the provider's security.
+        client.allow(sum.rent());
         ConversionView conversion = client.call(
                 "convert", new Convert(UUID.randomUUID().toString(), sum.quoteId(), sum.lots()), ConversionView.class);
         while (conversion.state() == ConversionState.PENDING) {

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.model.Rating;
 import org.calx.service.method.Field;
 
 /** The parameters and results of the methods for tenders and firm contracts. */
@@ -137,6 +138,9 @@ public final class ContractApi {
 
             @Field("The cash that guarantors have added.") BigDecimal guaranteed,
 
+            @Field("What its accepted titles to GPUs count for.")
+            BigDecimal titles,
+
             @Field("Its deposit, plus what the other party would lose by its default.")
             BigDecimal required,
 
@@ -191,6 +195,26 @@ public final class ContractApi {
 
             @Field("The caller's whole guarantee. It can only rise, by at least 100.")
             BigDecimal amount) {}
+
+    /** A statement that {@code private/finance.pledge_titles} takes as it is. */
+    public record ContractStatement(
+            @Field("The contract's parties, as JSON.") String statement,
+            @Field("The service's signature.") String signature) {}
+
+    /** Rates an account for its deposits. */
+    public record RateAccount(
+            @Field(value = "The account.", min = 1) int accountId,
+
+            @Field("Its rating; an account without one counts as `d`.")
+            Rating rating) {}
+
+    /** What an account deposits under new contracts. */
+    public record AccountRating(
+            @Field("The account.") int accountId,
+            @Field("The operator's rating.") Rating rating,
+
+            @Field(value = "Of the rent; more if the rating of its margin is worse.", unit = "percent")
+            int depositPercent) {}
 
     /** A guarantor's stake. */
     public record ContractGuarantee(

@@ -1,57 +1,28 @@
 package org.calx.grid.internal;
 
 import java.math.BigInteger;
-import java.time.LocalDate;
-import java.time.YearMonth;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.FirmContract.Month;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
-import org.calx.model.InstrumentKind;
 
 /** What a firm contract is worth on today's curve. Changes nothing. */
 public final class ContractValue {
-    private static final long DAY_S = 24 * Amounts.HOUR_S;
     private static final long MIN_PRICE_MICROS = 10_000;
 
     private final FirmContract contract;
     private final long nowS;
-    private final NavigableMap<YearMonth, Long> curveMicros = new TreeMap<>();
+    private final ModelCurve curve;
 
-    /** Reads the curve: the last fixing for this month, and the marks of month futures for later ones. */
+    /** Reads the curve. */
     public ContractValue(Grid grid, FirmContract contract) {
         this.contract = contract;
         nowS = grid.nowS();
-        var listings = grid.runtime.venue().listings();
-        grid.runtime
-                .underlyings()
-                .product(listings, contract.model, grid.settings.currency())
-                .ifPresent(product -> {
-                    for (var future : listings.live()) {
-                        if (future.product == product
-                                && future.spec.kind() == InstrumentKind.MONTH_FUTURE
-                                && future.deliveryTerms() == null
-                                && future.isWholeMonth()) {
-                            curveMicros.put(monthOf(future.spec.firstFixingDay() * DAY_S), future.markMicros());
-                        }
-                    }
-                    // The running month's future averages days that are past, and no hour can be rented at that.
-                    product.fixings
-                            .last()
-                            .ifPresent(last ->
-                                    curveMicros.put(monthOf(nowS), last.fixing().priceMicros()));
-                });
-    }
-
-    private static YearMonth monthOf(long timeS) {
-        return YearMonth.from(LocalDate.ofEpochDay(timeS / DAY_S));
+        curve = new ModelCurve(grid, contract.model);
     }
 
     /** What unit-seconds cost at an hourly price of either sign, rounded towards 0. */
@@ -64,15 +35,12 @@ public final class ContractValue {
 
     /** Whether the model has a fixing or a future. */
     public boolean hasCurve() {
-        return !curveMicros.isEmpty();
+        return !curve.isEmpty();
     }
 
     /** The price of the calendar month in the middle of what is left; beyond the curve's ends, the nearest one. */
     private long curveMicros(Month month) {
-        YearMonth middle = monthOf(Math.max(nowS, (Math.max(nowS, month.startS) + month.endS) / 2));
-        return Optional.ofNullable(curveMicros.floorEntry(middle))
-                .map(Map.Entry::getValue)
-                .orElseGet(() -> curveMicros.firstEntry().getValue());
+        return curve.atMicros((Math.max(nowS, month.startS) + month.endS) / 2);
     }
 
     /** What a fixed price is above the curve's mean over the term; empty without a curve. */
@@ -141,6 +109,15 @@ public final class ContractValue {
         return !contract.isSecured() || contract.isClosed
                 ? 0
                 : depositMicros(side) + Math.max(0, side == ContractSide.BUYER ? -riseMicros : riseMicros);
+    }
+
+    /** What a party's titles count for. The deposit, and the paid months, which may be resold, need cash. */
+    public long titlesMicros(ContractSide side) {
+        long riseMicros = riseMicros(Month::isUnpaid);
+        long workingMicros = contract.party(side).titles.values().stream()
+                .mapToLong(titles -> titles.workingMicros)
+                .sum();
+        return Math.clamp(side == ContractSide.BUYER ? -riseMicros : riseMicros, 0, workingMicros);
     }
 
     private Predicate<Month> atRisk(ContractSide side) {

@@ -33,7 +33,7 @@ public final class FirmContract extends Document {
     public FirmContractState state = FirmContractState.PENDING;
     public boolean isClosed;
 
-    /** 0 for a conversion, whose rent is prepaid and whose provider posts no security. */
+    /** 0 for a conversion, whose rent is prepaid. */
     public long tenderId;
 
     public long clusterId;
@@ -90,11 +90,23 @@ public final class FirmContract extends Document {
         }
     }
 
+    /** Titles to GPUs that the other party has accepted as security. */
+    public static final class Titles {
+        /** The max that they pay. */
+        public long agreedMicros;
+
+        /** The share of that whose GPUs work. */
+        public long workingMicros;
+
+        /** The damages that they owe. */
+        public long claimedMicros;
+    }
+
     /** One side, and its security. */
     public static final class Party {
         public int accountId;
 
-        /** By its rating at signing. */
+        /** By its rating at signing; 0 if it posts no security. */
         public int depositPercent;
 
         public long heldMicros;
@@ -104,6 +116,9 @@ public final class FirmContract extends Document {
 
         /** Guarantors' holds that the exchange has not answered. */
         public Map<Integer, Long> pendingGuaranteesMicros = new TreeMap<>();
+
+        /** By the finance service's number of their pledge. */
+        public Map<Long, Titles> titles = new TreeMap<>();
 
         /** Its own hold that the exchange has not answered; 0 for none. */
         public long pendingMicros;
@@ -120,12 +135,15 @@ public final class FirmContract extends Document {
         /** The deadline of that call; 0 for none. */
         public long callDueS;
 
+        /** Up to when its deadlines have moved, while its account is restricted; otherwise 0. */
+        public long pausedS;
+
         /** What guarantors have put up. */
         public long guaranteedMicros() {
             return guaranteesMicros.values().stream().mapToLong(Long::longValue).sum();
         }
 
-        /** All that secures its promise. */
+        /** The cash that secures its promise. */
         public long securityMicros() {
             return heldMicros + guaranteedMicros();
         }
@@ -153,9 +171,19 @@ public final class FirmContract extends Document {
         return partyId == accountId ? ContractSide.BUYER : ContractSide.PROVIDER;
     }
 
-    /** Whether it comes from a tender, and so has deposits and calls. */
-    public boolean isSecured() {
+    /** Whether it comes from a tender, and not from a conversion. */
+    public boolean isTendered() {
         return tenderId != 0;
+    }
+
+    /** Whether it has deposits and calls. */
+    public boolean isSecured() {
+        return provider.depositPercent > 0;
+    }
+
+    /** Whether instalments are still to be held. */
+    public boolean hasUnpaidMonths() {
+        return months.stream().anyMatch(Month::isUnpaid);
     }
 
     @Override

@@ -1,17 +1,49 @@
 package org.calx.grid.market;
 
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.ContractApi.FirmContractState;
 import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.ModelCurve;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Conversion;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 
 /** What firm contracts change about ordinary leases. */
 record ContractRules(Grid grid) {
-    /** Binds the provider of a converted lease. The rent is held whole, and damages are claimed from the provider's cash. */
-    void makeFirm(Lease converted, long basisMicros) {
+    /** A lease that ends sooner after it is agreed leaves the curve little time to move. */
+    private static final long MIN_TERM_S = 24 * Amounts.HOUR_S;
+
+    /** Binds the provider of a new lease, if the venue has firm leases. Spot, a job's own lease and a disk promise no time. */
+    void bind(Lease lease) {
+        if (grid.hasFirmLeases
+                && lease.contractId == 0
+                && lease.tier != Tier.SPOT
+                && (lease.origin == Lease.Origin.RENT || lease.origin == Lease.Origin.BID)) {
+            lease.isFirm = true;
+            noteCurve(lease, lease.startS, lease.endS);
+        }
+    }
+
+    /** Notes the curve at which hours of a firm lease are agreed. Its provider owes any rise from there. */
+    void noteCurve(Lease lease, long fromS, long toS) {
+        Lease first = grid.leases.find(lease.contract()).orElse(lease);
+        if (first.isFirm && fromS < toS && (toS - grid.nowS() > MIN_TERM_S || !first.agreedCurveMicros.isEmpty())) {
+            ModelCurve curve = new ModelCurve(grid, lease.model);
+            if (!curve.isEmpty()) {
+                long meanMicros = curve.meanMicros(fromS, toS);
+                var before = first.agreedCurveMicros.floorEntry(fromS);
+                if (before == null || before.getValue() != meanMicros) {
+                    grid.changed(first).agreedCurveMicros.put(fromS, meanMicros);
+                }
+            }
+        }
+    }
+
+    /** Binds the provider of a converted lease, whose rent is held whole. The contract takes over the provider's deposit. */
+    void makeFirm(Lease converted, Conversion conversion) {
         FirmContract contract = new FirmContract();
         contract.id = converted.id;
         contract.state = FirmContractState.ACTIVE;
@@ -22,7 +54,10 @@ record ContractRules(Grid grid) {
         contract.model = converted.model;
         contract.gpus = converted.units;
         contract.priceMicros = converted.priceMicros();
-        contract.basisMicros = basisMicros;
+        contract.basisMicros = conversion.basisMicros;
+        contract.provider.depositPercent = conversion.depositPercent;
+        contract.provider.heldMicros = conversion.depositMicros;
+        grid.changed(conversion).depositMicros = 0;
         FirmContract.Month month = new FirmContract.Month();
         month.startS = converted.startS;
         month.endS = converted.endS;
@@ -35,7 +70,7 @@ record ContractRules(Grid grid) {
     /** A brief outage must not free a buyer from a price that has become high. */
     void requireReleasable(Lease lease) {
         FirmContract contract = grid.contracts.get(lease.contract());
-        if (contract != null && contract.isSecured()) {
+        if (contract != null && contract.isTendered()) {
             throw GridErrors.WRONG_STATE.because("the hours of contract " + contract.id
                     + " cannot be released; lost hours earn credits, and unwanted ones can be sold in the lease book");
         }

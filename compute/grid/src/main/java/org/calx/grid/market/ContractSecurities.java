@@ -48,7 +48,7 @@ record ContractSecurities(Grid grid, Escrow escrow) {
             return;
         }
         long requiredMicros = value.requiredMicros(side);
-        long missingMicros = requiredMicros - party.securityMicros();
+        long missingMicros = requiredMicros - party.securityMicros() - value.titlesMicros(side);
         if (missingMicros > requiredMicros / MIN_TRANSFER_ONE_IN) {
             if (grid.nowS() >= party.callRetryS) {
                 hold(contract, party, 0, missingMicros);
@@ -98,7 +98,7 @@ record ContractSecurities(Grid grid, Escrow escrow) {
     /** Raises a third party's guarantee to an amount. A repeat changes nothing. */
     ContractGuarantee guarantee(int accountId, GuaranteeContract request) {
         FirmContract contract = Optional.ofNullable(grid.contracts.get(request.contractId()))
-                .filter(found -> found.isSecured() && found.state == FirmContractState.ACTIVE)
+                .filter(found -> found.isTendered() && found.state == FirmContractState.ACTIVE)
                 .orElseThrow(() -> GridErrors.NOT_FOUND.because("there is no active contract " + request.contractId()));
         Party party = contract.party(request.side());
         Party other = party == contract.buyer ? contract.provider : contract.buyer;

@@ -27,6 +27,23 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
 
     private static final int WHOLE_PERCENT = 100;
 
+    /** Books the exchange's answer to a hold of the buyer's rent, or of the provider's deposit. */
+    void onHold(Conversion conversion, Lease lease, Escrow.Movement hold, boolean isAccepted) {
+        if (hold.accountId() == conversion.seller) {
+            grid.changed(conversion).depositMicros = isAccepted ? hold.micros() : 0;
+        } else if (isAccepted) {
+            new LeaseMoney(grid).confirmHold(lease, hold.micros());
+        } else {
+            new LeaseMoney(grid).dropHold(lease);
+        }
+    }
+
+    /** Gives up the lease, and returns both sides' money. */
+    void reject(Conversion conversion, Lease lease, String reason) {
+        new ConversionSecurity(grid, escrow).release(conversion);
+        leases.reject(lease, reason);
+    }
+
     /** Asks for the deposit in place of the whole rent, if closing the futures will free enough. Returns whether it has. */
     boolean holdDeposit(Conversion conversion, Lease lease, InstrumentView future) {
         if (conversion.dueByS > 0
@@ -110,7 +127,7 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
             settlement.payFee(lease, feeMicros(lease.valueMicros(endS, lease.endS)), endS, lease.endS);
             if (endS == lease.startS) {
                 grid.changed(conversion).dueByS = 0;
-                leases.reject(lease, reason);
+                reject(conversion, lease, reason);
             } else {
                 grid.note(lease, reason);
                 leases.cut(lease, endS);
@@ -123,7 +140,7 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
     private void reserve(Conversion conversion, Lease lease) {
         grid.changed(conversion).dueByS = 0;
         new LeaseStates(grid).move(lease, LeaseState.RESERVED);
-        new ContractRules(grid).makeFirm(lease, conversion.basisMicros);
+        new ContractRules(grid).makeFirm(lease, conversion);
     }
 
     private void hold(Lease lease, long micros) {

@@ -114,6 +114,11 @@ public final class Conversions {
                 && future.product.spec.currency() == grid.settings.currency();
     }
 
+    /** What an account should let the service hold for its quotes to sell. */
+    public long allowanceMicros(int accountId) {
+        return new ConversionSecurity(grid, escrow).allowanceMicros(accountId);
+    }
+
     /** The futures in which an account has a position, and whose month is still to come. */
     public List<String> convertible(int accountId) {
         return grid.runtime.venue().accounts().find(accountId).stream()
@@ -271,11 +276,7 @@ public final class Conversions {
     private void onHold(Escrow.Movement hold, RejectReason reason) {
         Lease lease = grid.changed(grid.leases.get(hold.reference()));
         Conversion conversion = grid.conversions.get(lease.sourceId);
-        if (reason == RejectReason.NONE) {
-            new LeaseMoney(grid).confirmHold(lease, hold.micros());
-        } else {
-            new LeaseMoney(grid).dropHold(lease);
-        }
+        rent.onHold(conversion, lease, hold, reason == RejectReason.NONE);
         if (conversion.state == ConversionState.DONE) {
             rent.review(conversion, lease);
             return;
@@ -285,23 +286,26 @@ public final class Conversions {
                 .listings()
                 .bySymbol(conversion.symbol)
                 .filter(found -> hedgeMicros(conversion, conversion.accountId, found) != null);
-        if (reason == RejectReason.INSUFFICIENT_CASH
+        boolean isOfBuyer = hold.accountId() == conversion.buyer;
+        if (isOfBuyer
+                && reason == RejectReason.INSUFFICIENT_CASH
                 && future.isPresent()
                 && rent.holdDeposit(conversion, lease, future.get())) {
             return;
         }
         if (reason != RejectReason.NONE) {
-            // A quote to buy that cannot pay would otherwise keep its place.
-            grid.changed(grid.quotes.find(conversion.quoteId).orElseThrow()).isWithdrawn |=
-                    conversion.buyer != conversion.accountId;
-            reject(
-                    conversion,
-                    "the exchange cannot hold the buyer's " + Amounts.decimal(hold.micros())
-                            + (conversion.buyer == conversion.accountId ? ": " + reason.text() : ""));
+            boolean isOfTaker = hold.accountId() == conversion.accountId;
+            // A quote that cannot pay would otherwise keep its place.
+            grid.changed(grid.quotes.find(conversion.quoteId).orElseThrow()).isWithdrawn |= !isOfTaker;
+            String what = (isOfBuyer ? "buyer's " : "provider's deposit of ") + Amounts.decimal(hold.micros());
+            reject(conversion, "the exchange cannot hold the " + what + (isOfTaker ? ": " + reason.text() : ""));
             return;
         }
         if (future.isEmpty() || grid.nowS() >= future.get().spec.firstFixingDay() * DAY_S) {
             reject(conversion, "the position has changed, or the month has begun");
+            return;
+        }
+        if (isOfBuyer && new ConversionSecurity(grid, escrow).hold(conversion, lease)) {
             return;
         }
         int instrumentId = future.get().spec.instrumentId();
@@ -370,7 +374,7 @@ public final class Conversions {
         grid.changed(conversion).state = ConversionState.REJECTED;
         conversion.reason = reason;
         grid.changed(grid.quotes.find(conversion.quoteId).orElseThrow()).lots += conversion.lots;
-        leases.reject(grid.leases.get(conversion.leaseId), reason);
+        rent.reject(conversion, grid.leases.get(conversion.leaseId), reason);
     }
 
     /** Withdraws the quotes that can no longer trade, and collects rent that is due. */

@@ -34,6 +34,7 @@ public final class FirmContracts {
     private final ContractSecurities securities;
     private final ContractDamages damages;
     private final ContractNotices notices;
+    private final ContractDeadlines deadlines;
 
     /** Runs the contracts of this grid. */
     public FirmContracts(Grid grid, Leases leases, Escrow escrow, Bills bills) {
@@ -42,6 +43,7 @@ public final class FirmContracts {
         securities = new ContractSecurities(grid, escrow);
         damages = new ContractDamages(grid, escrow, bills);
         notices = new ContractNotices(grid);
+        deadlines = new ContractDeadlines(grid);
         escrow.onAnswer(Escrow.Kind.CONTRACT, this::onHold);
     }
 
@@ -64,6 +66,7 @@ public final class FirmContracts {
 
     private void onHold(Escrow.Movement hold, RejectReason reason) {
         FirmContract contract = grid.changed(grid.contracts.get(hold.reference()));
+        deadlines.postpone(contract);
         boolean isAccepted = reason == RejectReason.NONE;
         ContractSide side = contract.sideOf(hold.accountId());
         Party party = contract.party(side);
@@ -183,6 +186,12 @@ public final class FirmContracts {
         if (contract.basisMicros == null && value.hasCurve()) {
             grid.changed(contract).basisMicros = value.basisMicros().orElseThrow();
         }
+        deadlines.postpone(contract);
+        if (grid.nowS() < contract.paymentDueS && contract.buyer.pendingMicros == 0) {
+            nextUnpaid(contract)
+                    .filter(month -> grid.nowS() >= month.startS - Lifecycle.LEAD_S)
+                    .ifPresent(month -> payFromSecurity(contract, month, value));
+        }
         if (contract.isUncured) {
             terminate(contract, ContractSide.PROVIDER, "the provider has not cured an outage");
         }
@@ -204,9 +213,25 @@ public final class FirmContracts {
         if (contract.paymentDueS == 0) {
             securities.adjust(contract, ContractSide.BUYER, value);
         }
-        // After its default, what is left of the provider's security waits for the credits of the last hours.
-        if (contract.months.stream().noneMatch(month -> month.cancelledBy == ContractSide.PROVIDER)) {
+        // Once nothing is left to deliver, the provider's security only waits for the credits of the last hours.
+        if (unpaid.isPresent() || parts(contract).anyMatch(Lease::isLive)) {
             securities.adjust(contract, ContractSide.PROVIDER, value);
+        }
+    }
+
+    /**
+     * A month begins while its missed instalment can still be paid. The provider's nodes must not wait unpaid for a restriction to end, so
+     * the buyer's security pays the month, as long as the rest covers the fall on the later ones.
+     */
+    private void payFromSecurity(FirmContract contract, Month month, ContractValue value) {
+        long fallMicros = Math.max(0, -value.riseMicros(other -> other != month && other.isUnpaid()));
+        long restMicros = contract.buyer.heldMicros - value.rentMicros(month);
+        if (restMicros >= 0
+                && restMicros + contract.buyer.guaranteedMicros() + value.titlesMicros(ContractSide.BUYER)
+                        >= fallMicros) {
+            roll(grid.changed(contract), month);
+        } else if (contract.buyer.pausedS != 0) {
+            terminate(contract, ContractSide.BUYER, "the buyer has not paid an instalment");
         }
     }
 
@@ -281,6 +306,7 @@ public final class FirmContracts {
         if (contract.state == FirmContractState.TERMINATED) {
             return;
         }
+        deadlines.postpone(contract);
         long dueS = contract.party(other).callDueS;
         if (dueS == 0 || grid.nowS() < dueS) {
             throw GridErrors.WRONG_STATE.because(

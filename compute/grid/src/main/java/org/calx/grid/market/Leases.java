@@ -150,6 +150,7 @@ public final class Leases {
 
     void open(Lease lease) {
         grid.attach(grid.leases.add(lease));
+        new ContractRules(grid).bind(lease);
         new Rentals(grid).record(lease);
         if (lease.contractId != 0) {
             grid.sql().update("INSERT INTO lease_part VALUES (?, ?)", lease.contractId, lease.id);
@@ -216,6 +217,7 @@ public final class Leases {
         new UserBudgets(grid).requireOwn(lease);
         bills.checkBudget(lease.accountId, added.totalMicros());
         hold(lease, added.totalMicros());
+        new ContractRules(grid).noteCurve(lease, lease.endS, request.endS());
         lease.pendingEndS = request.endS();
         if (added.priceMicros() != lease.priceMicros()) {
             lease.pricesMicros.put(lease.endS, added.priceMicros());
@@ -305,7 +307,9 @@ public final class Leases {
         }
         settlement.payFee(
                 lease, releaseFeeMicros(lease), Math.clamp(grid.nowS(), lease.startS, lease.endS), lease.endS);
-        new ContractDamages(grid, escrow, bills).compensateRest(lease);
+        if (isUndelivered(lease) || hasMaintenance(lease)) {
+            new ContractDamages(grid, escrow, bills).compensateRest(lease);
+        }
         end(lease, "released");
     }
 
@@ -315,15 +319,18 @@ public final class Leases {
                 || lease.tier == Tier.SPOT
                 || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
                 || isUndelivered(lease)
-                || lease.placements.stream()
-                        .anyMatch(placement -> placement.node != null
-                                && placement.node.hasMaintenance(
-                                        Math.max(grid.nowS(), placement.fromS), placement.toS));
+                || hasMaintenance(lease);
         return free
                 ? 0
                 : lease.valueMicros(Math.max(grid.nowS(), lease.startS), lease.endS)
                         * grid.settings.releaseFeePercent()
                         / 100;
+    }
+
+    private boolean hasMaintenance(Lease lease) {
+        return lease.placements.stream()
+                .anyMatch(each ->
+                        each.node != null && each.node.hasMaintenance(Math.max(grid.nowS(), each.fromS), each.toS));
     }
 
     private boolean isUndelivered(Lease lease) {

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
@@ -16,12 +15,12 @@ import org.calx.grid.internal.ContractApi.PostTender;
 import org.calx.grid.internal.ContractApi.TenderTerms;
 import org.calx.grid.internal.ContractNotices;
 import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.Deposits;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.Tender;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Texts;
-import org.calx.model.Rating;
 import org.calx.service.method.ApiException;
 
 /** Takes buyers' tenders and providers' answers, and makes an accepted answer a contract. */
@@ -29,8 +28,6 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     private static final long LIFE_S = Duration.ofDays(14).toSeconds();
     private static final int MAX_OPEN_PER_ACCOUNT = 10;
     private static final long MIN_PRICE_MICROS = 10_000;
-    private static final Map<Rating, Integer> DEPOSIT_PERCENT =
-            Map.of(Rating.A, 10, Rating.B, 15, Rating.C, 20, Rating.D, 30);
 
     /** Posts a tender. A repeated request returns the first one. */
     public Tender post(int accountId, PostTender request) {
@@ -180,12 +177,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     private FirmContract.Party party(int accountId) {
         FirmContract.Party party = new FirmContract.Party();
         party.accountId = accountId;
-        party.depositPercent = DEPOSIT_PERCENT.get(grid.runtime
-                .venue()
-                .accounts()
-                .find(accountId)
-                .map(account -> account.risk().rating())
-                .orElse(Rating.D));
+        party.depositPercent = new Deposits(grid).percent(accountId);
         return party;
     }
 

@@ -1,7 +1,5 @@
 package org.calx.grid.money;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.ContractNotices;
@@ -17,18 +15,16 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     /** An interval that misses no more than one part in this many counts as delivered, as when a lease starts seconds late. */
     private static final long LOSS_ALLOWED_ONE_IN = 100;
 
-    /** An account that has bought hours, and at which price. */
-    private record Holder(int accountId, long priceMicros) {}
-
-    /** Credits what is missing of the time that has just been settled, and follows an outage. Other leases are left alone. */
+    /** Credits what is missing of the time that has just been settled, and follows an outage. */
     void onSettled(Lease lease, long fromS, long lostUnitS) {
         FirmContract contract = grid.contracts.get(lease.contract());
         if (contract == null) {
+            new LeaseDamages(grid, escrow, bills).onSettled(lease, fromS, lostUnitS);
             return;
         }
         long dueUnitS = lease.units * (lease.settledS - fromS);
         if (lostUnitS * LOSS_ALLOWED_ONE_IN > dueUnitS) {
-            compensate(lease, fromS, lease.settledS, lostUnitS, contract.isSecured());
+            compensate(lease, fromS, lease.settledS, lostUnitS, contract.isTendered());
         }
         if (2 * lostUnitS < dueUnitS) {
             if (contract.cureDueS != 0) {
@@ -42,15 +38,19 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         }
     }
 
-    /** Makes the provider pay for the rest of a lease that is about to end undelivered. Other leases are left alone. */
+    /** Makes the provider pay for the rest of a lease that is about to end undelivered, if it is firm. */
     public void compensateRest(Lease lease) {
         long fromS = Math.clamp(grid.nowS(), lease.startS, lease.endS);
-        if (grid.contracts.get(lease.contract()) != null && fromS < lease.endS) {
+        if (fromS >= lease.endS) {
+            return;
+        }
+        if (grid.contracts.get(lease.contract()) == null) {
+            new LeaseDamages(grid, escrow, bills).compensateRest(lease, fromS);
+        } else {
             compensate(lease, fromS, lease.endS, lease.units * (lease.endS - fromS), false);
         }
     }
 
-    /** The last buyer is made whole first, and then each reseller gets the gain that it had locked in. */
     private void compensate(Lease lease, long fromS, long toS, long unitS, boolean hasMinCredit) {
         FirmContract contract = grid.changed(grid.contracts.get(lease.contract()));
         FirmContract.Month month = contract.months.stream()
@@ -61,33 +61,15 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         long topMicros = Math.max(
                 new ContractValue(grid, contract).replacementMicros(month),
                 month.priceMicros + (hasMinCredit ? month.priceMicros * FirmContract.MIN_CREDIT_PERCENT / 100 : 0));
-        for (Holder holder : holders(lease, month.priceMicros).reversed()) {
-            long floorMicros = Math.clamp(holder.priceMicros, month.priceMicros, topMicros);
-            long micros = ContractValue.valueMicros(topMicros - floorMicros, unitS);
-            topMicros = floorMicros;
-            pay(contract, ContractSide.PROVIDER, holder.accountId, micros);
-            if (holder.accountId == lease.accountId && holder.accountId != contract.provider.accountId) {
+        new Holders(lease, month.priceMicros).share(topMicros, unitS, (holder, micros) -> {
+            pay(contract, ContractSide.PROVIDER, holder, micros);
+            if (holder == lease.accountId && holder != contract.provider.accountId) {
                 bills.charge(lease, Bills.Kind.CREDIT, fromS, toS, 0, -micros);
             }
-        }
+        });
     }
 
-    /** Those who have bought a lease's hours, first to last. */
-    private static List<Holder> holders(Lease lease, long contractPriceMicros) {
-        List<Holder> holders = new ArrayList<>();
-        long paidMicros = contractPriceMicros;
-        for (Lease.Reseller reseller : lease.resellers) {
-            holders.add(new Holder(reseller.accountId, paidMicros));
-            paidMicros = reseller.priceMicros;
-        }
-        if (lease.origin == Lease.Origin.RESALE) {
-            holders.add(new Holder(lease.seller, paidMicros));
-        }
-        holders.add(new Holder(lease.accountId, lease.priceMicros()));
-        return holders;
-    }
-
-    /** Pays from a party's security, then from its guarantors' in the order of their accounts, and claims the rest from its cash. */
+    /** Pays from a party's held cash, its guarantors' in the order of their accounts, and its titles. The rest is claimed from its cash. */
     public void pay(FirmContract contract, ContractSide side, int payeeId, long micros) {
         FirmContract.Party payer = grid.changed(contract).party(side);
         if (micros <= 0 || payeeId == payer.accountId) {
@@ -105,6 +87,14 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             guarantee.setValue(guarantee.getValue() - usedMicros);
             escrow.pay(guarantee.getKey(), payeeId, usedMicros, cause);
             leftMicros -= usedMicros;
+        }
+        // Only the other party has accepted the titles, and their auction pays only that party.
+        if (payeeId == contract.accountId || payeeId == contract.provider.accountId) {
+            for (FirmContract.Titles titles : payer.titles.values()) {
+                long usedMicros = Math.min(leftMicros, titles.agreedMicros - titles.claimedMicros);
+                titles.claimedMicros += usedMicros;
+                leftMicros -= usedMicros;
+            }
         }
         if (leftMicros > 0) {
             contract.claimedMicros += leftMicros;

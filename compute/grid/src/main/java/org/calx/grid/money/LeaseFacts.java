@@ -126,7 +126,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
                     endS,
                     recourse.dueMicros
                             + parts.stream()
-                                    .mapToLong(lease -> earnedMicros(lease, first.seller))
+                                    .mapToLong(lease -> earnedMicros(lease, first))
                                     .sum(),
                     recourse.comingMicros
                             + open.stream()
@@ -156,7 +156,9 @@ public record LeaseFacts(Grid grid, Bills bills) {
         return new Recourse(dueMicros, comingMicros);
     }
 
-    private long earnedMicros(Lease lease, int provider) {
+    /** With recourse, the provider of a firm lease owes an investor the rent of all past hours, and of those that it has given up. */
+    private long earnedMicros(Lease lease, Lease first) {
+        int provider = first.seller;
         long feesMicros = !lease.isOver()
                 ? 0
                 : grid.sql()
@@ -165,6 +167,13 @@ public record LeaseFacts(Grid grid, Bills bills) {
                                 lease.accountId,
                                 lease.id,
                                 provider);
+        if (first.isFirm) {
+            return feesMicros
+                    + lease.undeliveredMicros
+                    + rentMicros(
+                            lease,
+                            (placement, fromS, toS) -> bookedUnitS(placement, fromS, Math.min(toS, lease.settledS)));
+        }
         return feesMicros
                 + rentMicros(
                         lease,
@@ -178,12 +187,12 @@ public record LeaseFacts(Grid grid, Bills bills) {
                 lease,
                 (placement, fromS, toS) ->
                         placement.payee == provider && grid.cluster(placement.clusterId).accountId == provider
-                                ? placement.units
-                                        * Math.max(
-                                                0,
-                                                Math.min(toS, placement.toS)
-                                                        - Math.max(lease.settledS, Math.max(fromS, placement.fromS)))
+                                ? bookedUnitS(placement, Math.max(lease.settledS, fromS), toS)
                                 : 0);
+    }
+
+    private static long bookedUnitS(Placement placement, long fromS, long toS) {
+        return placement.units * Math.max(0, Math.min(toS, placement.toS) - Math.max(fromS, placement.fromS));
     }
 
     @FunctionalInterface

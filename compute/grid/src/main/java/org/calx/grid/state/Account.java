@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.ProviderRecord;
+import org.calx.model.Rating;
 
 /** What the service knows of an exchange account. Its id is the account's. */
 public final class Account extends Document {
@@ -30,6 +31,9 @@ public final class Account extends Document {
 
     /** Whether damages under a firm contract have exceeded its security. It then rents nothing while it owes anything. */
     public boolean hasContractClaims;
+
+    /** The operator's rating, which sets its deposits; null for none. */
+    public Rating rating;
 
     /** The name that related accounts share; empty for none. */
     public String group = "";

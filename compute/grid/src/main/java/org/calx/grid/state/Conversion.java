@@ -36,6 +36,12 @@ public final class Conversion extends Document {
     /** When that rent is next asked for; 0 before the futures trade. */
     public long collectS;
 
+    /** The provider's deposit as a share of the rent; 0 for none. */
+    public int depositPercent;
+
+    /** What the exchange holds of that, until the lease's contract has it. */
+    public long depositMicros;
+
     /** Why it was rejected; null if it was not. */
     public String reason;
 

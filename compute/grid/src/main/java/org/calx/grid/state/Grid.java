@@ -49,6 +49,9 @@ public final class Grid {
     /** Whether rentals need a min volume and number of parties to reach the prices folder. */
     public boolean hasIndexFloors = true;
 
+    /** Whether new leases bind their providers, and conversions have deposits. */
+    public boolean hasFirmLeases;
+
     /** What instances' disks cost for a GB and a month, unless their provider has set a price. */
     public long storagePriceMicros;
 

@@ -135,6 +135,15 @@ public final class Lease extends Document {
     /** The first lease of its hours, if it was resold or split off; otherwise 0. */
     public long contractId;
 
+    /** Whether its provider answers for undelivered hours, to buyers and investors. Only the first lease of those hours says so. */
+    public boolean isFirm;
+
+    /** The curve's mean price of its hours from each time on, when they were agreed. Likewise. */
+    public TreeMap<Long, Long> agreedCurveMicros = new TreeMap<>();
+
+    /** The provider's rent of the firm hours that were released because it did not deliver. */
+    public long undeliveredMicros;
+
     /** Those who resold it before its seller did, first to last. */
     public List<Reseller> resellers = new ArrayList<>();
 

@@ -53,6 +53,7 @@ public record Settings(
             "files",
             "prices-folder",
             "index-floors",
+            "firm-leases",
             Providers.ADMIT_KEY,
             "supervision-config",
             "default-image",

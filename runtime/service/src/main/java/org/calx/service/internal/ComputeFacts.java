@@ -98,7 +98,29 @@ public final class ComputeFacts {
             List<Long> leases,
 
             @Field(value = "The swaps whose period is over.", max = MAX_ITEMS)
-            List<HoursQuery> meters) {}
+            List<HoursQuery> meters,
+
+            @Field(value = "The titles that secure firm contracts; absent if none do.", max = MAX_ITEMS)
+            Optional<List<PledgedTitles>> titles) {}
+
+    /** The text of the signed statement with which a party to a firm contract pledges titles. */
+    public record ContractParties(long contract, int account, int counterparty) {
+        /** What the signature is of. */
+        public static final String KIND = "grid.contract";
+    }
+
+    /** Titles that the other party to a firm contract has accepted as security. */
+    public record PledgedTitles(
+            @Field("The loan that holds them.") long loan,
+            @Field("The contract.") long contract,
+            @Field("Their owner.") int account,
+            @Field("The max that they pay.") long agreedMicros,
+            @Field("The share of that whose GPUs work.") long workingMicros) {}
+
+    /** All that pledged titles will ever owe. */
+    public record TitleClaim(
+            @Field("The loan that holds them.") long loan,
+            @Field("Their owner's damages; 0 frees them.") long micros) {}
 
     /** The rent of a lease, together with the parts that were resold or split off. */
     public record LeaseRevenue(
@@ -133,7 +155,10 @@ public final class ComputeFacts {
     /** The answer to a {@link RevenueQuery}. */
     public record Revenues(
             @Field("The leases' rent.") List<LeaseRevenue> leases,
-            @Field("The meters whose hours are all billed.") List<BilledHours> readings) {}
+            @Field("The meters whose hours are all billed.") List<BilledHours> readings,
+
+            @Field("The claims on those titles that no longer secure anything.")
+            Optional<List<TitleClaim>> claims) {}
 
     /** A user's monthly budget for leases. */
     public record UserBudget(

@@ -26,6 +26,9 @@ public final class Facility extends Document {
     /** The pool that gets its payments; 0 for none. */
     public long poolId;
 
+    /** The firm contract whose damages it stands by to pay; 0 for an ordinary loan. */
+    public long contractId;
+
     /** The leases that are pledged for it. */
     public List<Long> leaseIds = new ArrayList<>();
 
@@ -116,6 +119,11 @@ public final class Facility extends Document {
     @Override
     public boolean isOpen() {
         return state.compareTo(LoanState.DEFAULTED) <= 0;
+    }
+
+    /** Whether the other party to a firm contract relies on its titles, and they have not been claimed. */
+    boolean securesContract() {
+        return contractId != 0 && state == LoanState.ACTIVE;
     }
 
     /** The GPU model in capitals. */

@@ -94,6 +94,7 @@ public record Loans(Books books) {
                 id,
                 each -> each.state != LoanState.REQUESTED || each.counterparty == 0 || each.counterparty == lender);
         Books.require(loan.state == LoanState.REQUESTED, "it is no longer requested");
+        Books.require(loan.contractId == 0, "its titles are offered as a contract's security; use accept_titles");
         Books.require(loan.accountId != lender, "an account cannot lend to itself");
         books.cash.requireActive(loan.accountId, "the borrower's");
         Books.require(!Standing.isInDefault(books, loan.accountId), "the borrower is in default");
@@ -210,7 +211,9 @@ public record Loans(Books books) {
     }
 
     private Facility borrowed(int borrower, long id) {
-        return books.get(Facility.class, id, loan -> loan.accountId == borrower);
+        Facility loan = books.get(Facility.class, id, each -> each.accountId == borrower);
+        Books.require(!loan.securesContract(), "its titles secure contract " + loan.contractId + " until that ends");
+        return loan;
     }
 
     private Facility active(int borrower, long id) {

@@ -15,6 +15,7 @@ public record Pledges(Books books) {
     public long pledge(int borrower, PledgeLease request, long realS) {
         Facility loan = books.get(Facility.class, request.id(), each -> each.accountId == borrower);
         Books.require(loan.state == LoanState.REQUESTED || loan.state == LoanState.ACTIVE, "it is in default or over");
+        Books.require(loan.contractId == 0, "it secures a contract, and sweeps no rent");
         Standing.requireMayGive(books, borrower);
         LeaseContract contract = new LeaseContracts(books).admit(borrower, request.lease(), realS);
         contract.loanId = loan.id;

@@ -259,7 +259,7 @@ public record Servicing(Books books) {
 
     /** Closes a loan that has nothing owed or undrawn. @return whether it did */
     boolean closeIfPaid(Facility loan) {
-        boolean isPaid = loan.owedMicros() == 0 && loan.undrawn.micros() == 0;
+        boolean isPaid = loan.owedMicros() == 0 && loan.undrawn.micros() == 0 && !loan.securesContract();
         if (isPaid) {
             close(loan, loan.term.drawn + loan.line.drawn == 0 ? LoanState.CANCELLED : LoanState.REPAID);
         }

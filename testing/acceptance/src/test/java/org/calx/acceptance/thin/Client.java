@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.calx.grid.client.HttpRpc;
+import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
 import org.calx.service.method.ApiJson;
 import org.calx.testkit.process.Poll;
@@ -25,6 +26,11 @@ final class Client implements AutoCloseable {
                 url, key.get("client_id").asString(), key.get("client_secret").asString());
     }
 
+    /** For the product's own clients. It repeats a call as {@link #await} does. */
+    Rpc rpc() {
+        return (method, params) -> await(method, params, _ -> true);
+    }
+
     JsonNode call(String method, String fields) {
         return await(method, fields, _ -> true);
     }
@@ -35,9 +41,12 @@ final class Client implements AutoCloseable {
      * @throws RpcException if the venue rejects it
      */
     JsonNode await(String method, String fields, Predicate<JsonNode> isExpected) {
-        JsonNode params = ApiJson.MAPPER.readTree("{" + fields.replace('\'', '"') + "}");
+        return await(method, ApiJson.MAPPER.readTree("{" + fields.replace('\'', '"') + "}"), isExpected);
+    }
+
+    private JsonNode await(String method, JsonNode params, Predicate<JsonNode> isExpected) {
         AtomicReference<JsonNode> last = new AtomicReference<>();
-        Poll.slowlyUntil(method + " " + fields + " answers as expected", () -> {
+        Poll.slowlyUntil(method + " " + params + " answers as expected", () -> {
             try {
                 last.set(rpc.call(method, params));
                 return isExpected.test(last.get());

@@ -48,6 +48,22 @@ final class Customer {
         }
     }
 
+    /** Sets what a service may hold of its cash. */
+    void allow(String service, BigDecimal amount) {
+        JsonNode agent = api.call("public/" + service + ".get_info", "").get("agent_id");
+        api.call(
+                "private/calx.set_allowance",
+                "'currency': 'USD', 'amount': %s, 'agent_id': %s".formatted(amount, agent));
+    }
+
+    /** What services hold of its cash, which its equity leaves out. */
+    BigDecimal held() {
+        return api.call("private/calx.get_holds", "")
+                .valueStream()
+                .map(hold -> hold.get("held").decimalValue())
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
     /** Enters a limit order, and returns how many of its lots traded at once. */
     int order(int lots, BigDecimal price) {
         return api.call("private/" + side(lots), terms(lots, price))

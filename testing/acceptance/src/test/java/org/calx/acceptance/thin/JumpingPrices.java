@@ -43,6 +43,14 @@ final class JumpingPrices {
         }
     }
 
+    /** One jump, to a multiple of the last real prices. */
+    JumpingPrices(Plan plan, LocalDate jumpDate, double factor) {
+        LAST_REAL_DATE
+                .plusDays(1)
+                .datesUntil(plan.month().atEndOfMonth().plusWeeks(1))
+                .forEach(date -> factors.put(date, date.isBefore(jumpDate) ? 1 : factor));
+    }
+
     /** The list prices of a date after the last real one, as a multiple of those. */
     double factor(LocalDate date) {
         return factors.get(date);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -11,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.calx.acceptance.thin.Plan.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +51,32 @@ class PromisedPriceTest {
                         Idle.enter(venue.openAccount("idle-" + venue.customers().size())));
             }
             actors.addFirst(new PriceWatch(venue, prices, hadOrders));
+            venue.run(actors);
+        }
+    }
+
+    static LongStream contractSeeds() {
+        long first = Long.getLong("calx.seed", 1);
+        return LongStream.range(first, first + Integer.getInteger("calx.seeds", 2));
+    }
+
+    /** With an odd seed the index rises 40 %, and providers stop. With an even one it falls 40 %, and the lab stops paying. */
+    @Tag("long")
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("contractSeeds")
+    void fromBillToDefault(long seed, @TempDir Path temp) throws IOException, InterruptedException {
+        RandomGenerator random = new SplittableRandom(seed);
+        boolean isRise = seed % 2 != 0;
+        LocalDate jumpDate = JumpingPrices.LAST_REAL_DATE.plusDays(random.nextInt(1, 4));
+        LocalDate stopDate = jumpDate.plusDays(random.nextInt(5, 8));
+        System.out.println("seed " + seed + ": the index jumps on " + jumpDate + ", and a party stops on " + stopDate);
+        Plan plan = new Plan(Kind.BEYOND_STRESS, 0, 0, YearMonth.of(2026, 9), false, false, 0);
+        try (ThinVenue venue = new ThinVenue(temp, plan, new JumpingPrices(plan, jumpDate, isRise ? 1.4 : 0.6))) {
+            actors.add(Idle.enter(venue.openAccount("idle")));
+            if (isRise) {
+                actors.add(new Reletting(venue, stopDate));
+            }
+            actors.add(new FirmDeal(venue, isRise, stopDate, random));
             venue.run(actors);
         }
     }

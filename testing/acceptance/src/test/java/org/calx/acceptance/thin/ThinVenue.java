@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
@@ -40,6 +41,7 @@ final class ThinVenue implements AutoCloseable {
     private final List<LocalDate> fixingDates;
     private final List<Customer> customers = new ArrayList<>();
     private final NavigableMap<LocalDate, BigDecimal> fixings = new TreeMap<>();
+    private long timeS;
 
     /** Creates the venue and opens its first session. */
     ThinVenue(Path temp, Plan plan, JumpingPrices prices) throws IOException {
@@ -151,13 +153,33 @@ final class ThinVenue implements AutoCloseable {
     }
 
     void setTime(LocalDate date, String time) {
-        operator.run("clock", "--set", date + "T" + time + ":00Z", "--hold");
+        Instant instant = Instant.parse(date + "T" + time + ":00Z");
+        operator.run("clock", "--set", instant, "--hold");
+        timeS = instant.getEpochSecond();
+    }
+
+    /** Where the clock was last set, in seconds since 1970; 0 before that. */
+    long timeS() {
+        return timeS;
+    }
+
+    String url() {
+        return venue.url();
+    }
+
+    /** The latest fixing, in dollars. */
+    double index() {
+        return fixings.lastEntry().getValue().doubleValue();
     }
 
     Customer openAccount(String name) {
+        return openAccount(name, "read,trade");
+    }
+
+    Customer openAccount(String name, String scopes) {
         operator.run("account", "open", "--name", name);
         int accountId = customers.size() + 1;
-        customers.add(new Customer(this, name, accountId, new Client(operator, venue.url(), accountId, "read,trade")));
+        customers.add(new Customer(this, name, accountId, new Client(operator, venue.url(), accountId, scopes)));
         return customers.getLast();
     }
 

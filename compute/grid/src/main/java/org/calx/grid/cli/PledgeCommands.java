@@ -1,0 +1,102 @@
+package org.calx.grid.cli;
+
+import static org.calx.grid.cli.Terminal.table;
+import static org.calx.grid.cli.Terminal.text;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.client.Rpc;
+import org.calx.grid.internal.ContractApi.ContractStatement;
+import org.calx.grid.internal.ContractApi.FirmContractId;
+import org.calx.service.method.NoParams;
+import tools.jackson.databind.JsonNode;
+
+/** The commands with which titles to GPUs secure a firm contract. They call the finance service, which keeps the titles. */
+public record PledgeCommands(Rpc rpc, Terminal terminal) {
+    /** Prints the pledges that the account has made or been offered. */
+    public void list() {
+        List<JsonNode> all = pledges();
+        terminal.result(Map.of("pledges", all), () -> all.isEmpty() ? "No pledges." : describe(all));
+    }
+
+    /** Asks, and offers titles to the other party. */
+    public void offer(long contractId, String model, int gpus, BigDecimal amount) {
+        ContractStatement contract = rpc.call(
+                "private/grid.get_contract_statement", new FirmContractId(contractId), ContractStatement.class);
+        terminal.confirm(
+                "Once the other party accepts, the titles stay pledged until contract " + contractId
+                        + " ends. If you default, they are auctioned to pay up to " + text(amount) + ".",
+                "Pledge?");
+        send(
+                "pledge_titles",
+                Map.of(
+                        "request_id",
+                        requestId(),
+                        "contract",
+                        contract,
+                        "model",
+                        model,
+                        "gpus",
+                        gpus,
+                        "amount",
+                        amount));
+    }
+
+    /** Shows the other party's titles, asks, and accepts them in place of cash. */
+    public void accept(long id) {
+        JsonNode pledge = pledges().stream()
+                .filter(each -> each.at("/loan/id").asLong() == id)
+                .findFirst()
+                .orElseThrow(() -> new UserError(ExitCode.NOT_FOUND, "you have no pledge " + id));
+        terminal.confirm(
+                describe(List.of(pledge))
+                        + "\nThey replace that amount of the other party's cash. What they fetch below it is your loss.",
+                "Accept?");
+        send("accept_titles", Map.of("request_id", requestId(), "id", id));
+    }
+
+    /** Withdraws titles that are not accepted yet. */
+    public void cancel(long id) {
+        if (pledges().stream().noneMatch(each -> each.at("/loan/id").asLong() == id)) {
+            throw new UserError(ExitCode.NOT_FOUND, "you have no pledge " + id);
+        }
+        rpc.call("private/finance.cancel_loan", Map.of("request_id", requestId(), "id", id), JsonNode.class);
+        list();
+    }
+
+    private List<JsonNode> pledges() {
+        return rpc.list("private/finance.get_contract_titles", new NoParams(), JsonNode.class);
+    }
+
+    private static String requestId() {
+        return UUID.randomUUID().toString();
+    }
+
+    private void send(String method, Map<String, ?> params) {
+        JsonNode pledge = rpc.call("private/finance." + method, params, JsonNode.class);
+        terminal.result(pledge, () -> describe(List.of(pledge)));
+    }
+
+    private static String describe(List<JsonNode> pledges) {
+        return table(
+                "PLEDGE,CONTRACT,STATE,GPUS,MODEL,ATTESTED,AMOUNT,ESTIMATED VALUE",
+                pledges,
+                each -> List.of(
+                        each.at("/loan/id").asLong(),
+                        each.get("contract_id").asLong(),
+                        each.at("/loan/state").asString(),
+                        each.at("/loan/gpus").asInt(),
+                        Terminal.provider(
+                                each.at("/loan/terms/model").asString(),
+                                each.at("/loan/simulated").asBoolean()),
+                        each.get("attested_gpus").asInt(),
+                        each.at("/loan/terms/commitment").decimalValue(),
+                        Optional.ofNullable(each.get("loan").get("collateral_value"))
+                                .map(JsonNode::decimalValue)));
+    }
+}

@@ -1,0 +1,61 @@
+package org.calx.grid.market;
+
+import org.calx.grid.api.Trading.OrderSide;
+import org.calx.grid.internal.Deposits;
+import org.calx.grid.internal.PaymentCause;
+import org.calx.grid.internal.PaymentCause.Purpose;
+import org.calx.grid.money.Escrow;
+import org.calx.grid.state.BasisQuote;
+import org.calx.grid.state.Conversion;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+
+/** The deposit of a conversion's provider, from before the futures trade until its contract takes it over. */
+record ConversionSecurity(Grid grid, Escrow escrow) {
+    private static final int WHOLE_PERCENT = 100;
+
+    /** Keeps the sum over an account's quotes within what an allowance can be. */
+    private static final long MAX_RENT_MICROS = 1_000_000_000_000L;
+
+    /** Asks for the deposit, on a venue with firm leases. Returns whether it has. */
+    boolean hold(Conversion conversion, Lease lease) {
+        if (grid.hasFirmLeases) {
+            grid.changed(conversion).depositPercent = new Deposits(grid).percent(conversion.seller);
+            long micros = lease.valueMicros(lease.startS, lease.endS) / WHOLE_PERCENT * conversion.depositPercent;
+            escrow.hold(Escrow.Kind.CONVERSION, conversion.seller, micros, cause(conversion));
+        }
+        return grid.hasFirmLeases;
+    }
+
+    /** Returns the deposit of a conversion that yields no lease. */
+    void release(Conversion conversion) {
+        escrow.release(conversion.seller, conversion.depositMicros, cause(conversion));
+        grid.changed(conversion).depositMicros = 0;
+    }
+
+    private static PaymentCause cause(Conversion conversion) {
+        return PaymentCause.ofContract(conversion.leaseId, Purpose.BOND);
+    }
+
+    /** What an account should let the service hold for its quotes to sell: their deposits, and calls up to their rent. */
+    long allowanceMicros(int accountId) {
+        long rentMicros = grid.quotes.open().stream()
+                .filter(quote -> grid.hasFirmLeases && quote.accountId == accountId && quote.side == OrderSide.SELL)
+                .mapToLong(this::rentMicros)
+                .sum();
+        return rentMicros + rentMicros / WHOLE_PERCENT * new Deposits(grid).percent(accountId);
+    }
+
+    private long rentMicros(BasisQuote quote) {
+        return grid.runtime
+                .venue()
+                .listings()
+                .bySymbol(quote.symbol)
+                .map(future -> Math.clamp(
+                        (future.markMicros() + quote.basisMicros) * future.spec.unitsPerLot(),
+                        0,
+                        MAX_RENT_MICROS / quote.lots))
+                .map(lotMicros -> lotMicros * quote.lots)
+                .orElse(0L);
+    }
+}

@@ -1,0 +1,90 @@
+package org.calx.grid.money;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.LeaseMoney;
+import org.calx.grid.internal.ModelCurve;
+import org.calx.grid.internal.PaymentCause;
+import org.calx.grid.internal.PaymentCause.Purpose;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+
+/** Makes the provider of a firm lease that has no contract pay the rise of the curve on the hours that it does not deliver. */
+record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
+    /** So much lost time of a whole lease costs only its rent, since an unpaid claim stops all of a provider's sales. */
+    private static final long FREE_LOSS_S = 24 * Amounts.HOUR_S;
+
+    private static final String FLOW = "RISE";
+
+    /** Pays for what is missing of the time that has just been settled. */
+    void onSettled(Lease lease, long fromS, long lostUnitS) {
+        long allLostUnitS = lease.units * (lease.settledS - lease.startS) - lease.billedUnitS;
+        long unitS = Math.min(lostUnitS, allLostUnitS - lease.units * FREE_LOSS_S);
+        if (unitS > 0) {
+            firmOrigin(lease).ifPresent(first -> compensate(first, lease, fromS, lease.settledS, unitS));
+        }
+    }
+
+    /** Pays for the rest of a lease that is about to end undelivered, and notes the rent that an investor is still owed. */
+    void compensateRest(Lease lease, long fromS) {
+        firmOrigin(lease).ifPresent(first -> {
+            long unitS = lease.units * (lease.endS - fromS);
+            grid.changed(lease).undeliveredMicros = lease.origin == Lease.Origin.RESALE
+                    ? ContractValue.valueMicros(providerPriceMicros(lease), unitS)
+                    : lease.valueMicros(fromS, lease.endS);
+            compensate(first, lease, fromS, lease.endS, unitS);
+        });
+    }
+
+    /** The lease that the provider agreed to, if that is firm. */
+    private Optional<Lease> firmOrigin(Lease lease) {
+        return grid.leases.find(lease.contract()).filter(first -> first.isFirm);
+    }
+
+    private static long providerPriceMicros(Lease lease) {
+        return lease.origin == Lease.Origin.RESALE ? lease.placements.getFirst().costMicros : lease.priceMicros();
+    }
+
+    private void compensate(Lease first, Lease lease, long fromS, long toS, long unitS) {
+        long priceMicros = providerPriceMicros(lease);
+        PaymentCause cause = PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(fromS, toS, 0);
+        new Holders(lease, priceMicros).share(priceMicros + riseMicros(first, fromS, toS), unitS, (holder, micros) -> {
+            if (micros > 0 && holder != first.seller) {
+                pay(lease, first.seller, holder, micros, cause);
+                if (holder == lease.accountId) {
+                    bills.charge(lease, Bills.Kind.CREDIT, fromS, toS, 0, -micros);
+                }
+            }
+        });
+    }
+
+    /** The mean rise of an hour since it was agreed; 0 after a fall, or without a curve. */
+    private long riseMicros(Lease first, long fromS, long toS) {
+        ModelCurve curve = new ModelCurve(grid, first.model);
+        long weighted = 0;
+        for (Map.Entry<Long, Long> agreed : first.agreedCurveMicros.entrySet()) {
+            long startS = Math.max(fromS, agreed.getKey());
+            long endS =
+                    Math.min(toS, Objects.requireNonNullElse(first.agreedCurveMicros.higherKey(agreed.getKey()), toS));
+            if (startS < endS && !curve.isEmpty()) {
+                weighted += (curve.meanMicros(startS, endS) - agreed.getValue()) * (endS - startS);
+            }
+        }
+        return Math.max(0, weighted / (toS - fromS));
+    }
+
+    /** From the bond of a guaranteed lease as far as that goes, and then from the provider's cash. */
+    private void pay(Lease lease, int providerId, int payeeId, long micros, PaymentCause cause) {
+        long bondMicros = lease.tier == Tier.GUARANTEED ? Math.min(micros, Settlement.freeCoverMicros(lease)) : 0;
+        if (bondMicros > 0) {
+            new LeaseMoney(grid).payFromCover(lease, FLOW + " " + payeeId, bondMicros);
+            escrow.pay(providerId, payeeId, bondMicros, cause);
+        }
+        escrow.claim(providerId, payeeId, micros - bondMicros, cause);
+        bills.earn(providerId, -micros);
+    }
+}
