@@ -61,8 +61,11 @@ class ContractTitlesTest extends VenueTestBase {
         return venue.grid(CUSTOMER, "get_contract", "{'contract_id': 1}");
     }
 
-    private void passDays(int days) {
-        for (int halfDay = 0; halfDay < 2 * days; halfDay++) {
+    /** Both nodes fail, since one would replace the other. Ten days bring the default, and settle its last hours. */
+    private void stopDelivering() {
+        venue.cluster.set("n1", NodeState.FAILED);
+        venue.cluster.set("n2", NodeState.FAILED);
+        for (int halfDay = 0; halfDay < 20; halfDay++) {
             venue.cluster.tick();
             venue.pass(Duration.ofHours(12));
         }
@@ -99,8 +102,7 @@ class ContractTitlesTest extends VenueTestBase {
         venue.mark(350);
         contract();
         venue.drain(BORROWER, 0);
-        venue.cluster.set("n1", NodeState.FAILED);
-        passDays(10);
+        stopDelivering();
         assertThat(contract().get("claimed").decimalValue()).isZero();
         assertThat(venue.loan(1).state()).isEqualTo(LoanState.DEFAULTED);
         venue.finance.restart();
@@ -122,8 +124,7 @@ class ContractTitlesTest extends VenueTestBase {
         commands(BORROWER).cancel(1);
         offer();
         commands(CUSTOMER).accept(2);
-        venue.cluster.set("n1", NodeState.FAILED);
-        passDays(10);
+        stopDelivering();
 
         assertThat(contract().get("defaulter").asString()).isEqualTo("provider");
         assertThat(venue.loan(2).state()).isEqualTo(LoanState.CANCELLED);
