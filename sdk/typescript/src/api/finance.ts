@@ -6,6 +6,7 @@ export type AuctionView = { ends_s: number; min_bid: Decimal; best_bid?: Decimal
 export type BidView = { id: number; symbol: string; buyer: number; units: number; price: Decimal };
 export type ClaimView = { drawn: Decimal; repaid: Decimal; written_off: Decimal; outstanding: Decimal; interest_paid: Decimal; arrears: Decimal };
 export type ClassReport = { symbol: string; interest: Decimal; principal: Decimal; residual: Decimal; balance: Decimal; interest_arrears: Decimal; expected_loss: Decimal };
+export type ContractTitles = { contract_id: number; attested_gpus: number; loan: LoanView };
 export type ContractView = { lease_id: number; model: string; simulated: boolean; end_s: number; earned: Decimal; unpaid: Decimal };
 export type Covenant = { ratio: "dscr" | "ltv" | "hedge"; limit: Decimal; window_months?: number; first_month?: number; cure_days?: number; consequence?: "trap_cash" | "default" };
 export type CovenantView = { covenant: Covenant; state: "untested" | "met" | "breached" | "uncured" | "waived"; value?: Decimal; cure_by_s?: number };
@@ -35,6 +36,7 @@ export type ReceivableQuote = { buyer_rating: string; shortfall_share: Decimal; 
 export type ReceivableTerms = { delivery_id: number; face: Decimal };
 export type ReceivableView = { id: number; state: "pending" | "offered" | "active" | "ended" | "cancelled"; seller: number; investor?: number; terms: ReceivableTerms; quote: ReceivableQuote; price: Decimal; collected: Decimal; arrears: Decimal; written_off: Decimal };
 export type ResidualPut = { index: string; gpus: number; strike: Decimal; expiry: string };
+export type SignedContract = { statement: string; signature: string };
 export type SignedLease = { statement: string; signature: string };
 export type SupplyCover = { delivery_id: number; gpu_hours: number; penalty: Decimal; cap: Decimal };
 export type SwapTerms = { model: string; side: "buy" | "sell"; first_day: string; last_day: string; price: Decimal; min_gpu_hours: number; max_gpu_hours: number; cap: Decimal };
@@ -102,6 +104,9 @@ export type Methods = {
   /** Offers a swap on the caller's metered hours, and holds its highest possible loss. */ 'private/finance.request_swap': { params: { request_id: string; terms: SwapTerms }; result: SwapView };
   /** Withdraws a swap that nobody has accepted. */ 'private/finance.cancel_swap': { params: { request_id: string; id: number }; result: SwapView };
   /** Takes the other side of a swap, and holds its highest possible loss. */ 'private/finance.accept_swap': { params: { request_id: string; id: number }; result: SwapView };
+  /** Offers titles to the other party of a firm contract, as security in place of cash. */ 'private/finance.pledge_titles': { params: { request_id: string; contract: SignedContract; model: string; gpus: number; amount: Decimal | number }; result: ContractTitles };
+  /** Accepts the other party's titles as security, until their firm contract ends. */ 'private/finance.accept_titles': { params: { request_id: string; id: number }; result: ContractTitles };
+  /** Lists the titles that are offered or accepted under the account's firm contracts. */ 'private/finance.get_contract_titles': { params: Record<string, never>; result: Array<ContractTitles> };
   /** Pledges a lease for a loan, until that is closed. */ 'private/finance.pledge_lease': { params: { request_id: string; id: number; lease: SignedLease }; result: LoanView };
   /** Lists the leases that are pledged for a loan. */ 'private/finance.get_pledged_leases': { params: { id: number }; result: Array<ContractView> };
 };

@@ -1,5 +1,6 @@
 // Generated from the API's declarations by GeneratedSdkTest. Do not edit.
 export type Decimal = string;
+export type AccountRating = { account_id: number; rating: "a" | "b" | "c" | "d"; deposit_percent: number };
 export type Activity = { time_s: number; kind: "started" | "preempted" | "replaced" | "bought_in"; model: string; gpus: number; provider: string; simulated: boolean };
 export type Assignment = { lease_id: number; tenant: string; model: string; slots: Array<Slot>; start_s: number; end_s: number; preemptible: boolean; metering: "reservation" | "job" };
 export type AttestedGpu = { uuid: string; device: string; chip: string };
@@ -26,7 +27,8 @@ export type CommissionRate = { percent: Decimal };
 export type Complete = { lease_id: number; until_s: number };
 export type ContractGuarantee = { held: Decimal; pending: Decimal };
 export type ContractMonth = { start_s: number; end_s: number; due_s: number; price: Decimal; rent: Decimal; lease_id?: number };
-export type ContractSecurity = { held: Decimal; guaranteed: Decimal; required: Decimal; call_due_s?: number };
+export type ContractSecurity = { held: Decimal; guaranteed: Decimal; titles: Decimal; required: Decimal; call_due_s?: number };
+export type ContractStatement = { statement: string; signature: string };
 export type ConversionPage = { conversions: Array<ConversionView>; continuation?: string };
 export type ConversionSum = { quote_id: number; instrument_name: string; side: "buy" | "sell"; lots: number; provider: string; region: string; grade: "a" | "b" | "c"; simulated: boolean; start_s: number; end_s: number; index: Decimal; basis: Decimal; price: Decimal; rent: Decimal; hedge_price?: Decimal; futures_gain?: Decimal; all_in_price?: Decimal; all_in_total?: Decimal; commission_percent?: Decimal };
 export type ConversionView = { conversion_id: number; state: "pending" | "done" | "rejected"; lease_id: number; reason?: string; sum: ConversionSum };
@@ -314,6 +316,8 @@ export type Methods = {
   /** Ends a firm contract at the cost of the other party, whose call for security is overdue. */ 'private/grid.terminate_contract': { params: { contract_id: number }; result: FirmContractView };
   /** Backs one party to a firm contract with the caller's cash until it ends. */ 'private/grid.guarantee_contract': { params: { contract_id: number; side: "buyer" | "provider"; amount: Decimal | number }; result: ContractGuarantee };
   /** Returns what the caller guarantees of a firm contract. */ 'private/grid.get_guarantee': { params: { contract_id: number }; result: ContractGuarantee };
+  /** Returns a signed statement of a firm contract's parties, with which titles are pledged for it. */ 'private/grid.get_contract_statement': { params: { contract_id: number }; result: ContractStatement };
+  /** Rates an account, which sets its deposits under new firm contracts. */ 'private/grid.rate_account': { params: { account_id: number; rating: "a" | "b" | "c" | "d" }; result: AccountRating };
   /** Lists the monthly budgets and spending of the account's users. */ 'private/grid.get_budgets': { params: Record<string, never>; result: Array<UserSpending> };
   /** Returns a model's lowest price and free machines over time. */ 'public/grid.get_price_history': { params: { model: string; hours?: number }; result: PriceHistory };
   /** Returns how many of a model are free in the coming hours or days. */ 'public/grid.get_availability': { params: { model: string; step_hours?: number; count?: number }; result: Availability };

@@ -52,7 +52,8 @@ const en = {
   toHedge: 'Lock in a price first',
   noQuotes: 'Nobody quotes a basis. Quote one, and others can convert with you.',
   postQuote: 'Quote a basis',
-  aboutQuote: 'The basis is added to the index, per GPU-hour, and may be negative. The provider may have to deposit up to 30 % of the rent.',
+  aboutQuote:
+    'The basis is added to the index, per GPU-hour, and may be negative. The provider may have to deposit up to 30 % of the rent.',
   placeBid: (total: string) => (total ? `Bid, and hold ${total}` : 'Place bid'),
   placeOffer: 'Place offer',
   wholeOnly: 'All or nothing',

@@ -10,6 +10,7 @@ from typing_extensions import NotRequired, TypedDict
 
 from calx.request import Price, Request
 
+AccountRating = TypedDict("AccountRating", {"account_id": "int", "rating": "str", "deposit_percent": "int"})
 Activity = TypedDict("Activity", {"time_s": "int", "kind": "str", "model": "str", "gpus": "int", "provider": "str", "simulated": "bool"})
 Assignment = TypedDict("Assignment", {"lease_id": "int", "tenant": "str", "model": "str", "slots": "list[Slot]", "start_s": "int", "end_s": "int", "preemptible": "bool", "metering": "str"})
 AttestedGpu = TypedDict("AttestedGpu", {"uuid": "str", "device": "str", "chip": "str"})
@@ -36,7 +37,8 @@ CommissionRate = TypedDict("CommissionRate", {"percent": "Decimal"})
 Complete = TypedDict("Complete", {"lease_id": "int", "until_s": "int"})
 ContractGuarantee = TypedDict("ContractGuarantee", {"held": "Decimal", "pending": "Decimal"})
 ContractMonth = TypedDict("ContractMonth", {"start_s": "int", "end_s": "int", "due_s": "int", "price": "Decimal", "rent": "Decimal", "lease_id": NotRequired["int"]})
-ContractSecurity = TypedDict("ContractSecurity", {"held": "Decimal", "guaranteed": "Decimal", "required": "Decimal", "call_due_s": NotRequired["int"]})
+ContractSecurity = TypedDict("ContractSecurity", {"held": "Decimal", "guaranteed": "Decimal", "titles": "Decimal", "required": "Decimal", "call_due_s": NotRequired["int"]})
+ContractStatement = TypedDict("ContractStatement", {"statement": "str", "signature": "str"})
 ConversionPage = TypedDict("ConversionPage", {"conversions": "list[ConversionView]", "continuation": NotRequired["str"]})
 ConversionSum = TypedDict("ConversionSum", {"quote_id": "int", "instrument_name": "str", "side": "str", "lots": "int", "provider": "str", "region": "str", "grade": "str", "simulated": "bool", "start_s": "int", "end_s": "int", "index": "Decimal", "basis": "Decimal", "price": "Decimal", "rent": "Decimal", "hedge_price": NotRequired["Decimal"], "futures_gain": NotRequired["Decimal"], "all_in_price": NotRequired["Decimal"], "all_in_total": NotRequired["Decimal"], "commission_percent": NotRequired["Decimal"]})
 ConversionView = TypedDict("ConversionView", {"conversion_id": "int", "state": "str", "lease_id": "int", "reason": NotRequired["str"], "sum": "ConversionSum"})
@@ -316,6 +318,7 @@ def pay_contract(*, contract_id: int) -> Request[FirmContractView]: "Tries a mis
 def terminate_contract(*, contract_id: int) -> Request[FirmContractView]: "Ends a firm contract at the cost of the other party, whose call for security is overdue."; return Request("private/grid.terminate_contract", locals())
 def guarantee_contract(*, contract_id: int, side: str, amount: Price) -> Request[ContractGuarantee]: "Backs one party to a firm contract with the caller's cash until it ends."; return Request("private/grid.guarantee_contract", locals())
 def get_guarantee(*, contract_id: int) -> Request[ContractGuarantee]: "Returns what the caller guarantees of a firm contract."; return Request("private/grid.get_guarantee", locals())
+def get_contract_statement(*, contract_id: int) -> Request[ContractStatement]: "Returns a signed statement of a firm contract's parties, with which titles are pledged for it."; return Request("private/grid.get_contract_statement", locals())
 def get_budgets() -> Request[list[UserSpending]]: "Lists the monthly budgets and spending of the account's users."; return Request("private/grid.get_budgets", locals())
 def get_price_history(*, model: str, hours: int | None = None) -> Request[PriceHistory]: "Returns a model's lowest price and free machines over time."; return Request("public/grid.get_price_history", locals())
 def get_availability(*, model: str, step_hours: int | None = None, count: int | None = None) -> Request[Availability]: "Returns how many of a model are free in the coming hours or days."; return Request("public/grid.get_availability", locals())

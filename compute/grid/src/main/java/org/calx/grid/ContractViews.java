@@ -154,7 +154,7 @@ record ContractViews(Grid grid, Tenders tenders) {
     }
 
     private static String convertedTerms(FirmContract contract) {
-        return contract.isSecured()
+        return contract.hasSecurity()
                 ? String.format(
                         Locale.ROOT,
                         "Security: the provider deposits %d %% of the rent, and adds any rise of the curve within %d days of a call.\n",

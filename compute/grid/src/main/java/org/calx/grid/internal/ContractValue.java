@@ -106,7 +106,7 @@ public final class ContractValue {
     /** The deposit, plus what the other party would lose if this one defaulted now. */
     public long requiredMicros(ContractSide side) {
         long riseMicros = riseMicros(atRisk(side));
-        return !contract.isSecured() || contract.isClosed
+        return !contract.hasSecurity() || contract.isClosed
                 ? 0
                 : depositMicros(side) + Math.max(0, side == ContractSide.BUYER ? -riseMicros : riseMicros);
     }
@@ -130,7 +130,7 @@ public final class ContractValue {
     public long allowanceMicros(ContractSide side) {
         long missingMicros =
                 Math.max(0, requiredMicros(side) - contract.party(side).securityMicros());
-        return !contract.isSecured() || contract.isClosed
+        return !contract.hasSecurity() || contract.isClosed
                 ? 0
                 : missingMicros + rentMicros(atRisk(side)) * (side == ContractSide.BUYER ? 2 : 1);
     }

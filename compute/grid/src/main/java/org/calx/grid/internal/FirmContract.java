@@ -177,7 +177,7 @@ public final class FirmContract extends Document {
     }
 
     /** Whether it has deposits and calls. */
-    public boolean isSecured() {
+    public boolean hasSecurity() {
         return provider.depositPercent > 0;
     }
 

@@ -406,6 +406,29 @@ public final class FinanceApi {
                 .with("id", id);
     }
 
+    /** Offers titles to the other party of a firm contract, as security in place of cash. */
+    public static Request<ContractTitles> pledgeTitles(
+            String requestId, SignedContract contract, String model, long gpus, BigDecimal amount) {
+        return Request.of("private/finance.pledge_titles", ContractTitles.class)
+                .with("request_id", requestId)
+                .with("contract", contract)
+                .with("model", model)
+                .with("gpus", gpus)
+                .with("amount", amount);
+    }
+
+    /** Accepts the other party's titles as security, until their firm contract ends. */
+    public static Request<ContractTitles> acceptTitles(String requestId, long id) {
+        return Request.of("private/finance.accept_titles", ContractTitles.class)
+                .with("request_id", requestId)
+                .with("id", id);
+    }
+
+    /** Lists the titles that are offered or accepted under the account's firm contracts. */
+    public static Request<List<ContractTitles>> getContractTitles() {
+        return Request.of("private/finance.get_contract_titles", new TypeReference<List<ContractTitles>>() {});
+    }
+
     /** Pledges a lease for a loan, until that is closed. */
     public static Request<LoanView> pledgeLease(String requestId, long id, SignedLease lease) {
         return Request.of("private/finance.pledge_lease", LoanView.class)

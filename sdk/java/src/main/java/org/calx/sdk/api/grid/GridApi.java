@@ -950,6 +950,19 @@ public final class GridApi {
         return Request.of("private/grid.get_guarantee", ContractGuarantee.class).with("contract_id", contractId);
     }
 
+    /** Returns a signed statement of a firm contract's parties, with which titles are pledged for it. */
+    public static Request<ContractStatement> getContractStatement(long contractId) {
+        return Request.of("private/grid.get_contract_statement", ContractStatement.class)
+                .with("contract_id", contractId);
+    }
+
+    /** Rates an account, which sets its deposits under new firm contracts. */
+    public static Request<AccountRating> rateAccount(long accountId, String rating) {
+        return Request.of("private/grid.rate_account", AccountRating.class)
+                .with("account_id", accountId)
+                .with("rating", rating);
+    }
+
     /** Lists the monthly budgets and spending of the account's users. */
     public static Request<List<UserSpending>> getBudgets() {
         return Request.of("private/grid.get_budgets", new TypeReference<List<UserSpending>>() {});
