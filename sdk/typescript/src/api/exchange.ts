@@ -99,6 +99,8 @@ export type ServiceStatus = { name: string; available: boolean };
 export type Settlement = { type: "settlement" | "delivery"; timestamp: number; business_date: string; instrument_name: string; position: number; mark_price: Decimal; settlement_evidence?: PriceEvidence; index_price: Decimal | null; profit_loss: Decimal; session_profit_loss: Decimal; funding: Decimal };
 export type SettlementPage = { settlements: Array<Settlement>; continuation: string };
 export type SettlementProgress = { done: number; all: number };
+export type SetupCommand = { command: "OpenAccount" | "Deposit" | "RegisterSender"; account_id: number; name?: string; currency?: string; sender_id?: number };
+export type SetupOutcome = { state: "running" | "unsigned" | "done" | "failed"; message: string; commands: Array<SetupCommand> };
 export type SimulatedOrder = { instrument_name: string; direction: "buy" | "sell"; amount?: number; contracts?: number; price?: Decimal };
 export type Stats = { high: Decimal | null; low: Decimal | null; price_change: Decimal | null; volume: number; volume_notional: Decimal; volume_usd?: Decimal };
 export type Subaccount = { id: number; username: string; type: "main" | "subaccount"; member_id?: number; segregation?: string; daily_fee_limit?: Decimal; portfolio: Record<string, AccountSummary> };
@@ -265,6 +267,7 @@ export type Methods = {
   /** Returns the next instrument id and each product's months, as needed to list a month. */ 'private/calx.get_listings': { params: Record<string, never>; result: Listings };
   /** Lists cluster nodes and gateways with their state and lag. */ 'private/calx.get_processes': { params: Record<string, never>; result: Array<ProcessStatus> };
   /** Returns the checklist before real money, and the problems that `calx status` names. */ 'private/calx.get_readiness': { params: Record<string, never>; result: Readiness };
+  /** Takes a step of the checklist in the venue's folder, for its only operator. */ 'public/calx.set_up': { params: { request: string; public_key: string; timestamp: number; nonce: string; signature: string }; result: SetupOutcome };
   /** Lists the venue's own balances in the currencies of its products. */ 'private/calx.get_house_balances': { params: Record<string, never>; result: Array<HouseBalance> };
   /** Changes the speed of the demo's clock. */ 'private/calx.set_demo_clock': { params: { day_ms?: number; paused?: boolean; skip_to_expiry?: boolean }; result: DemoClock };
   /** Returns the dashboard data of the demo's market maker. */ 'public/calx.get_demo_maker': { params: Record<string, never>; result: Array<unknown> };

@@ -15,9 +15,11 @@ export type TargetList = { sends_mail: boolean; webhook_origins: Array<string>; 
 export type TargetView = { target_id: number; channel: "email" | "webhook"; address: string; state: "unconfirmed" | "active" | "disabled" | "removed"; kinds: Array<"margin_call" | "liquidation" | "preemption" | "job_ended" | "instalment_due" | "new_key" | "new_bank_account" | "hedge_request">; language: "en" | "zh"; is_user: boolean; secret?: string };
 export type TotalDay = { date: string; total: Decimal };
 export type Wealth = { currency: string; total: Decimal; equity: Decimal; cash: Decimal; unsettled: Decimal; margin: Decimal; free: Decimal; held: Decimal; held_for_compute: Decimal; held_for_finance: Decimal; held_for_other: Decimal; options: Decimal; set_aside: Decimal; history: Array<TotalDay> };
+export type WorthDay = { currency: string; date: string; total: Decimal; loans_and_units: Decimal };
 export type Methods = {
   /** Returns what the account has in all services, and what needs it. */ 'private/home.get_summary': { params: Record<string, never>; result: Summary };
   /** Returns what a customer has in all services, for an operator. */ 'private/home.get_customer_summary': { params: { account_id: number }; result: Summary };
+  /** Lists the account's total with loans and fund units after each of the last 400 business dates, oldest first. */ 'private/home.get_total_history': { params: Record<string, never>; result: Array<WorthDay> };
   /** Pages through the last 90 days' notifications. */ 'private/home.get_notifications': { params: { count?: number; continuation?: string }; result: NotificationPage };
   /** Lists the account's mailboxes and webhooks. */ 'private/home.get_targets': { params: Record<string, never>; result: TargetList };
   /** Adds a webhook, or a mailbox, which gets a code to confirm. */ 'private/home.add_target': { params: { channel: "email" | "webhook"; address: string; kinds?: Array<"margin_call" | "liquidation" | "preemption" | "job_ended" | "instalment_due" | "new_key" | "new_bank_account" | "hedge_request">; language?: "en" | "zh" }; result: TargetView };

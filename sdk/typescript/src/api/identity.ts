@@ -4,6 +4,7 @@ export type AccessOptions = { passkey_host?: string; mails: boolean };
 export type Authenticator = { totp_secret: string; totp_uri: string };
 export type Bank = { currency: string; holder: string; account: string; bank?: string };
 export type BankAccount = { id: string; address: string; registered: boolean; usable_at: number; blocked: boolean };
+export type Claimed = { user_id: number; token: string; expires_at: number; encrypted_key?: string };
 export type Closing = { obligations: Array<Obligation> };
 export type Colleague = { user_id?: number; username: string; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter">; method: "invited" | "password" | "oidc" | "passkey"; invited_budget?: Decimal };
 export type Confirmable = { email: string; account_name?: string; has_sign_in: boolean };
@@ -108,6 +109,6 @@ export type Methods = {
   /** Lists all the roles of each user. */ 'private/identity.get_roles': { params: Record<string, never>; result: Array<UserRoles> };
   /** Replaces a user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */ 'private/identity.set_roles': { params: { user_id: number; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter"> }; result: string };
   /** Erases a user, ends their sessions and invitations, and revokes their keys. */ 'private/identity.remove_user': { params: { user_id: number }; result: string };
-  /** Invites a new venue's first operator, with the link that `calx up` has printed. */ 'public/identity.claim_venue': { params: { token: string; username: string }; result: Invitation };
+  /** Invites a new venue's first operator, with the link that `calx up` has printed. */ 'public/identity.claim_venue': { params: { token: string; username: string }; result: Claimed };
 };
 export type Channels = never;

@@ -1,7 +1,9 @@
+import { useStore } from 'zustand';
 import { useFormat } from '../../format/useFormat';
 import { List, Money, Page, usePolled } from '../../kit';
 import { RegionsPanel } from '../../sections/markets/RegionsPanel';
 import { useVisitor } from '../../sections/useVisitor';
+import { useExchange } from '../../services/context';
 import { useConsoleTexts } from './consoleTexts';
 import { CONSOLE_PAUSE_MS } from './useReadiness';
 
@@ -29,14 +31,49 @@ function byProduct(rows: Volume[]): Volume[] {
   return [...sums.values()];
 }
 
+const BOOKS_PAUSE_MS = 30_000;
+
+interface Income {
+  currency: string;
+  account: string;
+  amount: number;
+}
+
+/** The income statement of `calx books`, for the month on the venue's clock. */
+function Revenue() {
+  const texts = useConsoleTexts();
+  const month = useStore(
+    useExchange().venue.store,
+    ({ clock }) => clock && new Date(clock.venueMs).toISOString().slice(0, 7),
+  );
+  const { value, error } = usePolled<{ income: Income[] }>(
+    'private/records.get_books',
+    month ? { month } : null,
+    BOOKS_PAUSE_MS,
+  );
+  return (
+    <List<Income>
+      title={texts.revenue(month ?? '')}
+      answer={{ value: value?.income, error }}
+      rowKey={({ currency, account }) => currency + account}
+      empty={texts.noRevenue}
+      columns={[
+        { key: 'what', head: texts.what, start: true, cell: ({ account }) => texts.income[account] ?? account },
+        { key: 'amount', head: texts.amount, cell: (row) => <Money value={row.amount} currency={row.currency} /> },
+      ]}
+    />
+  );
+}
+
 /** The venue's revenue, volume and utilisation. */
 export default function FiguresPage() {
   const texts = useConsoleTexts();
   const format = useFormat();
-  const hasGrid = useVisitor().services?.grid !== undefined;
+  const { services } = useVisitor();
   const { value, error } = usePolled<Volume[]>('public/get_book_summary_by_currency', {}, CONSOLE_PAUSE_MS);
   return (
     <Page title={texts.figures} lead={texts.figuresLead}>
+      {services?.records !== undefined && <Revenue />}
       <List<HouseBalance>
         title={texts.house}
         answer={usePolled<HouseBalance[]>('private/calx.get_house_balances', {}, CONSOLE_PAUSE_MS)}
@@ -67,7 +104,7 @@ export default function FiguresPage() {
           { key: 'open', head: texts.openInterest, cell: (row) => format.lots(row.open_interest) },
         ]}
       />
-      {hasGrid && <RegionsPanel />}
+      {services?.grid !== undefined && <RegionsPanel />}
     </Page>
   );
 }

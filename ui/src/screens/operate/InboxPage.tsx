@@ -80,6 +80,9 @@ function useRentalSources(): Source[] {
   return [providers, leases];
 }
 
+const isHeldPrice = (problem: string) => /the fixing of .* is held/.test(problem);
+const itemOf = (text: string) => ({ id: text, detail: text });
+
 function useVenueSources(signs: boolean): Source[] {
   const texts = useConsoleTexts();
   const { services, roles } = useVisitor();
@@ -91,7 +94,8 @@ function useVenueSources(signs: boolean): Source[] {
   );
   const supervises = services?.supervision !== undefined && roles.includes('compliance');
   return [
-    sourceOf('problem', readiness, ({ problems }) => problems.map((text) => ({ id: text, detail: text }))),
+    sourceOf('price', readiness, ({ problems }) => problems.filter(isHeldPrice).map(itemOf)),
+    sourceOf('problem', readiness, ({ problems }) => problems.filter((text) => !isHeldPrice(text)).map(itemOf)),
     useSource<{ proposal_id: number; privilege: string }[]>('approval', 'calx.get_proposals', !signs && {}, (all) =>
       all.map(({ proposal_id: id, privilege }) => ({ id, detail: texts.approval(id, privilege.replaceAll('_', ' ')) })),
     ),

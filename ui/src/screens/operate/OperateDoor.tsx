@@ -1,8 +1,8 @@
-import { lazy, Suspense, type ComponentType } from 'react';
+import { lazy, Suspense, useEffect, type ComponentType } from 'react';
 import { useStore } from 'zustand';
 import { useRoute } from '../../sections/useRoute';
 import { useVisitor } from '../../sections/useVisitor';
-import { useExchange } from '../../services/context';
+import { useExchange, useLinkState } from '../../services/context';
 import { AccountsPanel } from './AccountsPanel';
 import { ContractsPanel } from './ContractsPanel';
 import { FixingsPanel } from './FixingsPanel';
@@ -22,6 +22,11 @@ const PAGES: Partial<Record<string, ComponentType>> = {
 /** The venue's day and its customers. An operator who has signed in sees every account; acting needs the signing key. */
 export function OperateDoor() {
   const isStaff = useVisitor().roles.includes('operator');
+  const { operator } = useExchange();
+  const isLive = useLinkState() === 'live';
+  useEffect(() => {
+    if (isStaff && isLive) void import('../../services/operate/keptKey').then(({ resumeKey }) => resumeKey(operator));
+  }, [isStaff, isLive, operator]);
   const [page] = useRoute();
   const OpenPage = PAGES[page];
   return OpenPage ? (

@@ -22,6 +22,10 @@ export function OperatorControl() {
         .then(service.open)
         .finally(() => (input.value = ''));
   };
+  const forget = () => {
+    service.forget();
+    void import('../../services/operate/keptKey').then(({ dropKey }) => dropKey());
+  };
   if (operator) {
     return (
       <>
@@ -31,7 +35,7 @@ export function OperatorControl() {
             role: t(`operate.roles.${operator.role}` as 'operate.roles.operator'),
           })}
         </span>
-        <button type="button" className={button.plain} onClick={service.forget}>
+        <button type="button" className={button.plain} onClick={forget}>
           {t('operate.forget')}
         </button>
       </>

@@ -1,26 +1,25 @@
-import type { ComponentType } from 'react';
-import { Badge, Body, Code, Empty, Failure, LinkButton, Loaded, Page, Panel } from '../../kit';
+import { useState, type ComponentType, type ReactNode } from 'react';
+import { Badge, Body, Code, Empty, Failure, Loaded, Page, Panel } from '../../kit';
+import css from './operator.module.css';
 import { OperatorControl } from './OperatorControl';
-import { CapitalForm, FirstPriceForm } from './SetupForms';
+import { BackupForm, MailForm, MakerForm, NameForm, ProviderForm } from './FolderForms';
+import { SecondOperator } from './SecondOperator';
+import { CapitalForm, CustomerForm, FirstPriceForm, type StepProps } from './SetupForms';
 import { useSetupTexts } from './setupTexts';
 import { useReadiness, type Check } from './useReadiness';
 
 const TONES = { done: 'good', open: 'warn', unknown: 'plain' } as const;
 
-const CustomersLink = () => (
-  <Body>
-    <div>
-      <LinkButton href="#operate/customers">{useSetupTexts().customers}</LinkButton>
-    </div>
-  </Body>
-);
-
-/** The steps that the browser can take. */
-const ACTIONS: Partial<Record<string, ComponentType>> = {
+const ACTIONS: Partial<Record<string, ComponentType<StepProps>>> = {
+  name: NameForm,
   prices: FirstPriceForm,
   capital: CapitalForm,
-  provider: CustomersLink,
-  customer: CustomersLink,
+  maker: MakerForm,
+  mail: MailForm,
+  provider: ProviderForm,
+  customer: CustomerForm,
+  backup: BackupForm,
+  'second-operator': SecondOperator,
 };
 
 /** The checklist of `calx status --readiness`. It keeps no state: a step is done when the venue says so. */
@@ -50,7 +49,7 @@ export default function SetupPage() {
                 {risks.map((risk) => (
                   <Body key={risk.id}>
                     <b>{texts.texts[risk.id] ?? risk.text}</b>
-                    <Remedy check={risk} caption={texts.command} />
+                    <Remedy check={risk} />
                   </Body>
                 ))}
               </Panel>
@@ -65,6 +64,7 @@ export default function SetupPage() {
 function Step({ step, number }: { step: Check; number: number }) {
   const texts = useSetupTexts();
   const Action = ACTIONS[step.id];
+  const [result, setResult] = useState<ReactNode>();
   return (
     <Panel
       id={`step-${step.id}`}
@@ -74,23 +74,31 @@ function Step({ step, number }: { step: Check; number: number }) {
       {step.state !== 'done' && (
         <>
           <Body>{texts.texts[step.id] ?? step.text}</Body>
-          {Action && <Action />}
-          <Body>
-            <Remedy check={step} caption={Action && step.id !== 'provider' ? texts.orCommand : texts.command} />
-          </Body>
+          {Action && <Action onResult={setResult} />}
+          <details open={!Action} className={css.commands}>
+            <summary>{texts.orCommand}</summary>
+            <Body>
+              <Remedy check={step} />
+            </Body>
+          </details>
         </>
+      )}
+      {result && (
+        <div role="status">
+          <Body>{result}</Body>
+        </div>
       )}
     </Panel>
   );
 }
 
-function Remedy({ check: { setting, command }, caption }: { check: Check; caption: string }) {
+function Remedy({ check: { setting, command } }: { check: Check }) {
   const texts = useSetupTexts();
   return (
     <>
       {setting && <span className="muted">{texts.setting}</span>}
       {setting && <Code>{setting}</Code>}
-      {command && <span className="muted">{caption}</span>}
+      {command && <span className="muted">{texts.command}</span>}
       {command && <Code>{command}</Code>}
     </>
   );

@@ -1,8 +1,12 @@
 import { Form, Note, Page, Panel } from '../../kit';
 import { keepLanding, keepSignIn, pendingSignIn } from '../../services/account/signInLinks';
 import { useExchange } from '../../services/context';
+import { keepClaimedKey } from '../../services/operate/keptKey';
 import { RpcError } from '../../services/rpc/RpcError';
 import { useTranslated } from '../section';
+
+/** The rest of the link opens the signing key, and is never sent. */
+const TOKEN_DIGITS = 32;
 
 const TEXTS = {
   en: {
@@ -13,7 +17,7 @@ const TEXTS = {
     submit: 'Continue',
     invalid:
       'This link is used, expired or replaced. Use the one from the latest calx up, or run calx operate user invite.',
-    once: 'The link works once. Prices, payments and approvals also need the operator’s key file.',
+    once: 'The link works once. This browser then keeps the operator’s signing key, so use one that only you use.',
   },
   zh: {
     title: '成为本交易场所的运营人员',
@@ -22,7 +26,7 @@ const TEXTS = {
     name: '用户名或电子邮箱',
     submit: '继续',
     invalid: '此链接已使用、已过期或已被替换。请使用最近一次 calx up 给出的链接，或运行 calx operate user invite。',
-    once: '此链接仅可使用一次。发布价格、付款和审批还需要运营密钥文件。',
+    once: '此链接仅可使用一次。此后本浏览器会保存运营签名密钥，请使用仅供您本人使用的浏览器。',
   },
 };
 
@@ -31,14 +35,16 @@ export function ClaimView() {
   const texts = useTranslated(TEXTS);
   const { api } = useExchange();
   const claim = async ({ username }: { username: string }) => {
-    const { claim: token } = pendingSignIn();
-    if (!token) throw new Error(texts.invalid);
+    const { claim: digits } = pendingSignIn();
+    if (!digits) throw new Error(texts.invalid);
+    const token = digits.slice(0, TOKEN_DIGITS);
     const invitation = await api
-      .call<{ token: string }>('public/identity.claim_venue', { token, username })
+      .call<{ token: string; encrypted_key?: string }>('public/identity.claim_venue', { token, username })
       .catch((thrown: unknown) => {
         throw thrown instanceof RpcError && thrown.message === 'invitation_invalid' ? new Error(texts.invalid) : thrown;
       });
     keepSignIn({ token: invitation.token });
+    if (invitation.encrypted_key) await keepClaimedKey(invitation.encrypted_key, digits.slice(TOKEN_DIGITS));
     keepLanding('#operate/setup');
     window.location.replace('#signin');
   };

@@ -4,16 +4,22 @@ import { useHomeTexts } from './texts';
 
 const sum = (values: number[]) => values.reduce((total, value) => total + value, 0);
 
-/** The total, and then the parts that add up to it. */
-export function Figures({ wealth, summary }: { wealth: Wealth; summary: Summary }) {
-  const texts = useHomeTexts();
-  const { currency } = wealth;
+/** The parts of the total that the ledger does not have. */
+export function financeOf(summary: Summary, currency: string) {
   const loans = summary.loans.filter((loan) => loan.currency === currency && loan.state !== 'requested');
   const held = summary.units.filter((each) => each.currency === currency);
   // A defaulted loan is still owed, but its lender cannot count on it.
   const lent = sum(loans.map((loan) => (loan.role === 'lender' && loan.state === 'active' ? loan.outstanding : 0)));
   const owed = sum(loans.map((loan) => (loan.role === 'borrower' ? loan.outstanding : 0)));
   const units = sum(held.map(({ value }) => value ?? 0));
+  return { held, lent, owed, units, net: units + lent - owed };
+}
+
+/** The total, and then the parts that add up to it. */
+export function Figures({ wealth, summary }: { wealth: Wealth; summary: Summary }) {
+  const texts = useHomeTexts();
+  const { currency } = wealth;
+  const { held, lent, owed, units, net } = financeOf(summary, currency);
   const note = summary.unavailable.includes('finance')
     ? texts.totalNote
     : held.some((each) => each.units > 0 && each.value === undefined) && texts.withoutTranches;
@@ -22,7 +28,7 @@ export function Figures({ wealth, summary }: { wealth: Wealth; summary: Summary 
   return (
     <Stats
       items={[
-        { ...tile(texts.total, wealth.total + units + lent - owed), note },
+        { ...tile(texts.total, wealth.total + net), note },
         tile(texts.free, wealth.free),
         tile(texts.margin, wealth.margin),
         tile(texts.heldForCompute, wealth.held_for_compute),

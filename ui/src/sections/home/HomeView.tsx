@@ -16,12 +16,14 @@ import {
   usePolled,
 } from '../../kit';
 import { CardSummary } from '../card/CardSummary';
-import { Figures } from './Figures';
+import { Figures, financeOf } from './Figures';
+import { totalHistory, type WorthDay } from './history';
 import { Holdings } from './Holdings';
 import type { Attention, Summary, Wealth } from './summary';
 import { useHomeTexts } from './texts';
 
 const PAUSE_MS = 5_000;
+const HISTORY_PAUSE_MS = 60_000;
 const ROUTINE = ['payment_due', 'lease_ending'];
 
 export function HomeView() {
@@ -55,7 +57,7 @@ export function HomeView() {
             {wealth && <Figures wealth={wealth} summary={summary} />}
             <Columns>
               {summary.attention.length > 0 && <Needs items={summary.attention} />}
-              <History wealth={wealth} />
+              <History wealth={wealth} summary={summary} />
             </Columns>
             <CardSummary />
             <Holdings summary={summary} />
@@ -66,13 +68,16 @@ export function HomeView() {
   );
 }
 
-function History({ wealth }: { wealth?: Wealth }) {
+function History({ wealth, summary }: { wealth?: Wealth; summary: Summary }) {
   const texts = useHomeTexts();
-  const points = wealth?.history.map(({ date, total }) => ({ x: Date.parse(date), y: total })) ?? [];
+  const stored = usePolled<WorthDay[]>('private/home.get_total_history', {}, HISTORY_PAUSE_MS).value;
+  const financeNow =
+    wealth && !summary.unavailable.includes('finance') ? financeOf(summary, wealth.currency).net : undefined;
+  const days = wealth ? totalHistory(wealth, Array.isArray(stored) ? stored : [], financeNow) : [];
+  const points = days.map(({ date, total }) => ({ x: Date.parse(date), y: total }));
   return (
     <Panel title={texts.history}>
       <Chart label={texts.history} height={200} series={[{ name: texts.total, kind: 'area', points }]} />
-      {wealth && <Note>{texts.totalNote}</Note>}
       {!wealth && (
         <Empty>
           {texts.noMoney} <LinkButton href="#account">{texts.payIn}</LinkButton>

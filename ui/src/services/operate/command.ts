@@ -9,6 +9,20 @@ type Width = 'uint8' | 'int32' | 'int64';
 
 /** Commands that this page writes: templates and fields of the exchange's catalogue, in its order. */
 export const LAYOUTS = {
+  RegisterSender: { template: 2, fields: { newSenderId: 'int32', role: 'uint8', accountId: 'int32' } },
+  OpenAccount: { template: 7, fields: { accountId: 'int32' }, text: 'name' },
+  Deposit: { template: 9, fields: { accountId: 'int32', currency: 'uint8', amountMicros: 'int64' } },
+  SetOperatorKey: {
+    template: 24,
+    fields: {
+      operatorSenderId: 'int32',
+      role: 'uint8',
+      first: 'int64',
+      second: 'int64',
+      third: 'int64',
+      fourth: 'int64',
+    },
+  },
   ListInstrument: {
     template: 6,
     fields: {
@@ -45,7 +59,7 @@ export const LAYOUTS = {
 } as const satisfies Record<string, { template: number; fields: Record<string, Width>; text?: string }>;
 
 export type CommandName = keyof typeof LAYOUTS;
-export type Fields<Name extends CommandName> = Record<keyof (typeof LAYOUTS)[Name]['fields'], number>;
+export type Fields<Name extends CommandName> = Record<keyof (typeof LAYOUTS)[Name]['fields'], number | bigint>;
 
 /** What can be halted, and withdrawn, by its code in the catalogue. */
 export const HALT_SUBJECTS = { market: 0, product: 1, instrument: 2, proposal: 3 };
@@ -89,8 +103,8 @@ export function encode<Name extends CommandName>(name: Name, values: Fields<Name
   header(view, block, template);
   let at = HEADER + ENVELOPE;
   for (const [field, width] of widths) {
-    if (width === 'uint8') view.setUint8(at, values[field]);
-    else if (width === 'int32') view.setInt32(at, values[field], true);
+    if (width === 'uint8') view.setUint8(at, Number(values[field]));
+    else if (width === 'int32') view.setInt32(at, Number(values[field]), true);
     else view.setBigInt64(at, BigInt(values[field]), true);
     at += WIDTHS[width];
   }

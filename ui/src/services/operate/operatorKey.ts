@@ -4,7 +4,13 @@ import { toHex } from './command';
 export interface OperatorKey {
   /** In hexadecimal digits. */
   publicKey: string;
-  sign(message: Uint8Array<ArrayBuffer> | string): Promise<Uint8Array>;
+  /** The browser can store it, but not export it. */
+  handle: CryptoKey;
+}
+
+export async function sign({ handle }: OperatorKey, message: Uint8Array<ArrayBuffer> | string): Promise<Uint8Array> {
+  const bytes = typeof message === 'string' ? new TextEncoder().encode(message) : message;
+  return new Uint8Array(await crypto.subtle.sign('Ed25519', handle, bytes));
 }
 
 export type KeyFault = 'notAKey' | 'insecure';
@@ -22,13 +28,9 @@ export async function readOperatorKey(text: string): Promise<OperatorKey | KeyFa
     const encoded = bytesOf(base64);
     const open = await crypto.subtle.importKey('pkcs8', encoded, 'Ed25519', true, ['sign']);
     const { x } = await crypto.subtle.exportKey('jwk', open);
-    const key = await crypto.subtle.importKey('pkcs8', encoded, 'Ed25519', false, ['sign']);
     return {
       publicKey: toHex(bytesOf((x ?? '').replaceAll('-', '+').replaceAll('_', '/'))),
-      sign: async (message) => {
-        const bytes = typeof message === 'string' ? new TextEncoder().encode(message) : message;
-        return new Uint8Array(await crypto.subtle.sign('Ed25519', key, bytes));
-      },
+      handle: await crypto.subtle.importKey('pkcs8', encoded, 'Ed25519', false, ['sign']),
     };
   } catch {
     return 'notAKey';

@@ -3,7 +3,7 @@ import type { RpcClient } from '../rpc/RpcClient';
 import { asRpcError, NOT_CONNECTED, TIMED_OUT, type RpcError } from '../rpc/RpcError';
 import { isWire, num, str } from '../wire';
 import { address, encode, HALT_SUBJECTS, sealed, toHex, type CommandName, type Fields } from './command';
-import { readOperatorKey, type KeyFault, type OperatorKey } from './operatorKey';
+import { readOperatorKey, sign, type KeyFault, type OperatorKey } from './operatorKey';
 
 export interface OperatorState {
   /** Who signs here; null without a key that the exchange knows. */
@@ -20,7 +20,7 @@ const FIRST_SEQUENCE_RANGE = 2 ** 51;
 /** The rejections of a command whose key has been used elsewhere since. */
 const SUPERSEDED: readonly unknown[] = ['STALE_EPOCH', 'COMMAND_TOO_OLD'];
 
-/** Signs operators' commands in the browser. The key stays in the memory of this page; the gateway passes on what it cannot change. */
+/** Signs operators' commands in the browser. The key never leaves it; the gateway passes on what it cannot change. */
 export function createOperatorService(rpc: RpcClient) {
   const store = createStore<OperatorState>(() => ({ operator: null, error: null }));
   let key: OperatorKey | null = null;
@@ -33,13 +33,17 @@ export function createOperatorService(rpc: RpcClient) {
     sequence = MIN_FIRST_SEQUENCE + Math.floor(Math.random() * FIRST_SEQUENCE_RANGE);
   };
 
+  /** The parameters by which a gateway knows that this operator means a text now. */
+  const prove = async (text: string) => {
+    if (!key) throw new Error('no operator has signed in');
+    const proof = { public_key: key.publicKey, timestamp: Date.now(), nonce: crypto.randomUUID() };
+    return { ...proof, signature: toHex(await sign(key, `${text}\n${proof.timestamp}\n${proof.nonce}`)) };
+  };
+
   const signIn = async () => {
     if (!key) return;
-    const timestamp = Date.now();
-    const nonce = crypto.randomUUID();
-    const signature = toHex(await key.sign(`calx operator reads\n${timestamp}\n${nonce}`));
+    const params = await prove('calx operator reads');
     try {
-      const params = { public_key: key.publicKey, timestamp, nonce, signature };
       const answer = await rpc.call('public/calx.sign_in_operator', params);
       const senderId = isWire(answer) ? num(answer.sender_id) : null;
       if (senderId === null || !isWire(answer)) return;
@@ -68,7 +72,7 @@ export function createOperatorService(rpc: RpcClient) {
     if (epoch === 0) begin();
     for (let jump = 1; ; jump *= 2) {
       const own = address(message, { senderId: operator.senderId, epoch, sequence: ++sequence });
-      const command = toHex(sealed(own, await key.sign(own)));
+      const command = toHex(sealed(own, await sign(key, own)));
       try {
         await send({ command });
         return;
@@ -84,16 +88,19 @@ export function createOperatorService(rpc: RpcClient) {
   const act = <Name extends CommandName>(name: Name, values: Fields<Name>, text?: string) =>
     order(encode(name, values, text));
 
+  const take = async (read: OperatorKey | KeyFault): Promise<void> => {
+    key = typeof read === 'string' ? null : read;
+    store.setState({ operator: null, error: typeof read === 'string' ? read : null });
+    epoch = 0;
+    await signIn();
+  };
+
   return {
     store,
+    take,
+    prove,
     /** Takes the key of a file that the operator has chosen. */
-    open: async (file: string): Promise<void> => {
-      const read = await readOperatorKey(file);
-      key = typeof read === 'string' ? null : read;
-      store.setState({ operator: null, error: typeof read === 'string' ? read : null });
-      epoch = 0;
-      await signIn();
-    },
+    open: async (file: string): Promise<void> => take(await readOperatorKey(file)),
     forget: (): void => {
       key = null;
       store.setState({ operator: null, error: null });

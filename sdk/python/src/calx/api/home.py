@@ -25,8 +25,10 @@ TargetList = TypedDict("TargetList", {"sends_mail": "bool", "webhook_origins": "
 TargetView = TypedDict("TargetView", {"target_id": "int", "channel": "str", "address": "str", "state": "str", "kinds": "list[str]", "language": "str", "is_user": "bool", "secret": NotRequired["str"]})
 TotalDay = TypedDict("TotalDay", {"date": "str", "total": "Decimal"})
 Wealth = TypedDict("Wealth", {"currency": "str", "total": "Decimal", "equity": "Decimal", "cash": "Decimal", "unsettled": "Decimal", "margin": "Decimal", "free": "Decimal", "held": "Decimal", "held_for_compute": "Decimal", "held_for_finance": "Decimal", "held_for_other": "Decimal", "options": "Decimal", "set_aside": "Decimal", "history": "list[TotalDay]"})
+WorthDay = TypedDict("WorthDay", {"currency": "str", "date": "str", "total": "Decimal", "loans_and_units": "Decimal"})
 
 def get_summary() -> Request[Summary]: "Returns what the account has in all services, and what needs it."; return Request("private/home.get_summary", locals())
+def get_total_history() -> Request[list[WorthDay]]: "Lists the account's total with loans and fund units after each of the last 400 business dates, oldest first."; return Request("private/home.get_total_history", locals())
 def get_notifications(*, count: int | None = None, continuation: str | None = None) -> Request[NotificationPage]: "Pages through the last 90 days' notifications."; return Request("private/home.get_notifications", locals())
 def get_targets() -> Request[TargetList]: "Lists the account's mailboxes and webhooks."; return Request("private/home.get_targets", locals())
 def add_target(*, channel: str, address: str, kinds: Sequence[str] | None = None, language: str | None = None) -> Request[TargetView]: "Adds a webhook, or a mailbox, which gets a code to confirm."; return Request("private/home.add_target", locals())

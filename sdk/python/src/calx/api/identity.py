@@ -14,6 +14,7 @@ AccessOptions = TypedDict("AccessOptions", {"passkey_host": NotRequired["str"], 
 Authenticator = TypedDict("Authenticator", {"totp_secret": "str", "totp_uri": "str"})
 Bank = TypedDict("Bank", {"currency": "str", "holder": "str", "account": "str", "bank": NotRequired["str"]})
 BankAccount = TypedDict("BankAccount", {"id": "str", "address": "str", "registered": "bool", "usable_at": "int", "blocked": "bool"})
+Claimed = TypedDict("Claimed", {"user_id": "int", "token": "str", "expires_at": "int", "encrypted_key": NotRequired["str"]})
 Closing = TypedDict("Closing", {"obligations": "list[Obligation]"})
 Colleague = TypedDict("Colleague", {"user_id": NotRequired["int"], "username": "str", "roles": "list[str]", "method": "str", "invited_budget": NotRequired["Decimal"]})
 Confirmable = TypedDict("Confirmable", {"email": "str", "account_name": NotRequired["str"], "has_sign_in": "bool"})
@@ -104,4 +105,4 @@ def remove_colleague(*, user_id: int) -> Request[str]: "Erases another user, end
 def set_colleague_budget(*, user_id: int, amount: Price | None = None) -> Request[str]: "Sets a user's monthly budget for leases."; return Request("private/identity.set_colleague_budget", locals())
 def leave_team() -> Request[str]: "Removes the caller from this account, as `remove_colleague` does."; return Request("private/identity.leave_team", locals())
 def get_leavers() -> Request[list[Leaver]]: "Lists to the account's people those who have left it in the last 30 days; an API key sees none."; return Request("private/identity.get_leavers", locals())
-def claim_venue(*, token: str, username: str) -> Request[Invitation]: "Invites a new venue's first operator, with the link that `calx up` has printed."; return Request("public/identity.claim_venue", locals())
+def claim_venue(*, token: str, username: str) -> Request[Claimed]: "Invites a new venue's first operator, with the link that `calx up` has printed."; return Request("public/identity.claim_venue", locals())

@@ -14,7 +14,7 @@ import org.calx.venue.internal.readiness.Readiness;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Lets the console see what {@code calx status} and its {@code --readiness} say on the gateway's machine. */
+/** Lets the console see what {@code calx status} and its {@code --readiness} say on the gateway's machine, and take its steps. */
 record GatewayReadiness(VenueFolder folder) implements GatewayExtension {
     /** Empty for a gateway whose configuration was not generated in a venue's folder. */
     static Optional<GatewayReadiness> of(Path config) {
@@ -32,6 +32,7 @@ record GatewayReadiness(VenueFolder folder) implements GatewayExtension {
             ExchangeFacts facts = ExchangeFacts.of(mirror);
             return () -> report(facts);
         });
+        context.notes().setUpWith(new GatewaySetup(folder, context)::take);
     }
 
     private ObjectNode report(ExchangeFacts facts) {

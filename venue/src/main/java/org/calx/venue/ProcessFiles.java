@@ -26,6 +26,7 @@ import org.calx.venue.internal.HostCertificates;
 import org.calx.venue.internal.Isolation;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.LostStores;
+import org.calx.venue.internal.OwnProvider;
 import org.calx.venue.internal.Roster;
 import org.calx.venue.internal.RuleFile;
 import org.calx.venue.internal.Standbys;
@@ -84,6 +85,8 @@ public final class ProcessFiles {
                         benchmarks.productsText(),
                         RuleFile.BENCHMARKS,
                         benchmarks.indexText(),
+                        RuleFile.OWN_PROVIDER,
+                        OwnProvider.ruleText(folder),
                         RuleFile.CURVE,
                         CurveSection.text(folder)))
                 .forEach((rule, text) -> {

@@ -15,6 +15,7 @@ import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.app.config.WrongKey;
 import org.calx.service.ServiceProvider;
+import org.calx.venue.internal.OwnProvider;
 
 /**
  * Finds what would keep a service from starting or from working with the others. It is separate from {@link VenueFile}, because a backup or
@@ -168,6 +169,14 @@ public final class ServiceCheck {
     private void accounts() {
         Map<Integer, String> owners = new HashMap<>();
         venue.maker().ifPresent(maker -> owners.put(maker.accountId(), "the house market maker"));
+        OwnProvider.read(file).ifPresent(own -> {
+            if (owners.putIfAbsent(own.accountId(), OwnProvider.NAME) != null) {
+                wrong(OwnProvider.NAME + ".account", "must differ from services.maker.account");
+            }
+            if (venue.services().stream().noneMatch(service -> "grid".equals(service.name()))) {
+                wrong(OwnProvider.NAME, "needs services.grid");
+            }
+        });
         for (RegisteredService service : venue.services()) {
             for (ServiceProvider.OwnAccount own : service.accounts()) {
                 String other = owners.putIfAbsent(own.accountId(), own.name());

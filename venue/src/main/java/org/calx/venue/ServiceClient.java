@@ -58,10 +58,17 @@ public final class ServiceClient {
 
     /** Calls {@code private/NAME.METHOD}, and waits for a service that is starting. @throws UserError if it is down or rejects the call */
     public JsonNode call(String method, Map<String, ?> params) {
-        byte[] body = ApiJson.MAPPER.writeValueAsBytes(new Wire.Call(
-                "private/" + name + "." + method,
-                Caller.operator(operatorId, "operator"),
-                ApiJson.MAPPER.valueToTree(params)));
+        return call(Caller.operator(operatorId, "operator"), method, params);
+    }
+
+    /** The same for one of the house's accounts. Internal: not a supported API. */
+    public JsonNode callForAccount(int accountId, String method, Map<String, ?> params) {
+        return call(Caller.account(accountId, ""), method, params);
+    }
+
+    private JsonNode call(Caller caller, String method, Map<String, ?> params) {
+        byte[] body = ApiJson.MAPPER.writeValueAsBytes(
+                new Wire.Call("private/" + name + "." + method, caller, ApiJson.MAPPER.valueToTree(params)));
         long endNs = System.nanoTime() + STARTUP.toNanos();
         Optional<Wire.Reply> reply = post(body);
         while (reply.isEmpty() && System.nanoTime() - endNs < 0) {

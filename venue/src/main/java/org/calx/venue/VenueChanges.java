@@ -23,6 +23,7 @@ import org.calx.operations.calendar.MarketCalendar;
 import org.calx.operations.day.VenueTime;
 import org.calx.service.ServiceProvider;
 import org.calx.support.Money;
+import org.calx.venue.internal.OwnProvider;
 import org.calx.view.AccountView;
 import org.calx.view.MarketView;
 import org.calx.view.ProductView;
@@ -65,6 +66,7 @@ public final class VenueChanges {
             maker.of(folder, wanted).ifPresent(terms -> plan.maker(maker, terms));
         }
         wanted.services().forEach(plan::service);
+        OwnProvider.wanted(folder).ifPresent(own -> plan.ownAccount(own.account()));
         productIds.forEach((product, id) ->
                 plan.changes.addAll(product.quoting().changes(product.code(), id, venue, plan::hasAccount)));
         return List.copyOf(plan.changes);

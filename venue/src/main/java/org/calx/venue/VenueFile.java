@@ -21,6 +21,7 @@ import org.calx.operations.calendar.VenueCalendar;
 import org.calx.service.ServiceProvider;
 import org.calx.support.internal.limits.Limits;
 import org.calx.support.internal.proxy.ProxySetting;
+import org.calx.venue.internal.OwnProvider;
 import org.calx.venue.internal.Upkeep;
 
 /** Reads and checks {@code venue.conf}; {@code docs/operating/venue-conf.md} describes it. */
@@ -61,6 +62,7 @@ public final class VenueFile {
             "files",
             "max-downtime",
             "targets-file",
+            OwnProvider.NAME,
             "services");
     private static final Set<String> GATEWAY_KEYS = Set.of(
             "notice",
@@ -85,6 +87,7 @@ public final class VenueFile {
         ConfigFile local = Sites.localise(folder, ConfigFile.read(folder.config(), KEYS));
         ProxySetting.read(local);
         Limits.read(local);
+        OwnProvider.read(local);
         file = new Benchmarks(SharedSettings.forMarkets(local)).completed();
         Upkeep.read(folder, file);
     }

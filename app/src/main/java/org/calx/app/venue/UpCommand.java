@@ -171,7 +171,7 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    /** @return what stops the scheduled backups, the moving of cold files and the watch on idle stores */
+    /** @return what stops the scheduled backups, the moving of cold files, the watch on idle stores and the venue's own provider */
     private Runnable announce(VenueFolder folder, LocalVenue venue) {
         Release.noteRunning(folder);
         boolean wasUpgrade = isUpgrade;
@@ -187,6 +187,8 @@ public final class UpCommand implements Callable<Integer> {
                 StatusExporter.start(folder, () -> VenueHealth.of(folder).healthy(), UpCommand::notice);
         List<String> urls = venue.urls();
         Optional<String> claim = wasUpgrade || urls.isEmpty() ? Optional.empty() : claimText(folder, urls.getFirst());
+        Runnable stopRenting =
+                urls.isEmpty() ? () -> {} : OwnProviderAgent.start(folder, urls.getFirst(), UpCommand::notice);
         urls.forEach(url -> System.out.println("listening " + url));
         claim.ifPresent(System.out::println);
         WireGuard.warning(Deployment.inForce(folder)).ifPresent(UpCommand::notice);
@@ -194,6 +196,7 @@ public final class UpCommand implements Callable<Integer> {
             System.out.println("running without a gateway; stop it and run calx up again to let customers in");
         }
         return () -> {
+            stopRenting.run();
             stopExporting.run();
             stopWatching.run();
             stopMoving.run();

@@ -130,9 +130,13 @@ final class PageStage implements AutoCloseable {
 
     /** Runs {@code forms.mjs}, which must succeed. @return what it printed */
     String play(String... arguments) throws IOException, InterruptedException {
-        Path output = folder.resolve("output.txt");
         List<String> command = new ArrayList<>(List.of("node", "e2e/forms.mjs", url()));
         command.addAll(List.of(arguments));
+        return runScript(folder.resolve("output.txt"), command);
+    }
+
+    /** Runs a command in the page's folder, which must succeed. @return what it printed */
+    static String runScript(Path output, List<String> command) throws IOException, InterruptedException {
         Process script = new ProcessBuilder(command)
                 .directory(UI.toFile())
                 .redirectErrorStream(true)

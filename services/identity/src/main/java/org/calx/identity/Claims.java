@@ -1,7 +1,7 @@
 package org.calx.identity;
 
 import java.util.List;
-import org.calx.identity.UserAdmin.Invitation;
+import java.util.Optional;
 import org.calx.model.ApiKey;
 import org.calx.service.method.Access;
 import org.calx.service.method.Field;
@@ -9,14 +9,28 @@ import org.calx.service.method.MethodSpec;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 
-/** Exchanges a new venue's one-time link for the invitation of its first operator. That gives a role in the console, and no signing key. */
+/** Exchanges a new venue's one-time link for the invitation of its first operator. The signing key passes through it encrypted. */
 record Claims(Context context, Users users) {
     record Claim(
-            @Field(value = "What follows `#claim=` in the link.", min = 1, max = 128)
+            @Field(value = "The first 32 digits after `#claim=` in the link.", min = 1, max = 128)
             String token,
 
             @Field(value = "The name to sign in with, such as an email address.", min = 1, max = 140)
             String username) {}
+
+    record Claimed(
+            @Field("The user's number.") int userId,
+
+            @Field("Works once, as `#invite=TOKEN` after the page's address.")
+            String token,
+
+            @Field(value = "When the token expires.", unit = "ms since 1970-01-01")
+            long expiresAt,
+
+            @Field(
+                    "The founding operator's key file in hex, encrypted by AES-GCM with a zero nonce under the link's other"
+                            + " 32 digits. Absent if the folder lacks that file.")
+            Optional<String> encryptedKey) {}
 
     void declare(ServiceApi api) {
         api.method(
@@ -25,19 +39,19 @@ record Claims(Context context, Users users) {
                                 Access.PUBLIC,
                                 "Invites a new venue's first operator, with the link that `calx up` has printed.")
                         .params(Claim.class)
-                        .returns(Invitation.class)
+                        .returns(Claimed.class)
                         .errors(Errors.INVITATION_INVALID, Errors.CONFLICT)
                         .example(
                                 new Claim("91c4…", "owner@example.com"),
-                                new Invitation(1, "5be0…", 1_798_761_600_000L)),
+                                new Claimed(1, "5be0…", 1_798_761_600_000L, Optional.of("c07a…"))),
                 (_, claim) -> {
-                    Invitation invitation = context.runtime.transact(transaction -> claim(transaction, claim));
+                    Claimed claimed = context.runtime.transact(transaction -> claim(transaction, claim));
                     context.settings.claim().delete();
-                    return invitation;
+                    return claimed;
                 });
     }
 
-    private Invitation claim(Transaction transaction, Claim claim) {
+    private Claimed claim(Transaction transaction, Claim claim) {
         long oldestMs = context.nowMs() - context.settings.invitationLifetime().toMillis();
         if (!context.settings.claim().accepts(claim.token(), oldestMs)
                 || users.all(transaction).stream().anyMatch(user -> user.roles().contains(Role.OPERATOR))) {
@@ -50,7 +64,10 @@ record Claims(Context context, Users users) {
         int id = users.nextId(transaction);
         String token = users.invite(
                 transaction, id, username, List.of(Role.OPERATOR), ApiKey.STAFF_ACCOUNT, "claim", Users.newToken());
-        return new Invitation(
-                id, token, users.byId(transaction, id).orElseThrow().invitationMs());
+        return new Claimed(
+                id,
+                token,
+                users.byId(transaction, id).orElseThrow().invitationMs(),
+                context.settings.claim().encryptedKey());
     }
 }

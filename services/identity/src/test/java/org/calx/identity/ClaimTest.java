@@ -28,7 +28,10 @@ class ClaimTest {
             String token = newToken();
             assertThat(error(claim(venue, replaced))).isEqualTo(INVALID);
 
-            String invitation = claim(venue, token).get("result").get("token").asString();
+            JsonNode claimed = claim(venue, token).get("result");
+            String invitation = claimed.get("token").asString();
+            assertThat(claimed.get("encrypted_key").asString()).isEqualTo("c07a");
+            assertThat(folder.resolve("claim-key")).doesNotExist();
 
             JsonNode invited =
                     venue.client().result("public/identity.get_invitation", json("'token':'%s'", invitation));
@@ -61,7 +64,8 @@ class ClaimTest {
     private String newToken() throws IOException {
         String link = ClaimFile.newLink("http://localhost:8080");
         Files.writeString(folder.resolve(ClaimFile.NAME), link + "\n");
-        return link.substring(link.indexOf('=') + 1);
+        Files.writeString(folder.resolve("claim-key"), "c07a");
+        return link.substring(link.indexOf('=') + 1, link.length() - 32);
     }
 
     private static JsonNode claim(IdentityVenue venue, String token) {

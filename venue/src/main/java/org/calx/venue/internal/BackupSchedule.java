@@ -205,6 +205,16 @@ public final class BackupSchedule implements AutoCloseable {
                     "--pieces",
                     new BackupShelf(folder, settings.folder()).pieces().toString()));
         }
+        runBackup(folder, mainClass, arguments);
+    }
+
+    /**
+     * Runs {@code calx backup} in a process of its own, which takes none of the venue's heap.
+     *
+     * @throws IOException with the command's last line, if it fails
+     */
+    public static void runBackup(VenueFolder folder, String mainClass, List<String> arguments)
+            throws IOException, InterruptedException {
         Path log = Files.createDirectories(folder.logs()).resolve("backup.log");
         Process process = new ProcessBuilder(
                         new JavaCommand(mainClass, Deployment.inForce(folder).heapBytes())

@@ -71,7 +71,7 @@ final class ProcessState {
                 // A restored venue has one host.
                 files("hosts?\\.json|keys/hosts\\.pem|venue\\.conf\\.unapplied", NOWHERE),
                 files("run/(applied\\.conf|shared\\.json|invitation-.*)", NOWHERE),
-                keys("(operator|emergency)\\.pem"),
+                keys("(operator|emergency)\\.pem|mail\\.password"),
                 // Tokens with which one part calls another.
                 keys("\\w+\\.\\w+\\.token"),
                 // What belongs to one site or machine.
@@ -81,10 +81,13 @@ final class ProcessState {
                 files("keys/host-authority\\.pem", BACKUP),
                 files("keys/host\\.pem|run/tls-endpoints", NOWHERE),
                 output("log", NOWHERE),
+                output(OwnProvider.NAME, NOWHERE),
                 files(
-                        "run/(backups|cold|cold-gaps|cold-scrub|disk|host-sync|launch|move|move-pause|processes|targets|time-confirmed|upgrade|version)\\.json",
+                        "run/(backups|cold|cold-gaps|cold-scrub|disk|host-sync|launch|move|move-pause|own-provider|processes|targets|time-confirmed|upgrade|version)\\.json",
                         NOWHERE),
-                files("run/([^/]+\\.(pid|lock|socket|proof)|claim-link|no-gateway|stores-before-upgrade/.*)", NOWHERE));
+                files(
+                        "run/([^/]+\\.(pid|lock|socket|proof)|claim-(link|key)|no-gateway|stores-before-upgrade/.*)",
+                        NOWHERE));
     }
 
     /** The keys and folders that a kind of process needs on a node's new machine, beyond the {@link Inventory#seed}. */

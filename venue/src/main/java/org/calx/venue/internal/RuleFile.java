@@ -11,6 +11,7 @@ public enum RuleFile {
     BENCHMARKS,
     CURVE,
     UNDERLYINGS,
+    OWN_PROVIDER,
     DAY_END,
     CALENDAR;
 

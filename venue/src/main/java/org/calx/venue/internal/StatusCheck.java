@@ -18,7 +18,8 @@ public enum StatusCheck {
     CERTIFICATE,
     ONE_HOST,
     HOST_SYNC,
-    MOVE;
+    MOVE,
+    OWN_PROVIDER;
 
     /** With less, a node cannot begin the next file of its log. */
     private static final long FULL_DISK_BYTES = 64L << 20;
@@ -48,6 +49,7 @@ public enum StatusCheck {
                 case ONE_HOST -> LocalState.problem(folder);
                 case HOST_SYNC -> HostSync.problem(folder).filter(_ -> isRunning);
                 case MOVE -> MoveRecord.problem(folder);
+                case OWN_PROVIDER -> OwnProvider.problem(folder).filter(_ -> isRunning);
             };
         } catch (UserError e) {
             // A half-edited venue.conf says nothing about the running venue.

@@ -25,6 +25,7 @@ import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
+import org.calx.provider.engine.local.Sandbox;
 import org.calx.provider.grade.Grading;
 import org.calx.provider.grade.Measurement;
 import org.calx.provider.storage.StorageRules;
@@ -53,11 +54,31 @@ public record Provider(Tools tools, Path folder) {
      */
     public static RunningAgent startLocal(String url, String token, Path folder, BigDecimal price) {
         Provider provider = new Provider(Tools.system(), folder);
-        Site site = Site.local(Runtime.getRuntime().availableProcessors());
-        require(List.of(new LocalEngine(provider.tools, folder, Machine.detect(site.cores())).sandboxCheck()));
-        provider.enrol(url, token, site, new Listing("This machine", "local", "none", false));
+        provider.joinInSandbox(url, token, 0, new Listing("This machine", "local", "none", false));
         provider.setPrice(new Enrolment.Price(Enrolment.CPU, price, false, Optional.empty(), 0));
         return provider.start(true);
+    }
+
+    /**
+     * Joins with this machine's cores, for a trial. Jobs have the sandbox, but run as this user and without limits.
+     *
+     * @param cores 0 for all
+     * @throws UserError if there is no sandbox, or jobs could read the folder through it
+     */
+    public Registration joinWithoutRoot(String url, String token, int cores, Listing listing) {
+        if (Sandbox.shows(folder)) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "without root, jobs could read " + folder
+                            + " and the folders beside it; move them to a home folder");
+        }
+        return joinInSandbox(url, token, cores, listing);
+    }
+
+    private Registration joinInSandbox(String url, String token, int cores, Listing listing) {
+        Site site = Site.local(cores > 0 ? cores : Runtime.getRuntime().availableProcessors());
+        require(List.of(new LocalEngine(tools, folder, Machine.detect(site.cores())).sandboxCheck()));
+        return enrol(url, token, site, listing);
     }
 
     /** Checks the engine and every node. It needs no account and changes nothing. */

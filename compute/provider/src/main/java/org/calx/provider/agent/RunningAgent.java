@@ -151,6 +151,11 @@ public final class RunningAgent implements AutoCloseable {
         stop.countDown();
     }
 
+    /** Whether it has stopped or failed. */
+    public boolean hasEnded() {
+        return ended.isDone();
+    }
+
     /** Waits for its end, and throws what stopped it. */
     public void await() {
         ended.join();

@@ -205,10 +205,19 @@ public final class Authenticator {
      * @param params {@code public_key}, {@code timestamp}, {@code nonce}, and {@code signature} over the text that the API's page names
      */
     public SenderView operator(Params params, Senders senders) {
+        return operator(params, senders, OPERATOR_TEXT);
+    }
+
+    /**
+     * The same for another purpose than reading.
+     *
+     * @param purpose what the signed text has before the timestamp
+     */
+    public SenderView operator(Params params, Senders senders, String purpose) {
         byte[] key = params.bytes("public_key", PublicKey.BYTES);
         byte[] signature = params.bytes("signature", SigningKey.SIGNATURE_BYTES);
         String timestamp = params.text("timestamp");
-        String text = OPERATOR_TEXT + timestamp + "\n" + params.text("nonce");
+        String text = purpose + timestamp + "\n" + params.text("nonce");
         SenderView sender = senders.all().stream()
                 .filter(known -> known.hasKey() && Arrays.equals(known.key().bytes(), key))
                 .findFirst()

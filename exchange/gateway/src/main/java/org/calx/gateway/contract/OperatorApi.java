@@ -73,6 +73,15 @@ final class OperatorApi {
                             "Returns the checklist before real money, and the problems that `calx status` names. Both are"
                                     + " empty at a gateway that does not run from a venue's folder.")
                     .returns(OperatorTypes.Readiness.class),
+            MethodSpec.of(
+                            "public/calx.set_up",
+                            Access.PUBLIC,
+                            RateClass.CANCEL,
+                            "Takes a step of the checklist in the venue's folder, for its only operator. Repeat the"
+                                    + " same call while the state is `running`.")
+                    .params(OperatorTypes.SetupRequest.class)
+                    .returns(OperatorTypes.SetupOutcome.class)
+                    .errors(Errors.of(ErrorCode.INVALID_CREDENTIALS, ErrorCode.FORBIDDEN)),
             MethodSpec.query(
                             "private/calx.get_house_balances",
                             Access.OPERATOR,

@@ -156,6 +156,46 @@ final class OperatorTypes {
             @Field("The command to run after that; may be empty.")
             String command) {}
 
+    record SetupRequest(
+            @Field(
+                    "A JSON object of strings, in UTF-8 and lower-case hex. Its `step` is `name` (with `name` and `url`),"
+                            + " `maker` (`capital`), `mail` (`server`, `from`, `security`, `to`, and optionally `username` and"
+                            + " `password`), `provider` (`price`, and optionally `cores`) or `backup`.")
+            String request,
+
+            @Field("The operator's Ed25519 key, in hex.") String publicKey,
+
+            @Field("Ms since 1970-01-01, within 60 s of the gateway's clock.")
+            long timestamp,
+
+            @Field("Makes the signature unique.") String nonce,
+
+            @Field("Hex signature of `calx operator sets up`, request, timestamp and nonce, joined by line feeds.")
+            String signature) {}
+
+    record SetupOutcome(
+            @Field(
+                    value = "After `unsigned`, submit the commands and request the step anew.",
+                    values = {"running", "unsigned", "done", "failed"})
+            String state,
+
+            @Field("Why it has failed, or the file of a backup; otherwise empty.")
+            String message,
+
+            @Field("What the operator must sign first, in order.")
+            List<SetupCommand> commands) {}
+
+    record SetupCommand(
+            @Field(
+                    value = "A deposit is of the step's capital, and a sender is a participant.",
+                    values = {"OpenAccount", "Deposit", "RegisterSender"})
+            String command,
+
+            @Field("The house's account.") int accountId,
+            @Field("The name of a new account.") Optional<String> name,
+            @Field("The currency of a deposit.") Optional<String> currency,
+            @Field("The new sender.") Optional<Integer> senderId) {}
+
     record HouseBalance(
             @Field("The currency.") String currency,
 

@@ -315,6 +315,7 @@ public final class Dispatcher {
         overload.admit(method);
         if (method.name().equals(SIGN_IN)
                 || method.name().startsWith("public/identity.")
+                || method.name().equals("public/calx.set_up")
                 || method.name().equals("public/calx.sign_in_operator")) {
             signIns.pass();
         }

@@ -34,6 +34,7 @@ final class OperatorMethods {
 
     void register(MethodRegistry methods) {
         methods.bind("public/calx.operate", this::operate).bind("public/calx.sign_in_operator", this::signIn);
+        new SetupMethods(context).register(methods);
     }
 
     /** Refuses a connection at which no operator has signed in, or one whose key has been replaced or revoked since. */

@@ -18,6 +18,8 @@ public final class OperatorNotes implements Supplier<VenueNotes> {
     private final Supplier<VenueNotes> notes;
     private final Map<Integer, Reason> reasons = new ConcurrentHashMap<>();
     private volatile Function<VenueMirror, Supplier<ObjectNode>> readiness = _ -> OperatorNotes::noChecks;
+    private volatile Function<Map<String, String>, ObjectNode> setup =
+            _ -> stepState("failed", "this gateway does not run from a venue's folder");
 
     /** @param notes what the venue wants every user to read */
     public OperatorNotes(Supplier<VenueNotes> notes) {
@@ -42,6 +44,23 @@ public final class OperatorNotes implements Supplier<VenueNotes> {
     /** Begins the check of {@link #checkReadinessWith}, on the views' thread. */
     public Supplier<ObjectNode> checkReadiness(VenueMirror mirror) {
         return readiness.apply(mirror);
+    }
+
+    /** Sets what takes the checklist's steps in the venue's folder. */
+    public void setUpWith(Function<Map<String, String>, ObjectNode> steps) {
+        setup = steps;
+    }
+
+    /** Takes a step that an operator has signed. It may block for minutes. */
+    public ObjectNode setUp(Map<String, String> fields) {
+        return setup.apply(fields);
+    }
+
+    /** A result of {@code public/calx.set_up} without commands. */
+    public static ObjectNode stepState(String state, String message) {
+        ObjectNode result = Json.object().put("state", state).put("message", message);
+        result.putArray("commands");
+        return result;
     }
 
     private static ObjectNode noChecks() {

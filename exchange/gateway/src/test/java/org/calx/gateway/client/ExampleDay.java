@@ -332,6 +332,7 @@ final class ExampleDay {
     private void operators() {
         SigningKey key = SigningKey.generate();
         venue.done(operator.setOperatorKey(21, SenderRole.OPERATOR, key.publicKey()));
+        api.call("public/calx.set_up", SetupRequestTest.signed(key, "{\"step\":\"backup\"}", "n-0"));
         api.call(
                 "public/calx.operate",
                 "'command':'%s'",

@@ -15,18 +15,20 @@ import org.calx.view.VenueMirror;
 
 /** Stores every account's total once a market has closed and settled. A date that passes while the service is down has no point. */
 final class EquityHistory {
-    private static final int MAX_DAYS = 400;
+    static final int MAX_DAYS = 400;
 
     /** A settlement is many commands, and one sample after the last is enough. */
     private static final long QUIET_MS = 500;
 
     private final ServiceRuntime runtime;
+    private final Runnable onSampled;
     private long causeSequence;
     private long seenSequence;
     private long seenMs;
 
-    EquityHistory(ServiceRuntime runtime) {
+    EquityHistory(ServiceRuntime runtime, Runnable onSampled) {
         this.runtime = runtime;
+        this.onSampled = onSampled;
     }
 
     /** The last process may have ended between a settlement and its sample. */
@@ -60,6 +62,7 @@ final class EquityHistory {
                 .map(each ->
                         new Object[] {each.account().accountId, each.currency().name(), day, each.totalMicros()})
                 .toList();
+        onSampled.run();
         return runtime.transact(sql -> {
             sql.batch(
                     "INSERT INTO equity_day VALUES (?, ?, ?, ?) ON CONFLICT (account, currency, day) DO UPDATE SET micros = excluded.micros",

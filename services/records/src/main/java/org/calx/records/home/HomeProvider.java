@@ -89,7 +89,8 @@ public final class HomeProvider implements ServiceProvider, PersonalData {
 
     @Override
     public List<String> migrations() {
-        return List.of("""
+        return List.of(
+                """
                 CREATE TABLE progress (last_target BIGINT NOT NULL, has_begun BOOLEAN NOT NULL);
                 INSERT INTO progress VALUES (0, FALSE);
                 CREATE TABLE equity_day (account INTEGER, currency TEXT, day INTEGER, micros BIGINT NOT NULL,
@@ -108,7 +109,12 @@ public final class HomeProvider implements ServiceProvider, PersonalData {
                     PRIMARY KEY (notification, target));
                 CREATE INDEX delivery_due ON delivery (state, due_ms);
                 CREATE INDEX delivery_target ON delivery (target, created_ms);
-                """, PersonalData.MIGRATION, HEDGE_REQUESTS, MailQueue.MIGRATION, AccountChanges.MIGRATION);
+                """,
+                PersonalData.MIGRATION,
+                HEDGE_REQUESTS,
+                MailQueue.MIGRATION,
+                AccountChanges.MIGRATION,
+                WorthHistory.MIGRATION);
     }
 
     /** The store has had its key from the start. */

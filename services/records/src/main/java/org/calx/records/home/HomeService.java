@@ -19,6 +19,7 @@ final class HomeService implements Service {
 
     private final Context context;
     private final EquityHistory history;
+    private final WorthHistory worth;
     private final Dispatcher dispatcher;
     private final MailQueue mail;
     private final Router router;
@@ -27,7 +28,8 @@ final class HomeService implements Service {
 
     HomeService(Context context, ServiceApi api) {
         this.context = context;
-        history = new EquityHistory(context.runtime());
+        worth = new WorthHistory(context);
+        history = new EquityHistory(context.runtime(), worth::sampleAll);
         MailDeliveries deliveries = new MailDeliveries(context);
         mail = deliveries.queue();
         dispatcher = new Dispatcher(context, deliveries);
@@ -35,6 +37,7 @@ final class HomeService implements Service {
         sources = new Sources(context, router);
         ServiceMethods<Transaction> methods = new ServiceMethods<>(context.runtime(), api, context.runtime()::transact);
         new Summaries(context).declare(methods);
+        worth.declare(methods);
         Notifications.declare(methods);
         new TargetMethods(context, router).declare(methods);
     }
@@ -66,6 +69,7 @@ final class HomeService implements Service {
             context.runtime().transact(sql -> Notifications.prune(sql, prunedMs) + Targets.prune(sql, prunedMs));
         }
         return history.doWork(context.nowMs())
+                + worth.doWork()
                 + sources.doWork()
                 + router.doWork()
                 + dispatcher.doWork()

@@ -10,6 +10,7 @@ import org.calx.identity.internal.ClaimFile;
 import org.calx.support.AtomicFile;
 import org.calx.venue.ProcessFiles;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
 import org.calx.venue.internal.LiveMark;
 
 /** The one-time link of a new venue. Its file exists from the first start until the identity service has a user who is an operator. */
@@ -22,11 +23,11 @@ public record ClaimLink(VenueFolder folder, Consumer<String> notices) {
     /** Call it before the venue starts. Only a folder that has never run becomes claimable, and a copy never is. */
     public void prepare() {
         if (LiveMark.isCopy(folder)) {
-            file().toFile().delete();
+            new ClaimFile(file()).delete();
         } else if (folder.hasOperatorKey()
                 && !ProcessFiles.hasRules(folder)
                 && folder.allNodeData().isEmpty()) {
-            write("");
+            write(file(), "");
         }
     }
 
@@ -41,16 +42,27 @@ public record ClaimLink(VenueFolder folder, Consumer<String> notices) {
             return Optional.empty();
         }
         String link = ClaimFile.newLink(pageUrl);
-        return write(link + "\n") ? Optional.of(link) : Optional.empty();
+        handOverKey(link);
+        return write(file(), link + "\n") ? Optional.of(link) : Optional.empty();
+    }
+
+    /** Without the key the link still gives the role, and the operator chooses the key file on the page. */
+    private void handOverKey(String link) {
+        Path encrypted = new ClaimFile(file()).keyPath();
+        try {
+            write(encrypted, ClaimFile.encrypt(Files.readAllBytes(folder.key(VenueSender.OPERATOR.name())), link));
+        } catch (IOException _) {
+            encrypted.toFile().delete();
+        }
     }
 
     /** A full disk must not keep the venue from starting. */
-    private boolean write(String text) {
+    private boolean write(Path file, String text) {
         try {
-            AtomicFile.writePrivate(file(), text.getBytes(StandardCharsets.UTF_8), AtomicFile.Sync.FULL);
+            AtomicFile.writePrivate(file, text.getBytes(StandardCharsets.UTF_8), AtomicFile.Sync.FULL);
             return true;
         } catch (IOException e) {
-            notices.accept("there is no new link, because " + file() + " cannot be written: " + e.getMessage());
+            notices.accept("there is no new link, because " + file + " cannot be written: " + e.getMessage());
             return false;
         }
     }

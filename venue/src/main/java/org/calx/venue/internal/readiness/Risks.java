@@ -15,6 +15,7 @@ import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.OwnProvider;
 
 /** Settings that put money or data at risk. Most are safe defaults that {@code calx init} writes today, and that older folders lack. */
 final class Risks {
@@ -52,6 +53,13 @@ final class Risks {
                     "Keys and passwords cross the network unencrypted. Restart after the edit.",
                     "tls { certificate = keys/fullchain.pem, key = keys/privkey.pem }",
                     command("up"));
+        }
+        if (file.has(OwnProvider.NAME)) {
+            add(
+                    OwnProvider.NAME,
+                    "Customers' jobs run on the machine that holds the venue's keys. Remove own-provider from venue.conf.",
+                    "",
+                    Readiness.operate(folder, "apply"));
         }
         if (!file.has("limits")) {
             edit(

@@ -16,6 +16,7 @@ import org.calx.venue.ServiceClient;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.VenueSender;
+import org.calx.venue.internal.OwnProvider;
 import org.calx.venue.internal.readiness.Check.State;
 
 /** The steps of opening a venue. A step is done when its effect can be seen. */
@@ -109,9 +110,9 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
         return Check.step(
                 "provider",
                 providerState(),
-                "Join a first provider, such as this machine. calx compute token makes its token, with a provider key.",
-                "",
-                "sudo calx provider join --url URL --token TOKEN --name NAME --region REGION --price PRICE");
+                "Rent out this machine for a trial, or let another join with calx provider join.",
+                "own-provider { account = 970, price = PRICE, cores = 1 }",
+                operate("apply"));
     }
 
     private State providerState() {
@@ -148,7 +149,7 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
         Stream<String> services = Stream.of(
                         "maker.account", "options-maker.account", "finance.manager-account", "bridge.account")
                 .map(key -> "services." + key);
-        return Stream.concat(funds, services)
+        return Stream.concat(Stream.concat(funds, services), Stream.of(OwnProvider.NAME + ".account"))
                 .filter(file::has)
                 .map(key -> file.whole(key, 1, Integer.MAX_VALUE))
                 .collect(Collectors.toSet());

@@ -23,6 +23,11 @@ public final class Sandbox {
 
     private Sandbox() {}
 
+    /** Whether jobs see this absolute path, which has no links, as far as its permissions allow. */
+    public static boolean shows(Path path) {
+        return words(SYSTEM).stream().anyMatch(path::startsWith);
+    }
+
     /** Everything up to the job's own mounts. */
     static List<String> base(Tools tools) {
         return base(usesBubblewrap(tools), Optional.empty());

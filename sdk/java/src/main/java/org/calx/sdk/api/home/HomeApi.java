@@ -2,6 +2,7 @@ package org.calx.sdk.api.home;
 
 import java.util.List;
 import org.calx.sdk.Request;
+import tools.jackson.core.type.TypeReference;
 
 /** Generated requests: home. */
 public final class HomeApi {
@@ -17,6 +18,11 @@ public final class HomeApi {
         return Request.of("private/home.get_customer_summary", Summary.class).with("account_id", accountId);
     }
 
+    /** Lists the account's total with loans and fund units after each of the last 400 business dates, oldest first. */
+    public static Request<List<WorthDay>> getTotalHistory() {
+        return Request.of("private/home.get_total_history", new TypeReference<List<WorthDay>>() {});
+    }
+
     /** Pages through the last 90 days' notifications. Optional: count, continuation. */
     public static Request<NotificationPage> getNotifications() {
         return Request.of("private/home.get_notifications", NotificationPage.class);
@@ -29,23 +35,17 @@ public final class HomeApi {
 
     /** Adds a webhook, or a mailbox, which gets a code to confirm. Optional: kinds, language. */
     public static Request<TargetView> addTarget(String channel, String address) {
-        return Request.of("private/home.add_target", TargetView.class)
-                .with("channel", channel)
-                .with("address", address);
+        return Request.of("private/home.add_target", TargetView.class).with("channel", channel).with("address", address);
     }
 
     /** Confirms a mailbox. */
     public static Request<TargetView> confirmTarget(long targetId, String code) {
-        return Request.of("private/home.confirm_target", TargetView.class)
-                .with("target_id", targetId)
-                .with("code", code);
+        return Request.of("private/home.confirm_target", TargetView.class).with("target_id", targetId).with("code", code);
     }
 
     /** Sets what a target gets. Optional: language. */
     public static Request<TargetView> setTarget(long targetId, List<String> kinds) {
-        return Request.of("private/home.set_target", TargetView.class)
-                .with("target_id", targetId)
-                .with("kinds", kinds);
+        return Request.of("private/home.set_target", TargetView.class).with("target_id", targetId).with("kinds", kinds);
     }
 
     /** Removes a target. */

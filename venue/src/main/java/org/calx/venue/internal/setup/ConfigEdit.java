@@ -1,0 +1,80 @@
+package org.calx.venue.internal.setup;
+
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.parser.ConfigDocument;
+import com.typesafe.config.parser.ConfigDocumentFactory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.calx.table.TextFile;
+import org.calx.venue.JsonFile;
+import org.calx.venue.VenueFolder;
+
+/** An edit of {@code venue.conf} that keeps its comments, layout and permissions. Closing it undoes the edit, unless it is kept. */
+final class ConfigEdit implements AutoCloseable {
+    private final Path file;
+    private final byte[] before;
+    private final byte[] after;
+    private boolean isKept;
+
+    /**
+     * Writes values into a file that can be parsed.
+     *
+     * @param values HOCON by path; a user's text must have passed {@link #text}
+     */
+    ConfigEdit(VenueFolder folder, Map<String, String> values) throws IOException {
+        file = folder.config().toRealPath();
+        before = Files.readAllBytes(file);
+        ConfigDocument document = ConfigDocumentFactory.parseString(TextFile.read(file));
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            document = document.withValueText(value.getKey(), value.getValue());
+        }
+        String text = document.render();
+        for (String key : values.keySet()) {
+            // The library writes a new key in another style than the file's.
+            text = text.replaceFirst("(?m)^ ?(" + Pattern.quote(key) + ") : ", "$1 = ");
+        }
+        after = (text.stripTrailing() + "\n").getBytes(StandardCharsets.UTF_8);
+        replace(after);
+    }
+
+    /** A value that is this text and nothing else: quotes, substitutions and includes in it have no effect. */
+    static String text(String text) {
+        return ConfigUtil.quoteString(text);
+    }
+
+    /** A section on one line, from HOCON by key. */
+    static String section(Map<String, String> values) {
+        return values.entrySet().stream()
+                .map(value -> value.getKey() + " = " + value.getValue())
+                .collect(Collectors.joining(", ", "{ ", " }"));
+    }
+
+    void keep() {
+        isKept = true;
+    }
+
+    private void replace(byte[] content) throws IOException {
+        Path draft = file.resolveSibling(".edited." + VenueFolder.CONFIG);
+        // For the owner and mode.
+        Files.copy(file, draft, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.write(draft, content);
+        JsonFile.sync(draft);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        JsonFile.sync(file.getParent());
+    }
+
+    /** An edit by hand in the meantime is not overwritten. */
+    @Override
+    public void close() throws IOException {
+        if (!isKept && Arrays.equals(after, Files.readAllBytes(file))) {
+            replace(before);
+        }
+    }
+}
