@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.calx.testkit.client.Endpoint;
 import org.calx.testkit.client.TestClient;
+import org.calx.testkit.process.ForeignProgram;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,35 @@ class DrainTest {
                 clients.forEach(TestClient::close);
                 haproxy.destroyForcibly().waitFor();
                 System.out.print(read(log));
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void theShippedProxyEndsTlsAndNamesItsClients(@TempDir Path folder) throws Exception {
+        assumeTrue(Files.isExecutable(HAPROXY), "HAProxy is not installed");
+        String request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=venue"
+                + " -addext subjectAltName=IP:127.0.0.1 -out calx.pem -keyout calx.pem.key";
+        assertThat(ForeignProgram.run(folder, Map.of(), request.split(" ")).status())
+                .isZero();
+        try (GatewayVenue venue = ProxiedVenue.open(config -> config)) {
+            String address = "127.0.0.1:" + freePort();
+            String gateway = URI.create(venue.url()).getAuthority();
+            String certificate = folder.resolve("calx.pem").toString();
+            ProcessBuilder command = new ProcessBuilder(HAPROXY.toString(), "-f", "../../packaging/proxy/haproxy.cfg")
+                    .redirectErrorStream(true)
+                    .redirectOutput(folder.resolve("log").toFile());
+            command.environment().put("CALX_MAX_CONNECTIONS", "100");
+            command.environment().put("CALX_BIND", address + " ssl crt " + certificate);
+            command.environment().putAll(Map.of("CALX_GATEWAY_1", gateway, "CALX_GATEWAY_2", gateway));
+            Process haproxy = command.start();
+            try {
+                ProxiedVenue.assertSeesClients(
+                        "https://" + address, "--cacert", certificate, "--retry", "7", "--retry-connrefused");
+            } finally {
+                haproxy.destroyForcibly().waitFor();
+                System.out.print(read(folder.resolve("log")));
             }
         }
     }

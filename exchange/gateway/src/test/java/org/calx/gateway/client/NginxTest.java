@@ -39,7 +39,7 @@ class NginxTest {
     void passesThePageItsWebSocketTheApiAndAPieceOfAFile(int block, String path) throws Exception {
         assumeTrue(Files.isExecutable(NGINX), "nginx is not installed");
         assumeTrue(Files.exists(PAGE.resolve("index.html")), "the page is not built");
-        try (GatewayVenue venue = new GatewayVenue(config -> config.withTerminal(PAGE));
+        try (GatewayVenue venue = ProxiedVenue.open(config -> config.withTerminal(PAGE));
                 HttpClient http = HttpClient.newHttpClient()) {
             int port = freePort();
             String proxy = "http://127.0.0.1:" + port;
@@ -60,6 +60,7 @@ class NginxTest {
                 assertThat(get(http, URI.create(proxy + "/api/v2/public/test")).body())
                         .contains("\"result\"");
                 assertThat(announcePiece(port)).contains(" 100 ");
+                ProxiedVenue.assertSeesClients(proxy);
             } finally {
                 nginx.destroyForcibly().waitFor();
             }
@@ -74,7 +75,9 @@ class NginxTest {
 
     private Process start(int block, int port, GatewayVenue venue) throws IOException {
         String manual = Files.readString(Path.of("../../docs/operating/cluster.md"));
-        String text = matches("(?s)```nginx\n(.*?)```", manual).get(block).replace("http://10.0.0.9:8080", venue.url());
+        List<String> blocks = matches("(?s)```nginx\n(.*?)```", manual);
+        assertThat(blocks).as("each block needs a case").hasSize(2);
+        String text = blocks.get(block).replace("http://10.0.0.9:8080", venue.url());
         String scratch = Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
                 .map(kind -> kind + "_temp_path " + kind + ";")
                 .collect(Collectors.joining(" "));
