@@ -9,3 +9,5 @@ scrape_configs:
     # tls_config: { ca_file: /etc/prometheus/calx/ca.pem, cert_file: /etc/prometheus/calx/client.pem, key_file: /etc/prometheus/calx/client.pem }
     file_sd_configs:
       - files: [/var/lib/calx/targets.json]
+    # Or, for a venue with metrics-address, as in a container:
+    # http_sd_configs: [{ url: "http://venue-metrics:9464/targets" }]

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: calx
-description: A Calx venue with one node, in one pod
+description: A Calx venue with one pod for each node
 type: application
 version: 0.5.0
 appVersion: "0.5.0"

@@ -16,6 +16,8 @@ fix: false
 binary: false
 # The compute market's relay, at port 9001 of the service RELEASE-relay. It needs the compute market.
 relay: false
+# All processes' metrics, without TLS or a password, at port 9464 of the service RELEASE-metrics, or RELEASE-0-metrics and so on.
+metrics: false
 backups:
   # Public keys of age. With any, the first node writes scheduled backups to a volume of their own.
   recipients: []

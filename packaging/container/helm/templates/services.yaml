@@ -25,10 +25,26 @@ spec:
   ports:
     - { name: relay, port: 9001, targetPort: relay }
 {{- end }}
+{{- if .Values.metrics }}
+{{- range $node := until (int .Values.nodes) }}
+---
+# One for each node, since a pod knows only its own processes' metrics.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $.Release.Name }}{{ if gt (int $.Values.nodes) 1 }}-{{ $node }}{{ end }}-metrics
+spec:
+  # A pod that is not ready is the one to watch.
+  publishNotReadyAddresses: true
+  selector: { app.kubernetes.io/instance: {{ $.Release.Name | quote }}, calx/node: {{ $node | quote }} }
+  ports:
+    - { name: metrics, port: 9464, targetPort: metrics }
+{{- end }}
+{{- end }}
 {{- if gt (int .Values.nodes) 1 }}
 {{- range $node := until (int .Values.nodes) }}
 ---
-# The name of a node's host. It leads to all of the pod's ports: the log, the services and the metrics.
+# The name of a node's host. It leads to all of the pod's ports: the log, the services and the admin endpoints.
 apiVersion: v1
 kind: Service
 metadata:

@@ -75,6 +75,9 @@ spec:
                 {{- if $.Values.relay }}
                 services.grid.relay-address = "0.0.0.0:9001"
                 {{- end }}
+                {{- if $.Values.metrics }}
+                metrics-address = "0.0.0.0:9464"
+                {{- end }}
                 {{- if $hasBackups }}
                 {{- with $.Values.backups }}
                 backups { folder = "/var/backups/calx", every = {{ .every }}, keep = {{ int .keep }}, recipients = {{ toJson .recipients }} }
@@ -91,6 +94,9 @@ spec:
             {{- end }}
             {{- if $.Values.relay }}
             - { name: relay, containerPort: 9001 }
+            {{- end }}
+            {{- if $.Values.metrics }}
+            - { name: metrics, containerPort: 9464 }
             {{- end }}
           readinessProbe:
             httpGet: { path: /readyz, port: api, scheme: {{ if $.Values.tlsSecret }}HTTPS{{ else }}HTTP{{ end }} }

@@ -39,6 +39,7 @@ public record Sites(Site self, Site other, Pinned pinned) {
             "runtime",
             "backups",
             "targets-file",
+            "metrics-address",
             "services");
     private static final int MAX_PORT = 65_535;
 

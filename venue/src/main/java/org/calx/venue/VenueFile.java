@@ -63,6 +63,7 @@ public final class VenueFile {
             "max-downtime",
             "targets-file",
             OwnProvider.NAME,
+            "metrics-address",
             "services");
     private static final Set<String> GATEWAY_KEYS = Set.of(
             "notice",

@@ -5,11 +5,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.calx.app.UserError;
 import org.calx.app.config.HostPort;
 import org.calx.app.ops.OpsServer;
@@ -56,12 +58,34 @@ public final class StatusExporter {
                 notices.accept("Prometheus will not get the venue's status: " + e.getMessage());
             }
         }
+        Optional<MetricsRelay> relay = relay(folder, notices);
         Thread sampler = Thread.ofPlatform().daemon().name("disk-forecast").start(() -> sampleDisks(folder, notices));
         return () -> {
             sampler.interrupt();
+            relay.ifPresent(MetricsRelay::close);
             servers.forEach(OpsServer::close);
             servers.clear();
         };
+    }
+
+    /** A copy has none, so that it does not take the live venue's port. */
+    private static Optional<MetricsRelay> relay(VenueFolder folder, Consumer<String> notices) {
+        try {
+            return Upkeep.metricsAddress(Upkeep.ofOwnSite(folder))
+                    .filter(_ -> !LiveMark.isCopy(folder))
+                    .map(address -> new MetricsRelay(address, () -> localTargets(folder)));
+        } catch (UserError e) {
+            notices.accept(e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static List<VenueProcess> localTargets(VenueFolder folder) {
+        Deployment deployment = Deployment.inForce(folder);
+        List<Integer> nodes = deployment.localNodes(folder);
+        return Stream.concat(VenueProcess.all(folder).stream(), targets(deployment).stream())
+                .filter(process -> nodes.contains(process.node()))
+                .toList();
     }
 
     /** The supervisors as Prometheus targets. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
+import org.calx.app.config.HostPort;
 import org.calx.cluster.LogCopy;
 import org.calx.cluster.Retention;
 import org.calx.support.internal.cold.ColdBucket;
@@ -82,11 +83,17 @@ public record Upkeep(
         ColdBucket.of(file);
         S3Folder.ofFiles(file);
         ServiceState.database(file);
+        metricsAddress(file);
         return new Upkeep(
                 nodeText(file),
                 file.has("backups") ? Optional.of(backups(folder, file)) : Optional.empty(),
                 maxDowntime(file),
                 file.optionalPath("targets-file"));
+    }
+
+    /** Where the {@link MetricsRelay} listens. */
+    static Optional<HostPort> metricsAddress(ConfigFile file) {
+        return file.has(MetricsRelay.KEY) ? Optional.of(file.address(MetricsRelay.KEY)) : Optional.empty();
     }
 
     /** Writes the Prometheus targets. A copy leaves the live venue's alone. */

@@ -15,7 +15,15 @@ import tools.jackson.databind.json.JsonMapper;
 public final class AdminClient {
     private static final int TIMEOUT_MS = 3_000;
 
+    /** The supervisor takes up to five seconds, and Prometheus waits for ten. */
+    private static final int METRICS_TIMEOUT_MS = 8_000;
+
     private AdminClient() {}
+
+    /** The process's {@code /metrics}; empty if it does not answer. */
+    public static Optional<String> metrics(String address) {
+        return request("GET", address, "/metrics", METRICS_TIMEOUT_MS);
+    }
 
     /** Whether {@code /readyz} answers 200. */
     public static boolean isReady(String address) {
@@ -38,19 +46,19 @@ public final class AdminClient {
 
     /** Posts to a path with its query. @return whether the process has answered with success */
     public static boolean post(String address, String path) {
-        return request("POST", address, path).isPresent();
+        return request("POST", address, path, TIMEOUT_MS).isPresent();
     }
 
     private static Optional<String> get(String address, String path) {
-        return request("GET", address, path);
+        return request("GET", address, path, TIMEOUT_MS);
     }
 
-    private static Optional<String> request(String method, String address, String path) {
+    private static Optional<String> request(String method, String address, String path, int timeoutMs) {
         try {
             HttpURLConnection connection = HostTls.open(URI.create("http://" + address + path));
             connection.setRequestMethod(method);
             connection.setConnectTimeout(TIMEOUT_MS);
-            connection.setReadTimeout(TIMEOUT_MS);
+            connection.setReadTimeout(timeoutMs);
             boolean isRejected = connection.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
             // An unread rejection would cost the connection, and each question for readiness a TLS handshake.
             try (InputStream body = isRejected ? connection.getErrorStream() : connection.getInputStream()) {
