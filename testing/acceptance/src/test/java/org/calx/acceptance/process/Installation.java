@@ -24,6 +24,7 @@ final class Installation {
     private static final Duration PACKING_TIMEOUT = Duration.ofMinutes(15);
 
     private static Path home;
+    private static Path archiveFile;
     private static Path debianPackage;
 
     private Installation() {}
@@ -39,6 +40,7 @@ final class Installation {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> IoUtil.delete(folder.toFile(), true)));
             String archive = archive(Path.of(System.getProperty("calx.scratch", folder.toString())));
             assertThat(archive).matches(".*/calx-[^/]*-linux-x64\\.tar\\.gz");
+            archiveFile = Path.of(archive);
             debianPackage = Path.of(archive.replaceFirst("calx-([^/]*)-linux-x64\\.tar\\.gz$", "calx_$1_amd64.deb"));
             try (Running tar = run(folder, Map.of(), Path.of("/bin/tar"), "-xzf", archive)) {
                 assertThat(tar.exitCode()).as("%s", tar.errors()).isZero();
@@ -47,6 +49,12 @@ final class Installation {
                     Path.of(archive.replaceFirst("\\.tar\\.gz$", "")).getFileName());
         }
         return home;
+    }
+
+    /** The archive itself. */
+    static synchronized Path archive() throws IOException {
+        home();
+        return archiveFile;
     }
 
     /** The Debian package beside the archive. */
