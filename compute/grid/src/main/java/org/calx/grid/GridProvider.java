@@ -179,6 +179,7 @@ public final class GridProvider implements ServiceProvider {
         new CardMethods(service.cardDesk.cards(), methods).declare();
         new LeaseSync(service, methods).declare(api);
         new TitleSync(service.grid).declare(api);
+        SealedSecrets.declare(api, service.grid, service.tasks.secrets());
         shareFacts(service, api, config);
         allowWhileRestricted(api);
         return service;

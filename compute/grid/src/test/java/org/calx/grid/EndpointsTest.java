@@ -24,6 +24,7 @@ import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.internal.RelayProtocol.JobPort;
 import org.calx.service.method.Caller;
 import org.calx.testkit.process.Poll;
+import org.calx.testkit.service.NewKey;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -76,6 +77,14 @@ class EndpointsTest extends RelayTestBase {
                 .isEqualTo(URI.create(first.url()).getHost());
         assertThat(again.token()).isEqualTo(first.token());
         assertThat(get(again, "/tree?a=b").body()).isEqualTo("at /tree?a=b");
+    }
+
+    @Test
+    void aTokenOutlivesTheStoresKey() {
+        EndpointView first = start();
+        assertThat(NewKey.replaceOld(market.grid.api, market.keyFile).changed()).isEqualTo(1);
+        market.restart();
+        assertThat(endpoints(ALICE, "My Notebook").getFirst().token()).isEqualTo(first.token());
     }
 
     @Test

@@ -25,6 +25,8 @@ import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.service.internal.keys.Reencryption;
+import org.calx.testkit.service.NewKey;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -293,6 +295,20 @@ class InstancesTest extends InstanceTestBase {
         create("request_id", "first", "secrets", Map.of("HF_TOKEN", "hf_abcdefgh"));
         stop();
         assertThat(create("request_id", "first").state()).isEqualTo(InstanceState.STOPPED);
+        market.restart();
+        start(Map.of());
+        assertThat(host.plan.jobs().getFirst().env()).containsEntry("HF_TOKEN", "hf_abcdefgh");
+    }
+
+    @Test
+    void secretsOutliveTheKeyThatFirstEncryptedThem() {
+        host.tick();
+        create("secrets", Map.of("HF_TOKEN", "hf_abcdefgh"));
+
+        assertThat(NewKey.replaceOld(market.grid.api, market.keyFile))
+                .as("the instance and its job")
+                .isEqualTo(new Reencryption.Totals(2, 0));
+        stop();
         market.restart();
         start(Map.of());
         assertThat(host.plan.jobs().getFirst().env()).containsEntry("HF_TOKEN", "hf_abcdefgh");

@@ -72,6 +72,7 @@ final class Market implements AutoCloseable {
     long nowS = START.getEpochSecond();
 
     final HostedService grid;
+    final Path keyFile;
     private final ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
     private final EventFeed feed = venue.exchange.feed(0);
 
@@ -84,6 +85,7 @@ final class Market implements AutoCloseable {
     Market(Path folder, String config, boolean isGuarded) throws IOException {
         GridProvider provider = new GridProvider(() -> Instant.ofEpochSecond(nowS));
         grid = new HostedService(venue.exchange, provider, SENDER, folder.resolve("grid.conf"));
+        keyFile = folder.resolve("service-grid.key");
         if (!isGuarded) {
             grid.unguarded();
         }

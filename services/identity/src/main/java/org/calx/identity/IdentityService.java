@@ -18,6 +18,7 @@ import org.calx.service.internal.AccountFacts.OfAccount;
 import org.calx.service.internal.ComputeFacts.UserBudget;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.SharedFacts;
+import org.calx.service.internal.keys.Reencryption;
 import org.calx.service.mail.Mail;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
@@ -69,6 +70,7 @@ final class IdentityService implements Service {
         customers.declare(api);
         admin.declare(api);
         new Claims(context, users).declare(api);
+        Reencryption.declare(api, runtime, context::vault, Reencryption.parts(runtime, SealedColumns.ALL));
         SharedFacts.CUSTOMER_NAMES.serveFromStore(
                 api, runtime, (sql, ids) -> ids.resolve(id -> customers.name(sql, id)));
         SharedFacts.BANK_ACCOUNTS.serveFromStore(

@@ -72,6 +72,7 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
     private final ExchangeClient gatewayClient = new SequencedClient(GATEWAY, 1, logged(), exchange.feed(0));
     private final GatewayServer gateway;
     final ServiceRuntime runtime;
+    final ServiceApi api;
     private final IdentityService service;
     private final Thread thread;
     private volatile boolean stopping;
@@ -100,7 +101,7 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
                 null,
                 Standby.Timing.of(Duration.ofMillis(50), Duration.ofMillis(150), false),
                 provider.detail());
-        ServiceApi api = new ServiceApi(provider.name(), runtime);
+        api = new ServiceApi(provider.name(), runtime);
         declareDeals(api);
         service = new IdentityService(
                 runtime,

@@ -42,6 +42,7 @@ import org.calx.venue.internal.AgeFile;
 import org.calx.venue.internal.BackupPieces;
 import org.calx.venue.internal.ColdGaps;
 import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.KeyFiles;
 import org.calx.venue.internal.LostStores;
 import org.calx.venue.internal.Release;
 import tools.jackson.databind.json.JsonMapper;
@@ -215,6 +216,7 @@ public final class Backup {
             stores.put(service, Store.at(location, service));
             storeFiles.addAll(Inventory.filesOfStore(location));
         });
+        KeyFiles keys = KeyFiles.read(folder);
         NodeExtent extent = cut();
         try (OutputStream bytes = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16);
                 ZipOutputStream zip =
@@ -225,6 +227,7 @@ public final class Backup {
             ColdGaps gaps = new ColdGaps(folder);
             Map<String, Long> cursors = addStores(entries, copies, gaps);
             new FolderEntries(folder, storeFiles, gaps, entries).addAll();
+            keys.requireNoneRetired();
             if (entries.copiesCold()) {
                 gaps.save();
             }

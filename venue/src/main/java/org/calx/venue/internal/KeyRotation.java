@@ -1,7 +1,6 @@
 package org.calx.venue.internal;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
-import org.calx.service.ServiceProvider;
 import org.calx.support.internal.keys.LaterKeys;
 import org.calx.venue.VenueFolder;
 
@@ -26,13 +24,7 @@ public final class KeyRotation {
      */
     public static void rotate(VenueFolder folder, Instant from, Consumer<Path> changed) {
         LiveMark.refuseCopy(folder, "rotate keys");
-        Inventory inventory = Inventory.read(folder);
-        List<Path> files = Stream.concat(
-                        Stream.of(laterMasterKeys(folder)),
-                        ServiceProvider.all().stream()
-                                .map(provider ->
-                                        inventory.service(provider.name()).storeKey())
-                                .filter(Files::exists))
+        List<Path> files = Stream.concat(Stream.of(laterMasterKeys(folder)), KeyFiles.of(folder).values().stream())
                 .distinct()
                 .toList();
         for (Path file : files) {

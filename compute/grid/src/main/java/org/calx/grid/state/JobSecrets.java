@@ -28,23 +28,32 @@ public final class JobSecrets {
         this.keyFile = keyFile;
     }
 
+    /** What a numbered document's secrets are bound to. */
+    public static String purpose(Document document) {
+        return switch (document) {
+            case Job _ -> "job " + document.id;
+            case Instance _ -> "instance " + document.id;
+            case Deployment _ -> "service " + document.id;
+            case Account _ -> "endpoints " + document.id;
+            default -> throw new IllegalArgumentException(document.getClass() + " has no secrets");
+        };
+    }
+
     /** Gives a numbered job its secrets. */
     public void seal(Job job, Map<String, String> secrets) {
         if (!secrets.isEmpty()) {
-            job.sealedSecrets = seal("job " + job.id, secrets);
+            job.sealedSecrets = seal(purpose(job), secrets);
         }
     }
 
     /** Replaces a numbered instance's secrets. */
     public void seal(Instance instance, Map<String, String> secrets) {
-        instance.sealedSecrets = secrets.isEmpty() ? null : seal("instance " + instance.id, secrets);
+        instance.sealedSecrets = secrets.isEmpty() ? null : seal(purpose(instance), secrets);
     }
 
     /** Empty if the key is not the one that sealed them. */
     public Optional<Map<String, String>> open(Instance instance) {
-        return instance.sealedSecrets == null
-                ? Optional.of(Map.of())
-                : open("instance " + instance.id, instance.sealedSecrets);
+        return instance.sealedSecrets == null ? Optional.of(Map.of()) : open(purpose(instance), instance.sealedSecrets);
     }
 
     /** Encrypts values, which only the same purpose opens. */
@@ -55,7 +64,7 @@ public final class JobSecrets {
     /** Empty if the key is not the one that sealed them. */
     public Optional<Map<String, String>> open(Job job) {
         if (job.secrets == null && job.sealedSecrets != null) {
-            job.secrets = open("job " + job.id, job.sealedSecrets).orElse(null);
+            job.secrets = open(purpose(job), job.sealedSecrets).orElse(null);
             return Optional.ofNullable(job.secrets);
         }
         return Optional.of(job.secrets == null ? Map.of() : job.secrets);
@@ -84,7 +93,8 @@ public final class JobSecrets {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private Vault vault() {
+    /** The key, which the first call reads or creates. */
+    public Vault vault() {
         try {
             vault = vault == null ? Vault.load(keyFile.get(), Optional.empty(), "grid") : vault;
             return vault;

@@ -109,6 +109,11 @@ public final class Table<T extends Document> {
                 page.count());
     }
 
+    /** The next documents after an id, of all accounts. */
+    public List<T> after(long id, int count) {
+        return select("id > ? ORDER BY id LIMIT ?", id, count);
+    }
+
     /** The latest documents of all accounts. */
     public List<T> latest(int count) {
         return select("id > ? ORDER BY id DESC", lastId - count);

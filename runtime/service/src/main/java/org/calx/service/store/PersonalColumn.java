@@ -25,6 +25,21 @@ public final class PersonalColumn {
         this.keyColumns = List.of(keyColumns);
     }
 
+    /** Its table's name. */
+    public String table() {
+        return table;
+    }
+
+    /** Its own name. */
+    public String column() {
+        return column;
+    }
+
+    /** Its table's primary key. */
+    public List<String> keyColumns() {
+        return keyColumns;
+    }
+
     /** What to store for a text. */
     public String seal(Transaction transaction, String text, Object... key) {
         return text.isEmpty()

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
@@ -21,6 +22,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.Secrets;
+import org.calx.support.AtomicFile;
 import org.calx.support.internal.keys.LaterKeys;
 
 /** Encrypts personal data with AES-256-GCM, and makes keyed digests by which it can be looked up. Thread-safe. */
@@ -32,15 +34,23 @@ public final class Vault {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
 
-    private final SecretKeySpec cipherKey;
+    /** Begins a file whose first key is retired. The key of its digests follows, which opens nothing. */
+    private static final String DIGESTS = "digests ";
+
+    private final Path keyFile;
+    private final Optional<SecretKeySpec> firstKey;
     private final byte[] indexKey;
     private final LaterKeys<SecretKeySpec> laterKeys;
 
     /** Digests stay with the first key, since the texts behind some are not stored. */
-    private Vault(byte[] key, Path keyFile) {
-        cipherKey = cipherKey(key);
-        indexKey = hmac(key, "index");
+    private Vault(byte[] key, boolean isRetired, Path keyFile) {
+        this.keyFile = keyFile;
+        firstKey = isRetired ? Optional.empty() : Optional.of(cipherKey(key));
+        indexKey = isRetired ? key : hmac(key, "index");
         laterKeys = new LaterKeys<>(keyFile, 1, Vault::cipherKey);
+        if (keys().isEmpty()) {
+            throw new UserError(ExitCode.USAGE, keyFile + " is cut short; restore it from a backup");
+        }
     }
 
     private static SecretKeySpec cipherKey(byte[] key) {
@@ -67,16 +77,18 @@ public final class Vault {
         }
         Vault vault;
         try {
-            String hex = Files.readString(keyFile)
+            String line = Files.readString(keyFile)
                     .strip()
                     .lines()
                     .findFirst()
                     .orElse("")
                     .strip();
+            boolean isRetired = line.startsWith(DIGESTS);
+            String hex = isRetired ? line.substring(DIGESTS.length()) : line;
             if (!hex.matches("\\p{XDigit}{64}")) {
                 throw new UserError(ExitCode.USAGE, keyFile + " must hold 64 hexadecimal digits");
             }
-            vault = new Vault(HexFormat.of().parseHex(hex), keyFile);
+            vault = new Vault(HexFormat.of().parseHex(hex), isRetired, keyFile);
         } catch (IOException e) {
             throw new UserError(
                     ExitCode.FAILED,
@@ -123,8 +135,7 @@ public final class Vault {
     /** As {@link #seal(String, String)}, for bytes. */
     public byte[] seal(String place, byte[] plain) {
         byte[] nonce = Secrets.randomBytes(NONCE_BYTES);
-        List<SecretKeySpec> later = laterKeys.inUse(Instant.now());
-        byte[] sealed = crypt(later.isEmpty() ? cipherKey : later.getLast(), Cipher.ENCRYPT_MODE, place, nonce, plain);
+        byte[] sealed = crypt(keyInUse(), Cipher.ENCRYPT_MODE, place, nonce, plain);
         return ByteBuffer.allocate(NONCE_BYTES + sealed.length)
                 .put(nonce)
                 .put(sealed)
@@ -138,19 +149,75 @@ public final class Vault {
 
     /** As {@link #open}, for bytes. */
     public byte[] openBytes(String place, byte[] sealed) {
+        return openWith(keys().reversed(), place, sealed)
+                .orElseThrow(() -> new IllegalArgumentException(place + " was not encrypted with this key"));
+    }
+
+    private static Optional<byte[]> openWith(List<SecretKeySpec> keys, String place, byte[] sealed) {
         if (sealed.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
             throw new IllegalArgumentException(place + " is cut short");
         }
         byte[] text = Arrays.copyOfRange(sealed, NONCE_BYTES, sealed.length);
         byte[] nonce = Arrays.copyOf(sealed, NONCE_BYTES);
-        for (SecretKeySpec key : laterKeys.all().reversed()) {
+        for (SecretKeySpec key : keys) {
             try {
-                return crypt(key, Cipher.DECRYPT_MODE, place, nonce, text);
+                return Optional.of(crypt(key, Cipher.DECRYPT_MODE, place, nonce, text));
             } catch (IllegalArgumentException _) {
-                // It is older than this key.
+                // Another key has sealed it.
             }
         }
-        return crypt(cipherKey, Cipher.DECRYPT_MODE, place, nonce, text);
+        return Optional.empty();
+    }
+
+    /**
+     * A value under the key in use. Internal: not a supported API.
+     *
+     * @return empty if that key has sealed it
+     * @throws IllegalArgumentException unless this vault sealed it for this place
+     */
+    public Optional<byte[]> reseal(String place, byte[] sealed) {
+        return openWith(List.of(keyInUse()), place, sealed).isPresent()
+                ? Optional.empty()
+                : Optional.of(seal(place, openBytes(place, sealed)));
+    }
+
+    /** Identifies the key in use without revealing it. Internal: not a supported API. */
+    public String keyId() {
+        return idOf(keyInUse());
+    }
+
+    /** Whether the file has more than one key. Internal: not a supported API. */
+    public boolean hasOldKeys() {
+        return keys().size() > 1;
+    }
+
+    /**
+     * Removes all keys but the newest from the file. Internal: not a supported API.
+     *
+     * @param keyId the {@link #keyId} of the key that has sealed every value
+     * @throws UserError if that is not the newest
+     */
+    public void retireOldKeys(String keyId) throws IOException {
+        String newest = Files.readString(keyFile).strip().lines().toList().getLast();
+        if (!hasOldKeys() || !idOf(keys().getLast()).equals(keyId)) {
+            throw new UserError(ExitCode.CONFLICT, keyFile + " has changed meanwhile; try again");
+        }
+        String text = DIGESTS + HexFormat.of().formatHex(indexKey) + "\n" + newest + "\n";
+        AtomicFile.writePrivate(keyFile.toRealPath(), text.getBytes(StandardCharsets.UTF_8), AtomicFile.Sync.FULL);
+    }
+
+    private static String idOf(SecretKeySpec key) {
+        return HexFormat.of().formatHex(hmac(key.getEncoded(), "id"));
+    }
+
+    /** Oldest first. */
+    private List<SecretKeySpec> keys() {
+        return Stream.concat(firstKey.stream(), laterKeys.all().stream()).toList();
+    }
+
+    private SecretKeySpec keyInUse() {
+        List<SecretKeySpec> later = laterKeys.inUse(Instant.now());
+        return later.isEmpty() ? keys().getFirst() : later.getLast();
     }
 
     /** A digest that is equal for equal texts of one kind, and says nothing without the key. */

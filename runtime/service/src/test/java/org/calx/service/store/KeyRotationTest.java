@@ -47,6 +47,33 @@ class KeyRotationTest {
     }
 
     @Test
+    void retirementKeepsDigestsAndTheNewestKeyOnly() throws IOException {
+        byte[] first = running.seal("row", "Ada");
+        for (int round = 0; round < 2; round++) {
+            byte[] old = running.seal("row", "Ada");
+            String oldId = running.keyId();
+            LaterKeys.add(file, Instant.EPOCH);
+            byte[] renewed = running.reseal("row", old).orElseThrow();
+            assertThatThrownBy(() -> running.retireOldKeys(oldId)).isInstanceOf(UserError.class);
+            running.retireOldKeys(running.keyId());
+
+            Vault restarted = Vault.load(file, Optional.of(withOldFile.check()), "notes");
+            assertThat(restarted.open("row", renewed)).isEqualTo("Ada");
+            assertThat(restarted.reseal("row", renewed)).isEmpty();
+            assertThat(restarted.hasOldKeys()).isFalse();
+            assertThat(restarted.index("name", "Ada")).isEqualTo(withOldFile.index("name", "Ada"));
+            assertThatThrownBy(() -> restarted.open("row", old)).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> restarted.open("row", first)).isInstanceOf(IllegalArgumentException.class);
+        }
+        assertThat(file)
+                .content()
+                .doesNotContain(Files.readString(file.resolveSibling("old.key")).strip());
+
+        Files.write(file, Files.readAllLines(file).subList(0, 1));
+        assertThatThrownBy(() -> Vault.load(file, Optional.empty(), "notes")).hasMessageContaining("cut short");
+    }
+
+    @Test
     void aFileThatIsCutWithinANewKeyIsRejected() throws IOException {
         int firstKeyChars = Files.readString(file).length();
         LaterKeys.add(file, Instant.EPOCH);

@@ -10,6 +10,8 @@ import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.SharedFacts;
+import org.calx.service.internal.keys.Reencryption;
+import org.calx.service.internal.keys.SealedColumn;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.PersonalData;
 import org.calx.service.store.Transaction;
@@ -77,6 +79,7 @@ public final class TreasuryProvider implements ServiceProvider, PersonalData {
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         TreasuryService service = new TreasuryService(runtime, Settings.of(config, ""), clock);
         new TreasuryMethods(service, api, new Payees(FactClient.of(config, SharedFacts.BANK_ACCOUNTS))).declare();
+        Reencryption.declare(api, runtime, List.of(SealedColumn.of(Payment.NAME), SealedColumn.of(Payment.ADDRESS)));
         return service;
     }
 

@@ -14,6 +14,8 @@ import org.calx.service.ServiceRuntime;
 import org.calx.service.account.AccountFact;
 import org.calx.service.account.AccountQuestions;
 import org.calx.service.internal.AccountFacts;
+import org.calx.service.internal.keys.Reencryption;
+import org.calx.service.internal.keys.SealedColumn;
 import org.calx.service.internal.mail.MailQueue;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.PersonalData;
@@ -126,6 +128,10 @@ public final class HomeProvider implements ServiceProvider, PersonalData {
         Map<String, AccountQuestions> peers = givenPeers == null
                 ? AccountQuestions.of(config, owners(), runtime.client().senderId())
                 : givenPeers;
+        Reencryption.declare(
+                api,
+                runtime,
+                List.of(SealedColumn.of(Targets.ADDRESS), SealedColumn.of(Targets.SECRET), MailQueue.BODY));
         return new HomeService(new Context(runtime, Settings.read(config), clock, peers), api);
     }
 

@@ -18,8 +18,8 @@ import org.calx.service.store.Transaction;
 
 /** The table of targets, whose addresses and secrets are encrypted. */
 final class Targets {
-    private static final PersonalColumn ADDRESS = new PersonalColumn("target", "address", "id");
-    private static final PersonalColumn SECRET = new PersonalColumn("target", "secret", "id");
+    static final PersonalColumn ADDRESS = new PersonalColumn("target", "address", "id");
+    static final PersonalColumn SECRET = new PersonalColumn("target", "secret", "id");
     private static final long CONFIRM_WITHIN_MS = Duration.ofDays(1).toMillis();
 
     private Targets() {}

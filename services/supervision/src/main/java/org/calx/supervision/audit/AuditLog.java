@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.service.internal.keys.SealedColumn;
 import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.internal.AuditTables;
 
@@ -191,6 +192,11 @@ public final class AuditLog {
     public static void encrypt(Transaction transaction) {
         SealedEntries.sealAll(transaction);
         PersonKeys.sealAll(transaction);
+    }
+
+    /** The columns that the store's key encrypts. Internal: not a supported API. */
+    public static List<SealedColumn> sealedColumns() {
+        return List.of(SealedEntries.SEALED, SealedColumn.of(PersonKeys.SECRET));
     }
 
     /** The max number of fields that erasure takes from an entry of this kind. Supervision's own have one, their text. */

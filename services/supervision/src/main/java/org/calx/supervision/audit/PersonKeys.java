@@ -9,7 +9,7 @@ import org.calx.service.store.Transaction;
 
 /** Each account's key for its {@link PersonalField}s. An instance remembers those that new entries need. */
 final class PersonKeys {
-    private static final PersonalColumn SECRET = new PersonalColumn("audit_person", "secret", "account");
+    static final PersonalColumn SECRET = new PersonalColumn("audit_person", "secret", "account");
     private static final int MAX_REMEMBERED = 100_000;
 
     /** @param firstLeaf entries before it had another key, which has been erased */

@@ -3,6 +3,7 @@ package org.calx.supervision.audit;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import org.calx.service.internal.keys.SealedColumn;
 import org.calx.service.store.PersonalColumn;
 import org.calx.service.store.Transaction;
 
@@ -13,6 +14,9 @@ final class SealedEntries {
 
     private static final int PAGE = 2_000;
     private static final PersonalColumn BODY = new PersonalColumn("audit_entry", "body", "leaf");
+
+    static final SealedColumn SEALED = SealedColumn.of(BODY)
+            .marked(MARK, "leaf IN (SELECT leaf FROM audit_key WHERE kind = '" + AuditLog.Key.PERSON + "')");
 
     private record Row(long accountId, long leaf, byte[] body) {}
 

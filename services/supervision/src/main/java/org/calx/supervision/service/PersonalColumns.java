@@ -1,6 +1,8 @@
 package org.calx.supervision.service;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.calx.service.internal.keys.SealedColumn;
 import org.calx.service.store.PersonalColumn;
 import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.AuditLog;
@@ -28,6 +30,15 @@ final class PersonalColumns {
             new PersonalColumn("account_act", "destination", "account", "kind", "currency", "id");
 
     private PersonalColumns() {}
+
+    /** Every column with ciphertexts. One that is missing here becomes unreadable when the old keys are retired. */
+    static List<SealedColumn> sealed() {
+        return Stream.concat(
+                        Stream.of(APPLICATION, REASON, DOCUMENT, HIT, ALERT, NAME, ADDRESS, VERSION, REVIEWED)
+                                .map(SealedColumn::of),
+                        AuditLog.sealedColumns().stream())
+                .toList();
+    }
 
     /** Digests come first, since a hit's ciphertext is bound to its fingerprint. */
     static void encrypt(Transaction transaction) {

@@ -17,6 +17,7 @@ import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.PartyRegister;
 import org.calx.service.internal.SharedFacts;
+import org.calx.service.internal.keys.Reencryption;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.Checkpoint;
@@ -75,6 +76,7 @@ final class Supervision implements Service {
         disputes = new Disputes(desk);
         witnesses = new Witnesses(settings.witnesses(), settings.proxy());
         register = new Register(journal, cases, gridGroups);
+        Reencryption.declare(api, runtime, PersonalColumns.sealed());
         SharedFacts.RELATED_PARTIES.serve(api, _ -> runtime.transact(Register::groups));
         SharedFacts.APPROVED_ACCOUNTS.serve(api, _ -> runtime.transact(Register::approved));
         SharedFacts.CUSTOMER_COUNTRIES.serve(api, _ -> runtime.transact(Identities::approvedCountries));

@@ -64,7 +64,7 @@ final class SupervisedVenue extends SmallVenue {
     final ExchangeClient gateway = exchange.client(GATEWAY, 1);
     private Settings settings;
     private IdentityLookup identity;
-    private final HostedService hosted;
+    final HostedService hosted;
 
     SupervisedVenue(Path folder, String config) throws IOException {
         SupervisionProvider provider = new SupervisionProvider();

@@ -45,7 +45,7 @@ record EndpointNames(Grid grid, JobSecrets secrets) {
     Optional<String> key(Account account) {
         return Optional.ofNullable(account)
                 .map(known -> known.sealedEndpointKey)
-                .flatMap(text -> secrets.open(purpose(account), text))
+                .flatMap(text -> secrets.open(JobSecrets.purpose(account), text))
                 .map(values -> values.get(KEY));
     }
 
@@ -61,7 +61,7 @@ record EndpointNames(Grid grid, JobSecrets secrets) {
     Account prepare(int accountId) {
         Account account = grid.account(accountId);
         if (key(account).isEmpty()) {
-            String text = secrets.seal(purpose(account), Map.of(KEY, Secrets.randomHex(RANDOM_BYTES)));
+            String text = secrets.seal(JobSecrets.purpose(account), Map.of(KEY, Secrets.randomHex(RANDOM_BYTES)));
             grid.changed(account).sealedEndpointKey = text;
             account.endpointSalt =
                     account.endpointSalt == null ? Secrets.randomHex(RANDOM_BYTES) : account.endpointSalt;
@@ -81,9 +81,5 @@ record EndpointNames(Grid grid, JobSecrets secrets) {
     /** Ends a token whatever the limit, because someone must lose access. */
     void revoke(int accountId, String endpoint) {
         grid.changed(grid.account(accountId)).tokenRotations.merge(endpoint, 1, Integer::sum);
-    }
-
-    private static String purpose(Account account) {
-        return "endpoints " + account.id;
     }
 }

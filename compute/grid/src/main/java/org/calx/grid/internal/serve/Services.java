@@ -28,6 +28,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Deployment;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.JobSecrets;
 import org.calx.grid.state.Texts;
 import org.calx.service.Requests;
 import org.calx.service.method.ApiException;
@@ -223,7 +224,7 @@ public final class Services {
     }
 
     static String purpose(Deployment service) {
-        return "service " + service.id;
+        return JobSecrets.purpose(service);
     }
 
     /** The account's services. */

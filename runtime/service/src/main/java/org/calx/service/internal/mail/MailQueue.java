@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.calx.service.Problem;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.keys.SealedColumn;
 import org.calx.service.mail.Mail;
 import org.calx.service.mail.Mailer;
 import org.calx.service.method.ApiJson;
@@ -32,6 +33,10 @@ public final class MailQueue {
             CREATE INDEX mail_queue_name ON mail_queue (name);
             CREATE INDEX mail_queue_due ON mail_queue (due_ms);
             """;
+
+    /** For the owner's list of what is encrypted. */
+    public static final SealedColumn BODY =
+            SealedColumn.of("mail_queue", "body", "'mail ' || message_id", "message_id");
 
     /** The wait after each failed attempt. The last one repeats. */
     private static final List<Duration> RETRIES =

@@ -11,6 +11,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -65,6 +66,11 @@ public final class LaterKeys<K> {
     /** All of them, oldest first. */
     public List<K> all() {
         return read().stream().map(Key::value).toList();
+    }
+
+    /** When the newest begins to be used. */
+    public Optional<Instant> newestFrom() {
+        return read().reversed().stream().findFirst().map(Key::from);
     }
 
     /** Those up to the one for new data; empty while that is the first key. */

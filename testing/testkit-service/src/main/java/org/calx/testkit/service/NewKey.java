@@ -1,0 +1,32 @@
+package org.calx.testkit.service;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.calx.service.internal.keys.Reencryption;
+import org.calx.service.method.Caller;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Vault;
+import org.calx.support.internal.keys.LaterKeys;
+
+/** Does to one service what {@code calx rotate} and its {@code --retire} do to all. */
+public final class NewKey {
+    private NewKey() {}
+
+    /** Leaves only a new key in the file. Call it on the service's thread. */
+    public static Reencryption.Totals replaceOld(ServiceApi api, Path keyFile) {
+        try {
+            LaterKeys.add(keyFile, Instant.EPOCH);
+            Vault vault = Vault.load(keyFile, Optional.empty(), api.name());
+            String method = "private/" + api.name() + "." + Reencryption.METHOD;
+            Reencryption.Totals totals =
+                    Reencryption.run(vault.keyId(), step -> api.call(method, Caller.operator(1, "operator"), step));
+            vault.retireOldKeys(vault.keyId());
+            return totals;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
