@@ -28,8 +28,10 @@ import org.calx.model.ProductClass;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProductSpec;
 import org.calx.model.ProtocolVersion;
+import org.calx.model.SenderRole;
 import org.calx.model.Side;
 import org.calx.model.VenueLimits;
+import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.Statement;
 import org.calx.view.records.StatementReader;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +44,8 @@ class StatementPageTest {
     private static final int LAST_DAY = day("2026-12-31");
     private static final int FUTURE = 1;
     private static final int CALL = 2;
+    private static final int FORWARD = 3;
+    private static final int GATEWAY = 2;
     private static final int LAB = 1;
     private static final int CLOUD = 2;
     private static final int UNITS = 730;
@@ -129,13 +133,59 @@ class StatementPageTest {
                 .contains("违约基金收支 -1400.00", "其他收支 0.00", "缴存及退还 1400.00", "当日余额 1400.00");
     }
 
-    private String chinese(int day) {
-        StatementReader reader = new StatementReader("ai-lab", day);
-        try (EventFeed feed = exchange.feed(0)) {
-            while (feed.poll(reader, 100) > 0) {
-                // Until nothing is left.
-            }
+    /** The forward is that of docs/rulebook/delivery.md: 480 of prepayment, and two bonds of 96. */
+    @Test
+    void moneyOutsideCashIsCarriedFromDayToDay() throws IOException {
+        int monday = day("2027-01-04");
+        done(client.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
+        ExchangeClient gateway = exchange.client(GATEWAY, 1);
+        at("2027-01-04T09:00:00Z");
+        for (long amount : new long[] {2_000, 500}) {
+            done(gateway, gateway.requestWithdrawal(LAB, Currency.USD, amount * Currency.MICROS, "DE02"));
         }
+        done(gateway, gateway.cancelWithdrawal(LAB, 2));
+        at("2027-01-04T10:00:00Z");
+        done(client.setCollateralKind(
+                1, Currency.USD, false, Currency.USD, 50, 10_000, 86_400_000_000_000L, "US-BILL"));
+        done(client.depositCollateral(LAB, 1, 5_000 * Currency.MICROS));
+        done(client.listForward(FORWARD, 1, monday + 1, monday + 1, monday, 24, 2_500_000, 2_000, 2_000, 0, 1, "DAY"));
+        done(client.setRiskArray(FORWARD, 1, ScenarioArray.ofFuture(300_000L * 24)));
+        trade(FORWARD, Side.BUY, 250, 8);
+        at("2027-01-04T17:00:00Z");
+        close(monday, 2_500_000);
+        done(client.settleInstrument(FORWARD, monday));
+        done(client.expireInstrument(FORWARD, monday));
+        done(client.setMarketPhase(1, monday + 1, MarketPhase.OPEN));
+        long imageAfter = exchange.lastEventSequence();
+        done(client.requestImage());
+        done(client.settleWithdrawal(LAB, 1, true, monday, "paid"));
+        done(client.setMarketPhase(1, monday + 1, MarketPhase.CLOSED));
+        done(client.setMarketPhase(1, monday + 2, MarketPhase.OPEN));
+
+        String first = outsideCash(monday, 0);
+        assertThat(Files.readString(PAGE).replaceAll(" +", " ")).contains(first);
+        assertThat(outsideCash(monday + 1, 0))
+                .contains("opening balance 2000.00", "payment withdrawal 1 -2000.00 0.00")
+                .contains("US-BILL amount balance\n opening balance 5000.00\n closing balance 5000.00");
+        assertThat(outsideCash(monday + 2, imageAfter))
+                .as("from a state image")
+                .isEqualTo(outsideCash(monday + 2, 0))
+                .contains("delivery 1 amount balance\n opening balance 672.00\n closing balance 672.00")
+                .doesNotContain("pending");
+    }
+
+    private String outsideCash(int day, long afterEvent) {
+        StatementReader reader = read("ai-lab", day, afterEvent);
+        HeldMoney held = reader.heldMoney(reader.finish());
+        List<String> lines = new ArrayList<>();
+        held.parts()
+                .forEach(part ->
+                        StatementText.table(StatementText.held(part, new HeldWords(held, false)), 3, lines::add));
+        return String.join("\n", lines).replaceAll(" +", " ");
+    }
+
+    private String chinese(int day) {
+        StatementReader reader = read("ai-lab", day, 0);
         Statement statement = reader.finish();
         List<String> lines = new ArrayList<>();
         ChineseStatement.lines(statement, reader.details(statement), lines::add);
@@ -153,13 +203,17 @@ class StatementPageTest {
     }
 
     private Statement statement(String account, int day) {
+        return read(account, day, 0).finish();
+    }
+
+    private StatementReader read(String account, int day, long afterEvent) {
         StatementReader reader = new StatementReader(account, day);
-        try (EventFeed feed = exchange.feed(0)) {
+        try (EventFeed feed = exchange.feed(afterEvent)) {
             while (feed.poll(reader, 100) > 0) {
                 // Until nothing is left.
             }
         }
-        return reader.finish();
+        return reader;
     }
 
     private void list() {
@@ -207,8 +261,12 @@ class StatementPageTest {
     }
 
     private void done(CompletableFuture<CommandOutcome> command) {
+        done(client, command);
+    }
+
+    private static void done(ExchangeClient sender, CompletableFuture<CommandOutcome> command) {
         while (!command.isDone()) {
-            client.poll();
+            sender.poll();
         }
         assertThat(command.join().accepted()).as("%s", command.join()).isTrue();
     }
