@@ -1,5 +1,6 @@
 package org.calx.gateway.internal.binary;
 
+import java.util.Collections;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -132,6 +133,10 @@ public final class BinaryServer implements GatewayExtension {
                     poller.onChanged();
                     poller.select();
                 }
+            }
+            // Otherwise the same connections would wait until all others have caught up.
+            if (host.dispatcher.shouldWaitAfterPause()) {
+                Collections.rotate(host.peers, 1);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
