@@ -49,8 +49,22 @@ record Proofs(Tools tools, Engine engine, Path folder) {
         """;
 
     private static final String WORD = "logged-in";
+    private static final String LABEL = "label.json";
+
+    private record Label(boolean simulated) {}
 
     private record Failures(Map<String, String> byFeature) {}
+
+    /** Saves whether buyers see the machines as simulated. Such GPUs have no devices that a container could open. */
+    static void setSimulated(Path folder, boolean isSimulated) {
+        Disk.save(Disk.folder(folder, "rwx------").resolve(LABEL), new Label(isSimulated));
+    }
+
+    private boolean isSimulated() {
+        return Disk.load(folder.resolve(LABEL), Label.class)
+                .filter(Label::simulated)
+                .isPresent();
+    }
 
     /** Why each feature failed its last proof. */
     static Map<String, String> failures(Path folder) {
@@ -74,11 +88,12 @@ record Proofs(Tools tools, Engine engine, Path folder) {
         Map<String, String> failures = new TreeMap<>();
         List<Check> checks = new ArrayList<>();
         if (features.contains(Syncing.IMAGE)) {
+            boolean hasDevices = node.get().gpus() > 0 && !isSimulated();
             checks.add(prove(
                     Syncing.IMAGE,
                     failures,
-                    "a container ran" + (node.get().gpus() > 0 ? " with every GPU" : ""),
-                    () -> new SelfTest(engine, node.get(), TrialImage.NAME).briefOutput(GPUS)));
+                    "a container ran" + (hasDevices ? " with every GPU" : ""),
+                    () -> new SelfTest(engine, node.get(), TrialImage.NAME).briefOutput(hasDevices ? GPUS : "true")));
         }
         SelfTest job =
                 new SelfTest(engine, node.get(), checks.isEmpty() || !failures.isEmpty() ? null : TrialImage.NAME);

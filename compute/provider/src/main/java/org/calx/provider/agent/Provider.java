@@ -115,6 +115,7 @@ public record Provider(Tools tools, Path folder) {
     public Registration join(String url, String token, Site site, Listing listing) {
         Engine engine = site.engine(tools, folder);
         require(engine.checks());
+        Proofs.setSimulated(folder, listing.simulated());
         if (engine.held().isEmpty()) {
             SelfTest.trial(site.trialEngine(tools, folder)).ifPresent(reason -> {
                 throw new UserError(ExitCode.UNAVAILABLE, reason + "; buyers' jobs would fail in the same way");

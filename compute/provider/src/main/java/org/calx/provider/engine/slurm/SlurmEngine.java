@@ -1,5 +1,6 @@
 package org.calx.provider.engine.slurm;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -284,8 +285,11 @@ public final class SlurmEngine implements Engine {
     public void cancel(JobKey job) {
         Holding holding = holdings().get(job.leaseId());
         if (holding != null
-                && holding.slots().size() > 1
-                && grace.lasts(job, holding.jobs().getOrDefault(job.name(), ""))) {
+                && grace.lasts(
+                        job,
+                        holding.jobs().getOrDefault(job.name(), ""),
+                        holding.slots().size(),
+                        Files.exists(scratch(job.leaseId(), holding).files(job).resolve("image.sif")))) {
             return;
         }
         tools.run("scancel", "--account=" + name(job.leaseId()), "--name=" + job.name());

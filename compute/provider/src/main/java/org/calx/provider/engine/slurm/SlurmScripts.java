@@ -21,7 +21,7 @@ final class SlurmScripts {
      * Slurm kills what is left when this ends, so after SIGTERM it waits for the programs that still hold the pipe.
      */
     static final String TASK = """
-            trap 'stopped=1' TERM
+            trap 'stopped=1' TERM URG
             # A full disk holds the job up until there is room, and does not end its log.
             exec > >(trap '' TERM; until cat; do sleep 1; done) 2>&1
             relay=$!
