@@ -103,8 +103,9 @@ buyer bill >bill.csv
 billed=$(awk -F, 'NR > 1 { sum += $1 } END { printf "%.6f", sum }' bill.csv)
 summary='private/get_account_summary?currency=USD'
 await holds "$summary" "(1000 - .balance - $billed | fabs) < 1e-7 and $billed > 0"
-# The venue keeps 2.5 %, rounded down to a micro in each payment, of which there is at most one for each line of the bill.
-await as_seller holds "$summary" ".balance - 1000 - 0.975 * $billed | . > -1e-7 and . < $(wc -l <bill.csv) * 1e-6"
+usage=$(awk -F, '$12 == "Usage" { sum += $1 } END { printf "%.6f", sum }' bill.csv)
+# The venue keeps 2.5 % of the usage, rounded down to a micro in each payment, of which there is at most one for each line of the bill.
+await as_seller holds "$summary" ".balance - 1000 - $billed + 0.025 * $usage | . > -1e-7 and . < $(wc -l <bill.csv) * 1e-6"
 if [ "$engine" = slurm ]; then
   # The grace time after a preemption is free.
   accounted=$(SLURM_TIME_FORMAT=%s sacct -aXnP -S now-1hours --name "calx-$lease-$job-1,calx-$lease-$job-2" -o Start,End |
