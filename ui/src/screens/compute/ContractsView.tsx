@@ -1,4 +1,5 @@
 import { Ask, Badge, Button, Dialog, List, Time, usePolled } from '../../kit';
+import css from './contracts.module.css';
 import { useContractTexts } from './contractTexts';
 import type { Contract } from './contractTypes';
 import { Confirmation, Tenders } from './Tenders';
@@ -18,7 +19,18 @@ export default function ContractsView() {
         answer={{ value: value?.contracts, error }}
         rowKey={(contract) => contract.contract_id}
         empty={c.noContracts}
-        columns={[{ key: 'what', head: c.contract, start: true, cell: (contract) => <Summary contract={contract} /> }]}
+        columns={[
+          {
+            key: 'what',
+            head: c.contract,
+            start: true,
+            cell: (contract) => (
+              <div className={css.summary}>
+                <Summary contract={contract} />
+              </div>
+            ),
+          },
+        ]}
         rowActions={(contract) => <Actions contract={contract} />}
       />
     </>
@@ -77,7 +89,8 @@ function Actions({ contract }: { contract: Contract }) {
       <Dialog title={c.confirmation} trigger={<Button small>{c.confirmation}</Button>}>
         {() => (
           <>
-            <Confirmation text={contract.confirmation} />
+            <Confirmation english={contract.confirmation} of={{ contract_id }} />
+            <h3>{c.instalments}</h3>
             {contract.months.map(({ start_s, due_s, rent, lease_id }) => (
               <div key={start_s}>
                 <Time s={start_s} dateOnly /> · {money(rent)} ·{' '}

@@ -1,13 +1,18 @@
-import { Ask, List, requestId, Row, Time, usePolled } from '../../kit';
+import { Ask, List, ONCE, requestId, Row, Time, usePolled } from '../../kit';
+import { useSettings } from '../../services/context';
 import { CommissionNote } from './CommissionNote';
+import css from './contracts.module.css';
 import { useContractTexts } from './contractTexts';
 import type { Tender, TenderAnswer } from './contractTypes';
 import { useGrid } from './useGrid';
 
-/** The terms that the venue has written, a paragraph for each line. */
-export function Confirmation({ text }: { text: string }) {
-  return text.split('\n').map((line) => (
-    <p key={line} lang="en">
+/** The terms that the venue has written, a paragraph for each line. `of` names them for their translation. */
+export function Confirmation({ english, of }: { english: string; of: object }) {
+  const { language } = useSettings();
+  const params = language === 'en' ? null : { ...of, language };
+  const { value } = usePolled<{ text: string }>('private/grid.get_confirmation', params, ONCE);
+  return (value?.text ?? english).split('\n').map((line) => (
+    <p key={line} lang={value ? undefined : 'en'}>
       {line}
     </p>
   ));
@@ -25,7 +30,18 @@ export function Tenders() {
       answer={{ value: value?.tenders, error }}
       rowKey={(tender) => tender.tender_id}
       empty={c.noTenders}
-      columns={[{ key: 'wanted', head: c.wanted, start: true, cell: (tender) => <Summary tender={tender} /> }]}
+      columns={[
+        {
+          key: 'wanted',
+          head: c.wanted,
+          start: true,
+          cell: (tender) => (
+            <div className={css.summary}>
+              <Summary tender={tender} />
+            </div>
+          ),
+        },
+      ]}
       rowActions={(tender) => mayTrade && <Actions tender={tender} />}
     />
   );
@@ -82,17 +98,18 @@ function Summary({ tender }: { tender: Tender }) {
 function Sign({ tenderId, answer }: { tenderId: number; answer: TenderAnswer }) {
   const c = useContractTexts();
   const { call, allow, money } = useGrid();
+  const id = { tender_id: tenderId, answer_id: answer.answer_id };
   return (
     <Ask
       small
       primary
       label={c.sign}
       description={c.aboutSign(money(answer.rent), money(answer.first_instalment), money(answer.buyer_deposit))}
-      top={<Confirmation text={answer.confirmation} />}
+      top={<Confirmation english={answer.confirmation} of={{ answer: id }} />}
       onSubmit={async () => {
         // The rent, and as much again for calls.
         await allow(answer.buyer_deposit + 2 * answer.rent);
-        await call('accept_answer', { tender_id: tenderId, answer_id: answer.answer_id });
+        await call('accept_answer', id);
       }}
     />
   );

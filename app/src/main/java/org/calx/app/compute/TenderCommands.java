@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.cli.ContractCommands;
+import org.calx.grid.internal.ConfirmationApi.TermsLanguage;
 import org.calx.grid.internal.ContractApi.AnswerTender;
 import org.calx.grid.internal.ContractApi.ContractPricing;
 import org.calx.grid.internal.ContractApi.ContractSide;
@@ -16,6 +17,7 @@ import org.calx.grid.internal.ContractApi.PostTender;
 import org.calx.grid.internal.ContractApi.TenderTerms;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,6 +27,20 @@ final class TenderCommands {
 
     private static ContractCommands contracts(GridCall call) {
         return new ContractCommands(call.rpc(), GridCall.PAUSE, call.terminal());
+    }
+
+    static final class LanguageOption {
+        @Option(
+                names = "--language",
+                paramLabel = "CODE",
+                defaultValue = "en",
+                description = "The confirmation's language: en or zh (default: ${DEFAULT-VALUE}).")
+        private String code;
+
+        ContractCommands contracts(GridCall call) {
+            return TenderCommands.contracts(call)
+                    .in(BuyerCommands.RentCommand.oneOf("--language", TermsLanguage.values(), code));
+        }
     }
 
     @Command(name = "tender", description = "List, post or cancel tenders for firm contracts of up to 36 months.")
@@ -94,12 +110,15 @@ final class TenderCommands {
         @Option(names = "--withdraw", description = "Withdraw your answer.")
         private boolean withdraws;
 
+        @Mixin
+        private LanguageOption language;
+
         @Override
         void run() {
             if (withdraws == (price != null)) {
                 throw new UserError(ExitCode.USAGE, "give either --price or --withdraw");
             }
-            contracts(this).answer(new AnswerTender(tender, Optional.ofNullable(price)));
+            language.contracts(this).answer(new AnswerTender(tender, Optional.ofNullable(price)));
         }
     }
 
@@ -111,9 +130,12 @@ final class TenderCommands {
         @Option(names = "--answer", paramLabel = "ANSWER", description = "This answer (default: the cheapest).")
         private Long answer;
 
+        @Mixin
+        private LanguageOption language;
+
         @Override
         void run() {
-            contracts(this).sign(tender, Optional.ofNullable(answer));
+            language.contracts(this).sign(tender, Optional.ofNullable(answer));
         }
     }
 
@@ -128,19 +150,22 @@ final class TenderCommands {
         @Option(names = "--terminate", description = "End it, because the other party's call for security is overdue.")
         private boolean terminates;
 
+        @Mixin
+        private LanguageOption language;
+
         @Override
         void run() {
             if (pays && terminates || contract == null && (pays || terminates)) {
                 throw new UserError(ExitCode.USAGE, "give a contract with either --pay or --terminate");
             }
             if (contract == null) {
-                contracts(this).contracts();
+                language.contracts(this).contracts();
             } else if (pays) {
-                contracts(this).pay(contract);
+                language.contracts(this).pay(contract);
             } else if (terminates) {
-                contracts(this).terminate(contract);
+                language.contracts(this).terminate(contract);
             } else {
-                contracts(this).contract(contract);
+                language.contracts(this).contract(contract);
             }
         }
     }

@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.Paging;
+import org.calx.grid.internal.ConfirmationApi.ContractConfirmation;
+import org.calx.grid.internal.ConfirmationApi.GetConfirmation;
+import org.calx.grid.internal.ConfirmationApi.TermsLanguage;
 import org.calx.grid.internal.ContractApi.AcceptAnswer;
 import org.calx.grid.internal.ContractApi.AccountRating;
 import org.calx.grid.internal.ContractApi.AnswerTender;
@@ -49,6 +52,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.model.Rating;
 import org.calx.service.ServiceMethods;
+import org.calx.service.method.ApiException;
 import org.calx.service.method.NoParams;
 
 /** The methods of tenders and firm contracts. They need the scope {@code trade}, because they commit cash for years. */
@@ -99,6 +103,7 @@ final class ContractMethods {
     void declare() {
         declareTenders();
         declareContracts();
+        declareConfirmation();
         declareRemedies();
         declareSecurity();
     }
@@ -180,6 +185,40 @@ final class ContractMethods {
                                     .toList(),
                             paging.after(found, contract -> contract.id));
                 });
+    }
+
+    private void declareConfirmation() {
+        methods.stored(
+                query(
+                                "get_confirmation",
+                                READ,
+                                "Returns the terms of a firm contract, or of an answer to a tender, in English or Chinese.",
+                                new GetConfirmation(Optional.of(ID.contractId()), Optional.empty(), TermsLanguage.EN),
+                                new ContractConfirmation(CONTRACT.confirmation()))
+                        .errors(NOT_FOUND),
+                (caller, request) -> {
+                    if (request.contractId().isPresent() == request.answer().isPresent()) {
+                        throw ApiException.invalid("contract_id", "give either it or answer");
+                    }
+                    FirmContract contract = request.answer()
+                            .map(answer -> draft(caller.accountId(), answer))
+                            .orElseGet(() -> ofParty(
+                                    caller.accountId(),
+                                    new FirmContractId(request.contractId().orElseThrow())));
+                    return new ContractConfirmation(views.confirmation(contract, request.language()));
+                });
+    }
+
+    private FirmContract draft(int accountId, AcceptAnswer id) {
+        return grid.tenders
+                .find(id.tenderId())
+                .filter(Tender::isOpen)
+                .flatMap(tender -> tender.answers.stream()
+                        .filter(answer -> answer.id() == id.answerId())
+                        .filter(answer -> tender.accountId == accountId || answer.providerId() == accountId)
+                        .findFirst()
+                        .flatMap(answer -> tenders.draft(tender, answer)))
+                .orElseThrow(() -> NOT_FOUND.because("you have no such answer to an open tender"));
     }
 
     private void declareRemedies() {

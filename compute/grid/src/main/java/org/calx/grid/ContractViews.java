@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.calx.grid.internal.Commission;
+import org.calx.grid.internal.ConfirmationApi.TermsLanguage;
 import org.calx.grid.internal.ContractApi.ContractMonth;
 import org.calx.grid.internal.ContractApi.ContractPricing;
 import org.calx.grid.internal.ContractApi.ContractSecurity;
@@ -99,6 +100,14 @@ record ContractViews(Grid grid, Tenders tenders) {
         return Optional.of(number).filter(found -> found != 0);
     }
 
+    String confirmation(FirmContract contract, TermsLanguage language) {
+        ContractValue value = new ContractValue(grid, contract);
+        return language == TermsLanguage.ZH
+                ? new ChineseConfirmation(grid, contract, value, commissionPercent(contract)).text()
+                : confirmation(contract, value);
+    }
+
+    /** Change {@link ChineseConfirmation} with it. */
     private String confirmation(FirmContract contract, ContractValue value) {
         Cluster cluster = grid.cluster(contract.clusterId);
         String currency = grid.settings.currency().name();
@@ -129,11 +138,16 @@ record ContractViews(Grid grid, Tenders tenders) {
     }
 
     /** A draft has no number yet, and would be signed at today's rate. */
-    private String commissionTerms(FirmContract contract) {
+    private Optional<String> commissionPercent(FirmContract contract) {
         return (contract.id == 0 ? grid.commission : Commission.of(grid.sql(), contract.id))
                 .quoted()
+                .map(percent -> percent.stripTrailingZeros().toPlainString());
+    }
+
+    private String commissionTerms(FirmContract contract) {
+        return commissionPercent(contract)
                 .map(percent -> "Commission: the provider pays the venue %s %% of the rent for delivered hours.\n"
-                        .formatted(percent.stripTrailingZeros().toPlainString()))
+                        .formatted(percent))
                 .orElse("");
     }
 

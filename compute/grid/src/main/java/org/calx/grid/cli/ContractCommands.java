@@ -16,6 +16,9 @@ import org.calx.app.UserError;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.internal.ConfirmationApi.ContractConfirmation;
+import org.calx.grid.internal.ConfirmationApi.GetConfirmation;
+import org.calx.grid.internal.ConfirmationApi.TermsLanguage;
 import org.calx.grid.internal.ContractApi.AcceptAnswer;
 import org.calx.grid.internal.ContractApi.AnswerTender;
 import org.calx.grid.internal.ContractApi.ContractGuarantee;
@@ -39,6 +42,7 @@ public final class ContractCommands {
     private final Runnable pause;
     private final BuyerClient client;
     private final Terminal terminal;
+    private TermsLanguage language = TermsLanguage.EN;
 
     /**
      * Calls a venue.
@@ -49,6 +53,30 @@ public final class ContractCommands {
         this.pause = pause;
         this.terminal = terminal;
         client = new BuyerClient(rpc, pause);
+    }
+
+    /** Sets the language of the confirmations that are printed as text. */
+    public ContractCommands in(TermsLanguage chosen) {
+        language = chosen;
+        return this;
+    }
+
+    private String confirmation(long tenderId, TenderAnswer answer) {
+        Optional<AcceptAnswer> id = Optional.of(new AcceptAnswer(tenderId, answer.answerId()));
+        return translate(answer.confirmation(), new GetConfirmation(Optional.empty(), id, language));
+    }
+
+    private String confirmation(FirmContractView contract) {
+        return translate(
+                contract.confirmation(),
+                new GetConfirmation(Optional.of(contract.contractId()), Optional.empty(), language));
+    }
+
+    private String translate(String english, GetConfirmation request) {
+        return language == TermsLanguage.EN
+                ? english
+                : client.call("get_confirmation", request, ContractConfirmation.class)
+                        .text();
     }
 
     /** Posts a tender. */
@@ -112,7 +140,7 @@ public final class ContractCommands {
         TenderView tender = client.call("answer_tender", request, TenderView.class);
         tender.answers().forEach(answer -> {
             client.allow(answer.providerDeposit().add(answer.rent()));
-            terminal.err().println(answer.confirmation());
+            terminal.err().println(confirmation(tender.tenderId(), answer));
         });
         show(tender);
     }
@@ -129,8 +157,8 @@ public final class ContractCommands {
                         "you have no open tender " + tenderId + " with "
                                 + answerId.map(id -> "an answer " + id).orElse("an answer")));
         terminal.confirm(
-                answer.confirmation() + "\nHeld now: the first instalment of " + cents(answer.firstInstalment())
-                        + ", and a deposit of " + cents(answer.buyerDeposit()) + ".",
+                confirmation(tenderId, answer) + "\nHeld now: the first instalment of "
+                        + cents(answer.firstInstalment()) + ", and a deposit of " + cents(answer.buyerDeposit()) + ".",
                 "Sign?");
         client.allow(answer.buyerDeposit().add(answer.rent().multiply(BigDecimal.TWO)));
         FirmContractView contract =
@@ -221,7 +249,7 @@ public final class ContractCommands {
         terminal.result(contract, () -> describe(contract));
     }
 
-    private static String describe(FirmContractView contract) {
+    private String describe(FirmContractView contract) {
         List<String> lines = new ArrayList<>();
         lines.add("Contract " + contract.contractId() + " is " + text(contract.state())
                 + contract.reason().map(why -> ": " + why).orElse("") + ". You are the " + text(contract.side()) + ".");
@@ -231,7 +259,7 @@ public final class ContractCommands {
             lines.add("Credits and damages: " + cents(contract.damages()) + ", of which " + cents(contract.claimed())
                     + " exceeded the security.");
         }
-        lines.add("\n" + contract.confirmation() + "\n");
+        lines.add("\n" + confirmation(contract) + "\n");
         List<Map.Entry<String, ContractSecurity>> securities = Stream.of(
                         Map.entry("buyer", contract.buyerSecurity()),
                         Map.entry("provider", contract.providerSecurity()))

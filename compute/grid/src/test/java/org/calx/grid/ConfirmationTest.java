@@ -1,0 +1,69 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
+import static org.calx.grid.Market.SELLER;
+import static org.calx.grid.internal.ConfirmationApi.TermsLanguage.EN;
+import static org.calx.grid.internal.ConfirmationApi.TermsLanguage.ZH;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.calx.grid.internal.ConfirmationApi.ContractConfirmation;
+import org.calx.grid.internal.ConfirmationApi.GetConfirmation;
+import org.calx.grid.internal.ConfirmationApi.TermsLanguage;
+import org.calx.grid.internal.ContractApi.AcceptAnswer;
+import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.junit.jupiter.api.Test;
+
+class ConfirmationTest extends ContractTestBase {
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+([.,]\\d+)*");
+
+    private String text(int account, Long contract, AcceptAnswer answer, TermsLanguage language) {
+        var request = new GetConfirmation(Optional.ofNullable(contract), Optional.ofNullable(answer), language);
+        return market.call(account, "get_confirmation", request, ContractConfirmation.class)
+                .text();
+    }
+
+    private static List<List<String>> numbersByLine(String text) {
+        return text.lines()
+                .map(line ->
+                        NUMBER.matcher(line).results().map(MatchResult::group).toList())
+                .toList();
+    }
+
+    @Test
+    void bothPartiesReadInChineseWhatTheyThenSign() {
+        fix("2.50");
+        long tenderId = post(24, ContractPricing.FIXED);
+        AcceptAnswer answer = new AcceptAnswer(tenderId, answer(SELLER, tenderId, "2.50"));
+        String offered = text(ALICE, null, answer, ZH);
+        assertThat(offered)
+                .contains("8 张 H100", "合计 350,880.00 USD", "分 24 期")
+                .isEqualTo(text(SELLER, null, answer, ZH));
+        assertThatThrownBy(() -> text(BOB, null, answer, ZH)).hasMessageContaining("no such answer");
+
+        String english = accept(tenderId, answer.answerId()).confirmation();
+        assertThat(text(ALICE, contractId, null, ZH)).isEqualTo(offered);
+        assertThat(text(SELLER, contractId, null, EN)).isEqualTo(english);
+        assertThat(numbersByLine(offered)).isEqualTo(numbersByLine(english));
+        assertThatThrownBy(() -> text(BOB, contractId, null, ZH)).hasMessageContaining("no contract");
+        assertThatThrownBy(() -> text(ALICE, contractId, answer, ZH)).hasMessageContaining("either");
+    }
+
+    @Test
+    void aBasisAndAMissingCurveAreTranslatedToo() {
+        long fixed = post(3, ContractPricing.FIXED);
+        AcceptAnswer unpriced = new AcceptAnswer(fixed, answer(SELLER, fixed, "2.50"));
+        assertThat(text(ALICE, null, unpriced, ZH)).contains("没收保证金");
+
+        fix("2.50");
+        String english = sign(3, ContractPricing.INDEX, "-0.15").confirmation();
+        String chinese = text(ALICE, contractId, null, ZH);
+        assertThat(chinese).contains("远期曲线价格加 -0.15", "合计约");
+        assertThat(numbersByLine(chinese)).isEqualTo(numbersByLine(english));
+    }
+}
