@@ -71,8 +71,8 @@ export async function hedge(user, stage) {
   await user.see('2.52', page.getByTestId('price-hour'));
   for (const title of ['Compare hedges', 'Your whole exposure']) await page.getByText(title).press('Enter');
   const exposure = csv('product,month,type,quantity,price\nH100,2027-05,physical,-3000,2.5\n');
-  await page.locator('input[name=exposure]').setInputFiles(exposure);
-  await user.see('From the file');
+  await page.locator('input[name=entries]').setInputFiles(exposure);
+  await user.see('3,000', user.row('H100-plan-2027-05'));
   await user.look('hedge');
   for (const step of ['review', 'lock-in']) await page.getByTestId(step).click();
   await page.getByTestId('done').waitFor();

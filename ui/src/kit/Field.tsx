@@ -28,7 +28,7 @@ export function Field({ label, hint, options, number, wide, onChange, ...input }
     'aria-describedby': hint ? `${id}-hint` : undefined,
     onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLSelectElement>) => onChange?.(target.value),
   };
-  const inputMode = number && number !== 'signed' ? (number === 'whole' ? 'numeric' : 'decimal') : undefined;
+  const inputMode = number && !number.startsWith('signed') ? (number === 'whole' ? 'numeric' : 'decimal') : undefined;
   return (
     <div className={css.field} data-wide={wide || input.type === 'checkbox'} data-type={input.type}>
       <label htmlFor={id}>{label}</label>

@@ -5,19 +5,25 @@ function readUnambiguous(text: string): number | null {
   return whole !== null && decimal !== null && whole !== decimal ? null : (whole ?? decimal);
 }
 
+const readAmount = (text: string) =>
+  text.includes('.') ? readUnambiguous(text) : (readWhole(text) ?? readDecimal(text));
+
+const withSign = (read: (text: string) => number | null) => (text: string) => {
+  const [, sign, digits = ''] = /^\s*([-−+]?)(.*)$/.exec(text) ?? [];
+  const size = read(digits);
+  return size !== null && sign && sign !== '+' ? -size : size;
+};
+
 const READERS = {
   whole: readWhole,
   /** A price or a ratio, in which `1.150` is no thousand. */
   decimal: readDecimal,
   /** A sum of money, in which `5,000` is five thousand. The page writes decimals with a point, so `1.125` is not guessed. */
-  amount: (text: string) => (text.includes('.') ? readUnambiguous(text) : (readWhole(text) ?? readDecimal(text))),
+  amount: readAmount,
   /** Money that enters or leaves the venue. `5,000` could be five or five thousand, and is not guessed. */
   transfer: readUnambiguous,
-  signed: (text: string) => {
-    const [, sign, digits = ''] = /^\s*([-−+]?)(.*)$/.exec(text) ?? [];
-    const size = readDecimal(digits);
-    return size !== null && sign && sign !== '+' ? -size : size;
-  },
+  signed: withSign(readDecimal),
+  signedAmount: withSign(readAmount),
 };
 
 export type NumberKind = keyof typeof READERS;

@@ -1,5 +1,7 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { AddEntry } from '../../src/screens/hedge/desk/AddEntry';
+import { inChinese } from '../../src/screens/hedge/desk/notes';
 import { StoredBook } from '../../src/screens/hedge/desk/StoredBook';
 import { show } from './showWithAnswers';
 
@@ -17,10 +19,38 @@ const book = {
 
 it('shows the stored book, and keeps the other limits when one is set', async () => {
   const call = show(StoredBook, { get_book: book, set_book_limits: {} });
-  for (const text of ['cap', 'Average-price call', '1,234.5', 'The book exceeds a limit.'])
+  for (const text of ['cap', 'Average-price call', '1,234.50', 'The book exceeds a limit.'])
     await screen.findByText(text);
   fireEvent.change(screen.getByLabelText('Cash need'), { target: { value: '50,000' } });
   fireEvent.submit(screen.getByRole('form'));
   const limits = { cash_need: 50_000, open_hours: 100 };
   await waitFor(() => expect(call).toHaveBeenCalledWith('private/analytics.set_book_limits', limits));
+});
+
+it('sends a sold collar with its own terms, and keeps its reference one cell', async () => {
+  const call = show(AddEntry, {});
+  fireEvent.click(screen.getByText('Add a plan or contract'));
+  const typed = {
+    Reference: 'Bank, "17"',
+    Type: 'collar',
+    Side: 'sell',
+    'First month': '2027-02',
+    'Last month': '2027-07',
+    'Hours a month': '20,000',
+    Price: '2,75',
+    Floor: '2.25',
+    'Total premium (optional)': '-3,000',
+  };
+  for (const [label, value] of Object.entries(typed))
+    fireEvent.change(screen.getByLabelText(label), { target: { value } });
+  fireEvent.submit(screen.getByRole('form'));
+  const content =
+    'reference,product,type,month,last_month,quantity,price,floor,volatility,premium\n' +
+    '"Bank, ""17""","","collar","2027-02","2027-07","-20000","2.75","2.25","60%","-3000"';
+  await waitFor(() => expect(call).toHaveBeenCalledWith('private/analytics.add_to_book', { content }));
+});
+
+it('translates a note with what varies in it, and no other text', () => {
+  expect(inChinese('Left out: 2.00 USD for g3.4xlarge, whose GPUs are unknown.')).toMatch(/g3\.4xlarge 的 2\.00 USD/);
+  expect(inChinese('Something new.')).toBeUndefined();
 });

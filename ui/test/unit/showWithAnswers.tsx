@@ -14,6 +14,7 @@ export function show(View: ComponentType, answers: Record<string, object>, scope
     operator: { store: createStore(() => ({ operator: null })) },
     services: createStore(() => ({ available: { grid: true, finance: false, supervision: true } })),
     overview: { withdrawals: () => Promise.resolve([]) },
+    instruments: { store: createStore(() => ({ list: [] })) },
     link: createStore(() => ({ state: 'live' })),
     venue: { store: createStore(() => ({})) },
   } as unknown as Exchange;

@@ -22,7 +22,7 @@ export function BillPlan() {
   const t = useTranslated(TEXTS);
   const { api } = useExchange();
   const { run, busy, fault } = useAction();
-  const [read, setRead] = useState<{ name: string; bills: object[]; isStored?: boolean }>();
+  const [read, setRead] = useState<{ name: string; bills: object[]; isStored?: boolean; keptMonths?: number }>();
   const [months, setMonths] = useState(6);
   const params = read ? { bills: read.bills, months, cover_percent: 100 } : null;
   const { value: plan, error } = usePolled<HedgePlan>('private/analytics.plan_hedge', params, ONCE);
@@ -40,6 +40,11 @@ export function BillPlan() {
     await api.call('private/analytics.add_bills_to_book', { source: 'cloud', bills: read!.bills });
     setRead({ ...read!, isStored: true });
   };
+  const keep = async () => {
+    await api.call('private/analytics.add_plan_to_book', { bills: read!.bills, months });
+    setRead({ ...read!, keptMonths: months });
+  };
+  const isKept = read?.keptMonths === months;
 
   return (
     <div className={css.part} aria-busy={busy}>
@@ -87,6 +92,9 @@ export function BillPlan() {
                 {t.getPrice(product)}
               </Button>
             ))}
+            <Button disabled={busy || isKept} onClick={() => void run(keep)}>
+              {isKept ? t.planKept : t.keepPlan}
+            </Button>
             <Button disabled={busy || read?.isStored} onClick={() => void run(store)}>
               {read?.isStored ? t.billsStored : t.storeBills}
             </Button>

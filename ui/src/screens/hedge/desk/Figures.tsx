@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { Button, Table } from '../../../kit';
 import { useTranslated } from '../../../sections/section';
 import { saveTable } from '../saveTable';
+import { inChinese } from './notes';
 import { TEXTS } from './texts';
 
 /** A row as the service returns it. */
@@ -10,6 +11,8 @@ export type Figure = Record<string, string | number | boolean | string[] | undef
 type Name = keyof typeof TEXTS.en.columns;
 
 const RATIOS: Name[] = ['price', 'ratio', 'explained', 'offset', 'slope'];
+/** Hours and the like, which need no decimals. */
+const COUNTS = /hours$|^(quantity|gpus|lots|months|delta|gamma)$/;
 /** Columns that hold the service's own words, and not the user's. */
 const WORDS: Name[] = ['type', 'part', 'scenario', 'alerts', 'passes_offset', 'passes_regression'];
 
@@ -35,12 +38,15 @@ export function Figures({ title, rows, columns, action, fileName }: Props) {
   const text = (row: Figure, key: Name) => {
     const cell = value(row, key);
     if (typeof cell !== 'number') return cell ?? '–';
-    return cell.toLocaleString(t.locale, { maximumFractionDigits: RATIOS.includes(key) ? 4 : 2 });
+    return cell.toLocaleString(t.locale, {
+      minimumFractionDigits: COUNTS.test(key) ? 0 : 2,
+      maximumFractionDigits: RATIOS.includes(key) ? 4 : 2,
+    });
   };
   const shown = columns.map((key, at) => ({
     key,
     head: t.columns[key],
-    start: at === 0,
+    start: at === 0 || rows.some((row) => typeof value(row, key) === 'string') || undefined,
     cell: (row: Figure): ReactNode => text(row, key),
   }));
   const table = () => [shown.map(({ head }) => head), ...rows.map((row) => columns.map((key) => value(row, key)))];
@@ -64,10 +70,15 @@ export function Figures({ title, rows, columns, action, fileName }: Props) {
   );
 }
 
-/** What the service has left out or assumed. It writes them in English. */
-export const Notes = ({ notes }: { notes: string[] }) =>
-  notes.map((note) => (
-    <p key={note} className="muted" lang="en">
-      {note}
-    </p>
-  ));
+/** What the service has left out or assumed. It writes them in English, which stays where no translation is known. */
+export function Notes({ notes }: { notes: string[] }) {
+  const translate = useTranslated<typeof inChinese>({ en: () => undefined, zh: inChinese });
+  return notes.map((note) => {
+    const translated = translate(note);
+    return (
+      <p key={note} className="muted" lang={translated ? undefined : 'en'}>
+        {translated ?? note}
+      </p>
+    );
+  });
+}

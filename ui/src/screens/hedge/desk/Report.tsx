@@ -27,7 +27,7 @@ export function Report() {
   const params = /^\d{4}-\d{2}$/.test(month) ? { month } : null;
   const { value: report, error } = usePolled<HedgeReport>('private/analytics.get_hedge_report', params, PAUSE_MS);
   return (
-    <div className={css.part}>
+    <div className={css.part} data-desk>
       <label>
         {t.columns.last_month} <input type="month" value={month} onChange={({ target }) => setChosen(target.value)} />
       </label>

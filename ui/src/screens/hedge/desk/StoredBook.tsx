@@ -5,6 +5,7 @@ import { useTranslated } from '../../../sections/section';
 import { useExchange } from '../../../services/context';
 import { decode } from '../readLoads';
 import css from '../structured/structured.module.css';
+import { AddEntry } from './AddEntry';
 import { Figures, Notes, type Figure } from './Figures';
 import { TEXTS } from './texts';
 
@@ -52,7 +53,10 @@ export function StoredBook() {
   const days = ['date', 'currency', 'value', ...LIMITS, 'alerts'] as const;
 
   return (
-    <div className={css.part}>
+    <div className={css.part} data-desk>
+      <div>
+        <AddEntry />
+      </div>
       <label>
         {t.chooseEntries}{' '}
         <input

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.calx.analytics.internal.book.BookShapes;
 import org.calx.analytics.internal.book.BookShapes.BookBills;
 import org.calx.analytics.internal.book.BookShapes.BookLimits;
+import org.calx.analytics.internal.book.BookShapes.BookPlan;
 import org.calx.analytics.internal.book.BookShapes.BookReference;
 import org.calx.analytics.internal.book.BookShapes.BookSize;
 import org.calx.analytics.internal.book.BookShapes.BookTable;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Spec;
         description = "Plan a hedge from cloud bills, keep a hedge book, and report on it.",
         subcommands = {
             HedgePlanCommand.class,
+            DeskCommand.Keep.class,
             DeskCommand.Add.class,
             DeskCommand.Remove.class,
             DeskCommand.Limits.class,
@@ -79,6 +81,26 @@ public final class DeskCommand implements Runnable {
             BookSize size = ask(method, params, BookSize.class);
             terminal().result(size, () -> "Saved. Entries: %d. Billed months: %d."
                     .formatted(size.entries(), size.billedMonths()));
+        }
+    }
+
+    @Command(name = "keep", description = "Store the recent use and price of cloud bills as your plan.")
+    static final class Keep extends BookCall {
+        @Parameters(paramLabel = "BILL", arity = "1..*", description = "All parts of the export.")
+        private List<Path> files;
+
+        @Option(
+                names = "--months",
+                paramLabel = "N",
+                defaultValue = "6",
+                description = "Months to plan, from the next (default: ${DEFAULT-VALUE}).")
+        private int months;
+
+        @Override
+        void run() {
+            var bill = HedgePlanCommand.read(files);
+            bill.notes().forEach(terminal().err()::println);
+            change("add_plan_to_book", new BookPlan(List.of(bill), months));
         }
     }
 

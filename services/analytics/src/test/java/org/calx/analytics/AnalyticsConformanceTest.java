@@ -1,6 +1,7 @@
 package org.calx.analytics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.InstantSource;
@@ -131,6 +132,33 @@ class AnalyticsConformanceTest extends ServiceConformance {
         assertThat(test.path("slope").decimalValue()).isEqualByComparingTo("0.9");
         assertThat(test.path("over_hedge").decimalValue()).isZero();
         assertThat(test.path("passes_regression").asBoolean()).isTrue();
+    }
+
+    @Test
+    void aKeptPlanCarriesTheBillsGpusForwardAtTheirMeanPrice() {
+        begin();
+        // December has 744 hours: 6 GPUs at 3.00, 2 of a variant at 5.00, and some in euros.
+        String usage = "{'model': '%s', 'currency': '%s', 'month': '2026-12', 'hours': %d, 'cost': %d}";
+        String plan =
+                "{'months': 2, 'bills': [{'first_day': '2026-12-01', 'last_day': '2026-12-31', 'notes': [], 'usage': [%s]}]}";
+        String euros = usage.formatted("H100", "EUR", 744, 9_000);
+        String all = String.join(
+                ",",
+                usage.formatted("H100", "USD", 4_464, 13_392),
+                usage.formatted("H100NVL", "USD", 1_488, 7_440),
+                euros);
+        ask("add_plan_to_book", plan.formatted(all));
+        ask("add_plan_to_book", plan.formatted(all));
+
+        assertThat(ask("get_book", "{}")
+                        .path("entries")
+                        .valueStream()
+                        .filter(entry -> entry.path("reference").asString().startsWith("bill-"))
+                        .map(entry -> entry.path("month").asString() + " "
+                                + entry.path("quantity").asInt() + " "
+                                + entry.path("price").asDouble()))
+                .containsExactly("2027-02 5376 3.5", "2027-03 5952 3.5");
+        assertThatThrownBy(() -> ask("add_plan_to_book", plan.formatted(euros))).hasMessageContaining("their currency");
     }
 
     private void add(String rows) {

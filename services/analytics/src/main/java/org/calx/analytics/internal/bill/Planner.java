@@ -194,11 +194,13 @@ public record Planner(List<Futures> products, YearMonth first, int months, int c
                 .filter(order -> order.lots() > 0);
     }
 
-    private Stream<YearMonth> plannedMonths() {
+    /** The months of the plan. */
+    public Stream<YearMonth> plannedMonths() {
         return Stream.iterate(first, month -> month.plusMonths(1)).limit(months);
     }
 
-    private static long hoursOf(YearMonth month) {
+    /** The hours that a month has. */
+    public static long hoursOf(YearMonth month) {
         return DAY_HOURS * month.lengthOfMonth();
     }
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -34,12 +35,15 @@ final class BillUploads implements DataHandler {
     private static final String ANSWER = "answer";
     private static final String REJECTION = "rejection";
 
+    private final Path scratch;
     private final Map<String, Ticket> tickets = new LinkedHashMap<>();
     private final Map<TrustLevel, Semaphore> readers = new EnumMap<>(TrustLevel.class);
 
     private record Ticket(int accountId, TrustLevel level) {}
 
-    BillUploads() {
+    /** Keeps each file below a folder, while it is read. */
+    BillUploads(Path scratch) {
+        this.scratch = scratch;
         for (TrustLevel level : TrustLevel.values()) {
             readers.put(level, new Semaphore(1, true));
         }
@@ -50,7 +54,8 @@ final class BillUploads implements DataHandler {
         try {
             Files.writeString(Path.of(ANSWER), ApiJson.MAPPER.writeValueAsString(BillReader.read(Path.of(BILL))));
         } catch (InputException e) {
-            Files.writeString(Path.of(REJECTION), e.getMessage());
+            // The uploader knows the file by another name.
+            Files.writeString(Path.of(REJECTION), e.getMessage().replaceFirst("^" + BILL + "[,:]? ", ""));
         }
     }
 
@@ -93,11 +98,11 @@ final class BillUploads implements DataHandler {
         }
     }
 
-    private static Reply read(byte[] bill) throws IOException, InterruptedException {
+    private Reply read(byte[] bill) throws IOException, InterruptedException {
         if (bill.length > MAX_BODY_BYTES) {
             return Reply.of(413, TOO_LARGE);
         }
-        Path folder = Files.createTempDirectory("calx-bill");
+        Path folder = Files.createTempDirectory(scratch, "calx-bill");
         Process reader = null;
         try {
             Files.write(folder.resolve(BILL), bill);
@@ -128,7 +133,7 @@ final class BillUploads implements DataHandler {
         String classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> new File(entry).getAbsolutePath())
                 .collect(Collectors.joining(File.pathSeparator));
-        return new ProcessBuilder(
+        ProcessBuilder command = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
                         "-XX:+ExitOnOutOfMemoryError",
@@ -141,5 +146,8 @@ final class BillUploads implements DataHandler {
                         BillUploads.class.getName())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        // The venue's own options could lift these limits, or name a second collector, with which Java does not start.
+        command.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        return command;
     }
 }

@@ -1,11 +1,19 @@
 package org.calx.analytics.internal.book;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.calx.analytics.internal.bill.CloudBill;
+import org.calx.analytics.internal.bill.HedgePlan.ModelHedge;
+import org.calx.analytics.internal.bill.Planner;
+import org.calx.analytics.internal.book.BookEntry.ContractType;
 import org.calx.analytics.internal.book.BookShapes.BookBills;
 import org.calx.analytics.internal.book.BookShapes.BookLimits;
+import org.calx.analytics.internal.book.BookShapes.BookPlan;
 import org.calx.analytics.internal.book.BookShapes.BookReference;
 import org.calx.analytics.internal.book.BookShapes.BookSize;
 import org.calx.analytics.internal.book.BookShapes.BookTable;
@@ -27,6 +35,8 @@ final class BookEdits {
     private static final int MAX_ENTRIES = 500;
     private static final int MAX_YEAR = 9_999;
     private static final int MAX_DECIMALS = 12;
+    private static final int PRICE_DECIMALS = 4;
+    private static final int ALL_PERCENT = 100;
 
     /** These two bound the time of one valuation. */
     private static final int MAX_MONTHS = 3_000;
@@ -86,16 +96,53 @@ final class BookEdits {
         Market any = view.markets.values().stream()
                 .findFirst()
                 .orElseThrow(() -> ServiceErrors.WRONG_STATE.because("no compute product has a price yet"));
-        Book book = Book.of(sql, caller.accountId());
+        List<BookEntry> entries;
         try {
-            for (BookEntry entry : BookFile.read(table.content(), view.markets.keySet(), any.today())) {
-                claim(sql, caller, ENTRY, entry.reference());
-                book.entries().put(entry.reference(), entry);
-            }
+            entries = BookFile.read(table.content(), view.markets.keySet(), any.today());
         } catch (TableFault e) {
             throw ApiException.invalid("content", "line " + e.line() + ": " + e.reason());
         } catch (IllegalArgumentException e) {
             throw ApiException.invalid("content", e.getMessage());
+        }
+        return store(sql, caller, view, entries);
+    }
+
+    /** Makes an entry for each product and month, with the bills' effective price as its budget. */
+    BookSize addPlan(Transaction sql, Caller caller, BookPlan request) {
+        BookView view = new BookView(runtime, caller.accountId());
+        CloudBill bill = sum(request.bills());
+        Planner planner = view.planner(bill, request.months(), ALL_PERCENT);
+        List<ModelHedge> hedges = planner.plan(bill).hedges();
+        List<BookEntry> entries = new ArrayList<>();
+        for (String product : view.markets.keySet()) {
+            BigDecimal gpus = BigDecimal.ZERO;
+            BigDecimal hourlyCost = BigDecimal.ZERO;
+            for (ModelHedge hedge : hedges) {
+                if (view.productOf(hedge.model(), hedge.currency()).equals(Optional.of(product))) {
+                    gpus = gpus.add(hedge.gpus());
+                    hourlyCost = hourlyCost.add(hedge.gpus().multiply(hedge.price()));
+                }
+            }
+            if (hourlyCost.signum() > 0) {
+                BigDecimal price = hourlyCost.divide(gpus, PRICE_DECIMALS, RoundingMode.HALF_EVEN);
+                for (YearMonth month : planner.plannedMonths().toList()) {
+                    BigDecimal hours = gpus.multiply(BigDecimal.valueOf(Planner.hoursOf(month)));
+                    entries.add(BookEntry.plain(
+                            "bill-" + product + "-" + month, product, ContractType.PLAN, List.of(month), hours, price));
+                }
+            }
+        }
+        if (entries.isEmpty()) {
+            throw ApiException.invalid("bills", "have no recent cost of GPUs that have an index in their currency");
+        }
+        return store(sql, caller, view, entries);
+    }
+
+    private BookSize store(Transaction sql, Caller caller, BookView view, List<BookEntry> entries) {
+        Book book = Book.of(sql, caller.accountId());
+        for (BookEntry entry : entries) {
+            claim(sql, caller, ENTRY, entry.reference());
+            book.entries().put(entry.reference(), entry);
         }
         if (book.entries().size() > MAX_ENTRIES
                 || months(book, false) > MAX_MONTHS

@@ -29,6 +29,14 @@ public final class BookShapes {
             @Field(value = "The share of the use to hedge.", unit = "percent", min = 1, max = 100)
             int coverPercent) {}
 
+    /** Bills whose use is stored as a plan. */
+    public record BookPlan(
+            @Field(value = "What the uploads returned.", min = 1, max = MAX_BILLS)
+            List<CloudBill> bills,
+
+            @Field(value = "The months to plan, from the next.", min = 1, max = Planner.MAX_MONTHS)
+            int months) {}
+
     /** Lets its holder upload one bill. */
     public record BillTicket(
             @Field("For the header `Calx-Ticket` of `PUT /data/analytics/bill`.")

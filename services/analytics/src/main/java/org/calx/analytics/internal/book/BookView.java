@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.calx.analytics.internal.bill.CloudBill;
 import org.calx.analytics.internal.bill.Planner;
 import org.calx.analytics.internal.bill.Planner.Futures;
 import org.calx.model.Currency;
@@ -58,6 +59,12 @@ final class BookView {
                         .orElse(DEFAULT_LOT_HOURS),
                 market.monthlyMeans(),
                 month -> Optional.ofNullable(months.get(month)).map(each -> each.spec.symbol())));
+    }
+
+    /** Plans from the venue's next month. */
+    Planner planner(CloudBill bill, int months, int coverPercent) {
+        YearMonth now = markets.values().stream().map(Market::month).findFirst().orElse(YearMonth.from(bill.lastDay()));
+        return new Planner(futures, now.plusMonths(1), months, coverPercent);
     }
 
     Currency currency(String product) {

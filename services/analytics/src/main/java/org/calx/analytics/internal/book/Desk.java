@@ -4,6 +4,7 @@ import static org.calx.service.ServiceMethods.command;
 import static org.calx.service.ServiceMethods.query;
 
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -14,11 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.analytics.internal.bill.CloudBill;
 import org.calx.analytics.internal.bill.HedgePlan;
-import org.calx.analytics.internal.bill.Planner;
 import org.calx.analytics.internal.book.BookShapes.BillTicket;
 import org.calx.analytics.internal.book.BookShapes.BookBills;
 import org.calx.analytics.internal.book.BookShapes.BookDay;
 import org.calx.analytics.internal.book.BookShapes.BookLimits;
+import org.calx.analytics.internal.book.BookShapes.BookPlan;
 import org.calx.analytics.internal.book.BookShapes.BookReference;
 import org.calx.analytics.internal.book.BookShapes.BookSize;
 import org.calx.analytics.internal.book.BookShapes.BookTable;
@@ -84,7 +85,7 @@ public final class Desk {
     }
 
     private void declareQueries(ServiceApi api, ServiceMethods<Transaction> methods, List<CloudBill> bills) {
-        BillUploads uploads = new BillUploads();
+        BillUploads uploads = new BillUploads(Path.of(System.getProperty("java.io.tmpdir")));
         api.data(uploads);
         methods.inMemory(
                 query(
@@ -145,6 +146,15 @@ public final class Desk {
                 edits::add);
         methods.stored(
                 command(
+                                "add_plan_to_book",
+                                Access.TRADE,
+                                "Stores the recent use and price of cloud bills as the plan of the coming months.",
+                                new BookPlan(bills, 6),
+                                size)
+                        .errors(ServiceErrors.NOT_ALLOWED, ServiceErrors.LIMIT_REACHED),
+                edits::addPlan);
+        methods.stored(
+                command(
                                 "remove_from_book",
                                 Access.TRADE,
                                 "Removes a plan or contract.",
@@ -168,11 +178,10 @@ public final class Desk {
     }
 
     private HedgePlan plan(Caller caller, PlanRequest request) {
-        BookView view = new BookView(runtime, caller.accountId());
         CloudBill bill = BookEdits.sum(request.bills());
-        YearMonth now =
-                view.markets.values().stream().map(Market::month).findFirst().orElse(YearMonth.from(bill.lastDay()));
-        return new Planner(view.futures, now.plusMonths(1), request.months(), request.coverPercent()).plan(bill);
+        return new BookView(runtime, caller.accountId())
+                .planner(bill, request.months(), request.coverPercent())
+                .plan(bill);
     }
 
     private HedgeBook book(Transaction sql, int accountId) {

@@ -1,0 +1,55 @@
+/** The service's notes, with `*` for what varies, and their translations. */
+const CHINESE: [string, string][] = [
+  ['The bill has no charges for GPUs.', '账单中没有 GPU 费用。'],
+  ['Left out: * for *, whose GPUs are unknown.', '未计入：$2 的 $1，其 GPU 型号未知。'],
+  [
+    'Left out: * prepaid for *, which counts only where the export amortises it.',
+    '未计入：$2 的预付款 $1，账单摊销后才计入。',
+  ],
+  ['Left out: * for * in units that are no time.', '未计入：$2 的 $1，其计量单位不是时间。'],
+  ['Left out: * for other such charges.', '未计入：其他同类费用 $1。'],
+  [
+    'Some GPU-hours cost nothing, which lowers the price. If they were prepaid, export amortised costs.',
+    '部分卡时的费用为零，拉低了价格。如属预付，请导出摊销成本。',
+  ],
+  [
+    "Google bills most machines' cores and memory apart. These prices are for the GPUs alone.",
+    'Google 对多数机型的 CPU 和内存单独计费，这里仅为 GPU 的价格。',
+  ],
+  ['The file has no currency code, so * is assumed.', '文件中没有币种，按 $1 计。'],
+  [
+    "*: the bill's last three months have no hours, so nothing is hedged.",
+    '$1：账单最近三个月没有用量，因此不做套保。',
+  ],
+  ['*: no future is listed on this model, so it stays unhedged.', '$1：该型号没有挂牌期货，无法套保。'],
+  [
+    '*: the future is in *, so a ratio of 1 is assumed and the exchange rate stays unhedged.',
+    '$1：期货以 $2 计价，套保比率按 1 计，汇率风险未对冲。',
+  ],
+  [
+    '*: a ratio of 1 is assumed. Measuring it and the basis risk takes six months of bills and of a moving index.',
+    '$1：套保比率按 1 计。测算该比率和基差风险需要六个月的账单，且指数在此期间有变动。',
+  ],
+  [
+    '*: your price has not followed the index, so futures would add risk.',
+    '$1：您的价格没有跟随指数，使用期货反而会增加风险。',
+  ],
+  ['*: the measured ratio is cut to *.', '$1：测得的比率已限制为 $2。'],
+  ['The compute market does not answer, so leases may be missing.', '算力市场没有响应，租约可能不全。'],
+  ['Left out: *, which has no price.', '未计入：$1，没有价格。'],
+  ['Left out: * in *, for which the venue has no index.', '未计入：以 $2 计价的 $1，本场所没有其指数。'],
+  ['Left out: *, which is no future or option on GPUs.', '未计入：$1，不是 GPU 期货或期权。'],
+  ["*: months after * take that month's price.", '$1：$2 之后的月份按该月价格计。'],
+  ['*: the index is unknown before *, so earlier days do not count.', '$1：$2 之前没有指数，更早的日期不计入。'],
+  ["*: the venue has no index, so contracts' gains are missing.", '$1：本场所没有指数，缺少合约损益。'],
+  ['* is not tested, because it lacks a plan or a bill.', '$1 缺少计划或账单，未做测试。'],
+];
+
+const PATTERNS = CHINESE.map(
+  ([english, chinese]) => [new RegExp(`^${english.replaceAll('.', '\\.').replaceAll('*', '(.+)')}$`), chinese] as const,
+);
+
+export function inChinese(note: string): string | undefined {
+  const known = PATTERNS.find(([pattern]) => pattern.test(note));
+  return known && note.replace(...known);
+}
