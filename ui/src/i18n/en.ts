@@ -101,6 +101,8 @@ export const en = {
     change: 'Chg',
     volume: 'Vol',
     curve: 'Forward curve of {{product}}: {{from}} to {{to}}',
+    more: 'Show {{contracts}} more',
+    fewer: 'Show fewer',
     spreads: 'Spreads',
     spreadsHint: 'One contract minus another',
     loading: 'Loading contracts',

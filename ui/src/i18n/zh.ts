@@ -102,6 +102,8 @@ export const zh: Messages = {
     change: '涨跌幅',
     volume: '成交量',
     curve: '{{product}} 远期曲线：{{from}} 至 {{to}}',
+    more: '显示其余 {{contracts}} 个',
+    fewer: '收起',
     spreads: '价差合约',
     spreadsHint: '一个合约减去另一个合约',
     loading: '正在加载合约',

@@ -1,4 +1,4 @@
-import { render, screen } from '@testing-library/react';
+import { fireEvent, render, screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { ProductGroup } from '../../src/screens/instruments/ProductGroup';
 import { h100, stubExchange } from './stubExchange';
@@ -12,4 +12,18 @@ it('a product names its index as such, and its curve ends with the last month', 
   render(<ProductGroup product="H100" members={[h100, later, perpetual]} />, { wrapper: exchange.wrapper });
   expect(screen.getByText('Index').parentElement?.textContent).toBe('Index2.50');
   expect(screen.getByRole('img').getAttribute('aria-label')).toMatch(/2\.60.*2\.40/);
+});
+
+it('a long list shows six months and the contracts in use, until it is expanded', () => {
+  const named = (contract: string) => ({ ...h100, name: `H100-${contract}`, contract });
+  const members = [...Array.from({ length: 37 }, (_, at) => named(`1JAN${30 + at}`)), named('Q1.31'), named('Y32')];
+  const exchange = stubExchange();
+  exchange.mark({ 'H100-1JAN50': { bid: 2.4 }, 'H100-Y32': { openInterest: 5 } });
+  const { container } = render(<ProductGroup product="H100" members={members} />, { wrapper: exchange.wrapper });
+  const rows = () =>
+    [...container.querySelectorAll('[data-instrument]')].map((row) => row.getAttribute('data-instrument'));
+
+  expect(rows().slice(5)).toEqual(['H100-1JAN35', 'H100-1JAN50', 'H100-Y32']);
+  fireEvent.click(screen.getByText('Show 31 more'));
+  expect(rows()).toHaveLength(39);
 });

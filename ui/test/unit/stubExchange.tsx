@@ -87,7 +87,8 @@ export function stubExchange() {
     list: (listed: Instrument[]) => (options = listed),
     quote: ({ name }: Instrument, quote: OptionQuote) =>
       quotes.setState((state) => ({ quotes: { ...state.quotes, [name]: quote } })),
-    mark: (marks: Record<string, { mark: number }>) => tickers.setState({ byName: marks }),
+    mark: (marks: Record<string, { mark?: number; bid?: number; openInterest?: number }>) =>
+      tickers.setState({ byName: marks }),
     show: (bids: Levels, asks: Levels) => book.setState({ view: viewOf(bids, asks) }),
     wrapper: ({ children }: { children: ReactNode }) => <ExchangeContext value={exchange}>{children}</ExchangeContext>,
   };

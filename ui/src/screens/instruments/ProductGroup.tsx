@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
 import { useProductText } from '../../format/productText';
 import { useFormat } from '../../format/useFormat';
 import { useExchange } from '../../services/context';
@@ -18,12 +19,36 @@ interface ProductGroupProps {
 /** Whether it is a point of the forward curve: what has no last day is none. */
 const isMonth = (one: Instrument) => !one.expired && one.kind === 'future' && !one.perpetual && !isStrip(one);
 
+/** A product with more months than this shows only its nearest, and the contracts that are in use. */
+const MAX_MONTHS = 12;
+const NEAR_MONTHS = 6;
+
+/** The contracts that a long list leaves out until it is expanded. */
+function useIdle(members: Instrument[]): Instrument[] {
+  const { instruments, tickers } = useExchange();
+  const selected = useStore(instruments.store, (state) => state.selected);
+  const months = members.filter(isMonth);
+  const later = months.length > MAX_MONTHS ? [...months.slice(NEAR_MONTHS), ...members.filter(isStrip)] : [];
+  return useStore(
+    tickers.store,
+    useShallow(({ byName }) =>
+      later.filter(({ name }) => {
+        const { bid, ask, openInterest } = byName[name] ?? {};
+        return name !== selected && !bid && !ask && !openInterest;
+      }),
+    ),
+  );
+}
+
 /** One product: its benchmark, the shape of its forward curve, and its contracts. */
 export function ProductGroup({ product, members }: ProductGroupProps) {
   const { t } = useTranslation();
   const text = useProductText();
   const format = useFormat();
   const [open, setOpen] = useState(true);
+  const [expanded, setExpanded] = useState(false);
+  const idle = useIdle(members);
+  const shown = members.filter((one) => expanded || !idle.includes(one));
   const { index } = useExchange();
   const first = members[0];
   const fixing = useStore(index.store, ({ names, history }) => {
@@ -44,7 +69,14 @@ export function ProductGroup({ product, members }: ProductGroupProps) {
           {first && format.price(fixing ?? null, first)}
         </span>
       </button>
-      {open && members.map((instrument) => <InstrumentRow key={instrument.name} instrument={instrument} />)}
+      {open && shown.map((instrument) => <InstrumentRow key={instrument.name} instrument={instrument} />)}
+      {open && idle.length > 0 && (
+        <button type="button" className={css.row} data-rove onClick={() => setExpanded(!expanded)}>
+          <span className="muted">
+            {expanded ? t('instruments.fewer') : t('instruments.more', { contracts: idle.length })}
+          </span>
+        </button>
+      )}
     </section>
   );
 }

@@ -17,6 +17,9 @@ export interface InstrumentsState {
 
 const RELOAD_EVERY_MS = 60_000;
 
+/** A longer list is loaded less often. Each change of a market's phase loads it too. */
+const CONTRACTS_PER_RELOAD = 50;
+
 /** @param venueTime the venue's clock in milliseconds, null while it is not known */
 export function createInstrumentsService(rpc: RpcClient, venueTime: () => number | null = () => null) {
   const store = createStore<InstrumentsState>(() => ({ loaded: false, byName: {}, list: [], selected: null }));
@@ -85,7 +88,12 @@ export function createInstrumentsService(rpc: RpcClient, venueTime: () => number
   store.subscribe(({ selected }, before) => {
     if (selected && selected !== before.selected) rememberChoice(selected);
   });
-  setInterval(() => void reload().catch(() => {}), RELOAD_EVERY_MS);
+  let rounds = 0;
+  setInterval(() => {
+    if (++rounds * CONTRACTS_PER_RELOAD < store.getState().list.length) return;
+    rounds = 0;
+    void reload().catch(() => {});
+  }, RELOAD_EVERY_MS);
 
   return {
     store,

@@ -1,6 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import { oncePerFrame } from '../frame';
-import type { InstrumentsService } from '../instruments/instrumentsService';
+import type { Instrument } from '../instruments/Instrument';
+import type { InstrumentsService, InstrumentsState } from '../instruments/instrumentsService';
 import type { ChannelHub } from '../rpc/ChannelHub';
 import type { RpcClient } from '../rpc/RpcClient';
 import { isWire, num, rows, str } from '../wire';
@@ -8,6 +9,20 @@ import { mergeTicker, type Ticker } from './Ticker';
 
 export interface TickersState {
   byName: Record<string, Ticker>;
+}
+
+/** A connection has 500 channels, and an option chain needs some of them. */
+const MAX_CHANNELS = 300;
+
+/** The chosen contract and those beside the list come first, then the nearest. Any others keep the prices of their summaries. */
+function toFollow({ byName, list, selected }: InstrumentsState): string[] {
+  const listed = new Set(list.map(({ name }) => name));
+  const orderOf = ({ name, expirationMs }: Instrument) =>
+    name === selected || !listed.has(name) ? 0 : (expirationMs ?? 0);
+  return Object.values(byName)
+    .sort((a, b) => orderOf(a) - orderOf(b))
+    .slice(0, MAX_CHANNELS)
+    .map(({ name }) => name);
 }
 
 /**
@@ -46,7 +61,7 @@ export function createTickersService(rpc: RpcClient, hub: ChannelHub, instrument
   };
 
   instruments.store.subscribe((state, before) => {
-    if (state.byName !== before.byName) follow(Object.keys(state.byName));
+    if (state.byName !== before.byName || state.selected !== before.selected) follow(toFollow(state));
   });
 
   return {

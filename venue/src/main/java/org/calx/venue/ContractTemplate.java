@@ -19,6 +19,17 @@ public enum ContractTemplate {
     private static final int LONG_SPOT_MONTH_LOTS = 2_500;
     private static final int CME_H100_SPOT_MONTH_LOTS = 7_500;
     private static final int CME_B200_SPOT_MONTH_LOTS = 5_500;
+
+    /** CME's limit holds on the last three business dates, which span five days over a weekend. */
+    private static final int CME_SPOT_MONTH_DAYS = 5;
+
+    /** The fees are those of non-members, and tier 1 has those of members. */
+    private static final String CME_LINES = """
+            limits.no-bust-range = 0.20
+            blocks.time = 15m
+            fees { maker = 5.50, taker = 5.50, settlement = 1.35, tiers.1 { maker = 3.65, taker = 3.65 } }
+        """;
+
     private static final int SPREAD_MONTHS = 3;
 
     /** A month is a leg of at most eight spreads, and a venue has at most twenty credits. */
@@ -55,6 +66,11 @@ public enum ContractTemplate {
         return ", spreads { months = " + SPREAD_MONTHS + against + " }";
     }
 
+    /** Further keys of the supervision service, after a comma. CME's accountability levels are two and three spot-month limits. */
+    String supervisionKeys() {
+        return this == CME ? ", thresholds { accountable-month = 2, accountable-all-months = 3 }" : "";
+    }
+
     /** Further lines of a model's product. */
     String productLines(String model, List<String> models, boolean scansMargin) {
         if (this != LONG && this != CME) {
@@ -63,8 +79,10 @@ public enum ContractTemplate {
         int spotMonthLots = this == LONG
                 ? LONG_SPOT_MONTH_LOTS
                 : "B200".equals(model) ? CME_B200_SPOT_MONTH_LOTS : CME_H100_SPOT_MONTH_LOTS;
-        String lines = "    limits.spot-month { lots = " + spotMonthLots + ", days = " + SPOT_MONTH_DAYS + " }\n"
-                + "    blocks.min-lots = " + BLOCK_MIN_LOTS + "\n";
+        String lines = "    limits.spot-month { lots = " + spotMonthLots + ", days = "
+                + (this == CME ? CME_SPOT_MONTH_DAYS : SPOT_MONTH_DAYS) + " }\n"
+                + "    blocks.min-lots = " + BLOCK_MIN_LOTS + "\n"
+                + (this == CME ? CME_LINES : "");
         int place = models.indexOf(model);
         if (this == LONG && scansMargin && place > 0 && place < MAX_LINKED_MODELS) {
             List<String> credits = models.subList(0, place).stream()

@@ -58,7 +58,7 @@ enum HouseMaker {
     Optional<VenueDefinition.Maker> read(ConfigFile file, List<ProductDefinition> products, VenueLimits limits) {
         if (file.has(section())) {
             file.refuseUnknown(
-                    section(), Set.of("enabled", "account", "capital", "currency", "products", "loss-limit"));
+                    section(), Set.of("enabled", "account", "capital", "currency", "products", "loss-limit", "months"));
         }
         if (!isEnabled(file)) {
             return Optional.empty();
@@ -78,6 +78,7 @@ enum HouseMaker {
         }
         long capitalMicros = file.decimal(section() + ".capital", MICRO_DIGITS, 0, MAX_CAPITAL_MICROS);
         lossLimitMicros(file, capitalMicros);
+        monthsText(file);
         return Optional.of(new VenueDefinition.Maker(accountId, capitalMicros, quoted));
     }
 
@@ -107,11 +108,17 @@ enum HouseMaker {
     /** The section of its process's file that makes it the house's. */
     private String termsText(VenueFolder folder, VenueDefinition.Maker maker) {
         ConfigFile file = ConfigFile.readWithAnyKeys(folder.config());
-        return "house { currency = %s, capital = %s, loss-limit = %s }"
+        return "house { currency = %s, capital = %s, loss-limit = %s%s }"
                 .formatted(
                         currency(file).name().toLowerCase(Locale.ROOT),
                         Decimals.format(maker.capitalMicros(), MICRO_DIGITS),
-                        Decimals.format(lossLimitMicros(file, maker.capitalMicros()), MICRO_DIGITS));
+                        Decimals.format(lossLimitMicros(file, maker.capitalMicros()), MICRO_DIGITS),
+                        monthsText(file));
+    }
+
+    private String monthsText(ConfigFile file) {
+        String key = section() + ".months";
+        return file.has(key) ? ", months = " + file.whole(key, 1, Integer.MAX_VALUE) : "";
     }
 
     /** The currency of its capital. */

@@ -1,5 +1,6 @@
 package org.calx.venue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +169,7 @@ final class ProductChanges {
     private Map<String, String> values(BlockRules rules) {
         return Map.of(
                 "blocks.min-lots", Long.toString(rules.minimumLots()),
+                "blocks.time", Duration.ofNanos(rules.confirmNs()).toSeconds() + "s",
                 "price band of blocks", money(rules.windowTicks() * spec.tickMicros()));
     }
 

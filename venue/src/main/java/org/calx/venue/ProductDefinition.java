@@ -46,6 +46,7 @@ public final class ProductDefinition {
             "daily-limit",
             "locked-factor",
             "spot-month",
+            "no-bust-range",
             "halt",
             "auction");
     private static final Set<String> MARGIN_KEYS = Set.of(
@@ -90,6 +91,7 @@ public final class ProductDefinition {
         blockRules(1);
         riskRules(RiskRules.defaults(1));
         priceWidths(1);
+        noBustRangeMicros();
         feeTiers(1);
         quoting().duties(1);
         scanPermille();
@@ -208,6 +210,11 @@ public final class ProductDefinition {
                 current.smallAccountLimitLots());
     }
 
+    /** The distance from the mark within which a trade cannot be corrected, in micros per unit; 0 for none. */
+    public long noBustRangeMicros() {
+        return optionalMoney("limits.no-bust-range");
+    }
+
     QuotingKeys quoting() {
         return new QuotingKeys(file, key("quoting"));
     }
@@ -220,9 +227,10 @@ public final class ProductDefinition {
         if (!file.has(key("blocks"))) {
             return BlockRules.none(productId);
         }
-        file.refuseUnknown(key("blocks"), Set.of("min-lots"));
-        return new BlockRules(
-                productId, file.whole(key("blocks.min-lots"), 1, MAX_LOTS), bandTicks(), BLOCK_CONFIRMATION.toNanos());
+        file.refuseUnknown(key("blocks"), Set.of("min-lots", "time"));
+        Duration time =
+                file.duration(key("blocks.time"), Duration.ofSeconds(1), Duration.ofHours(1), BLOCK_CONFIRMATION);
+        return new BlockRules(productId, file.whole(key("blocks.min-lots"), 1, MAX_LOTS), bandTicks(), time.toNanos());
     }
 
     List<FeeTier> feeTiers(int productId) {

@@ -182,6 +182,7 @@ final class VenueTemplate {
         values.put("power-months", lines(powerProducts().stream().map(code -> months(code, POWER))));
         values.put("tick", contracts.tick);
         values.put("position-lots", Integer.toString(contracts.positionLots));
+        values.put("supervision-keys", contracts.supervisionKeys());
         putMarket(values);
         values.put(
                 "products",

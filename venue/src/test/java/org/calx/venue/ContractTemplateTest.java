@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -67,6 +68,18 @@ class ContractTemplateTest {
                 new ProductMonths.NewMonth(1, product.spec, YearMonth.of(2026, 7), TODAY, 2_500_000);
         assertThat(months(code).contract(july).unitsPerLot())
                 .isEqualTo(contracts == ContractTemplate.ICE ? 31 * 24 : 730);
+    }
+
+    @Test
+    void theOtherTermsOfCme() throws IOException {
+        ProductView product = open(ContractTemplate.CME).productByCode("B200").orElseThrow();
+
+        assertThat(product.parameters().takerFeeMicrosPerLot()).isEqualTo(5_500_000);
+        assertThat(product.parameters().settlementFeeMicrosPerLot()).isEqualTo(1_350_000);
+        assertThat(product.feeTiers().get(1).makerFeeMicrosPerLot()).isEqualTo(3_650_000);
+        assertThat(Duration.ofNanos(product.blockRules().confirmNs())).hasMinutes(15);
+        assertThat(VenueFile.read(venue.folder).products().getFirst().noBustRangeMicros())
+                .isEqualTo(200_000);
     }
 
     @Test

@@ -5,8 +5,10 @@ import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.model.ErrorTrade;
+import org.calx.model.ProductSpec;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.operations.manual.TradeSearch;
+import org.calx.view.VenueMirror;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,6 +36,7 @@ final class CorrectCommand implements Callable<Integer> {
                 VenueConnection.open(VenueOptions.orStandard(given).operator())) {
             OperatorClient operator = connection.operator();
             ErrorTrade trade = TradeSearch.find(tradeId, operator.venue(), connection::recording);
+            requireReviewable(connection, trade);
             operator.send(
                     "trade " + tradeId,
                     price == null
@@ -42,6 +45,26 @@ final class CorrectCommand implements Callable<Integer> {
             new OrderOutput("trades corrected", json).print(operator, operator.finish());
             return ExitCode.OK;
         }
+    }
+
+    private void requireReviewable(VenueConnection connection, ErrorTrade trade) {
+        VenueMirror venue = connection.operator().venue();
+        ProductSpec product = venue.listings().instrument(trade.instrumentId()).product.spec;
+        long rangeMicros = VenueOptions.orStandard(given).noBustRangeMicros(product.code());
+        if (rangeMicros == 0) {
+            return;
+        }
+        TradeSearch.markMicros(tradeId, venue, connection::recording)
+                .filter(markMicros -> Math.abs(trade.priceTicks() * product.tickMicros() - markMicros) <= rangeMicros)
+                .ifPresent(markMicros -> {
+                    throw new UserError(
+                            ExitCode.CONFLICT,
+                            "trade %d stands: it was within the limits.no-bust-range of %s of the mark, %s"
+                                    .formatted(
+                                            tradeId,
+                                            OptionNumbers.money(rangeMicros),
+                                            OptionNumbers.money(markMicros)));
+                });
     }
 
     private long ticks(OperatorClient operator, ErrorTrade trade) {

@@ -14,7 +14,9 @@ import org.calx.operations.manual.OperatorClient;
 import org.calx.service.ServiceProvider;
 import org.calx.venue.IdentityClient;
 import org.calx.venue.ProcessFiles;
+import org.calx.venue.ProductDefinition;
 import org.calx.venue.ServiceClient;
+import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
 import org.calx.venue.internal.SessionKeys;
@@ -101,6 +103,15 @@ public final class VenueOptions {
                 .map(config -> config.toAbsolutePath().resolveSibling(".."))
                 .filter(VenueFolder::isVenue)
                 .map(VenueFolder::new));
+    }
+
+    /** A product's range within which trades stand, in micros; 0 if it has none, or the venue is not reached as for {@link #identity}. */
+    long noBustRangeMicros(String productCode) {
+        return servicesFolder().stream()
+                .flatMap(venue -> VenueFile.read(venue).products().stream())
+                .filter(product -> product.code().equals(productCode))
+                .mapToLong(ProductDefinition::noBustRangeMicros)
+                .sum();
     }
 
     /** The review of fixings in force, if the venue has one and is reached as for {@link #identity}. */

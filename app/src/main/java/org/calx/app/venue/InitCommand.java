@@ -47,6 +47,8 @@ public final class InitCommand implements Callable<Integer> {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int USUAL_HTTP_PORT = 8080;
     private static final int MAX_PORT = 65_530;
+    private static final String CME_HOURS = "17:00-16:00";
+    private static final String CME_TIME_ZONE = "America/Chicago";
 
     @Parameters(paramLabel = "FOLDER", description = "A new or empty folder.")
     private Path path;
@@ -82,8 +84,8 @@ public final class InitCommand implements Callable<Integer> {
             names = "--contracts",
             paramLabel = "short|long|cme|ice",
             description =
-                    "The GPU futures: 6 months; 36 with quarters, years, spreads, blocks, spot-month limits and margin credits; or the terms of CME or ICE (default: short).")
-    private String contracts = "short";
+                    "The GPU futures: 6 months; 36 with quarters, years, spreads, blocks, spot-month limits and margin credits; or the terms of CME or ICE (default: long; short with --preset).")
+    private String contracts;
 
     @Mixin
     private PowerSourceOptions powerSource = new PowerSourceOptions();
@@ -152,6 +154,10 @@ public final class InitCommand implements Callable<Integer> {
         Optional<Preset> preset = presetName == null ? Optional.empty() : Optional.of(Preset.named(presetName));
         preset.filter(_ -> !isGiven("--time-zone"))
                 .ifPresent(chosen -> timeZone = chosen.timeZone().getId());
+        if (contracts() == ContractTemplate.CME && !isGiven("--hours") && !isGiven("--time-zone")) {
+            hours = CME_HOURS;
+            timeZone = CME_TIME_ZONE;
+        }
         List<HostPort> addresses = addresses();
         NewVenue venue = new NewVenue(
                 http(addresses.size()), addresses, !hosts.isEmpty(), hours(), start(), prices, makerCapitalMicros());
@@ -170,6 +176,9 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private ContractTemplate contracts() {
+        if (contracts == null) {
+            return presetName == null ? ContractTemplate.LONG : ContractTemplate.SHORT;
+        }
         ContractTemplate chosen = Stream.of(ContractTemplate.values())
                 .filter(each -> each.name().equalsIgnoreCase(contracts))
                 .findFirst()

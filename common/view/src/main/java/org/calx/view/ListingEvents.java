@@ -31,13 +31,12 @@ final class ListingEvents {
             case ExchangeEvent.MarkSet e -> mark(e, e.instrumentId() == listed, timestampNs);
             case ExchangeEvent.DailyLimitsSet e -> touch(e.instrumentId()).setLimits(e);
             case ExchangeEvent.VolatilityCallSet e -> touch(e.instrumentId()).setVolatilityCall(e);
-            case ExchangeEvent.MarkExplained e ->
-                touch(e.instrumentId()).evidence.setMark(e.mark());
+            case ExchangeEvent.MarkExplained e -> explain(e);
             case ExchangeEvent.MarkOutdated e ->
                 touch(e.instrumentId()).evidence.impliedMicros = OptionalLong.of(e.impliedMicros());
             case ExchangeEvent.SettlementExplained e ->
                 touch(e.instrumentId()).evidence.addSettlement(e.businessDay(), e.price());
-            case ExchangeEvent.MarkDated e -> touch(e.instrumentId()).dateMark(e.setNs());
+            case ExchangeEvent.MarkDated e -> date(e);
             case ExchangeEvent.ValuationSet e -> {
                 touch(e.instrumentId()).setValuation(e.priceMicros());
                 changes.valued.add(listings.instrument(e.instrumentId()));
@@ -125,6 +124,18 @@ final class ListingEvents {
             instrument.setMark(event.markMicros(), timestampNs, !byImage);
         }
         changes.valued.add(instrument);
+    }
+
+    private void explain(ExchangeEvent.MarkExplained event) {
+        InstrumentView instrument = touch(event.instrumentId());
+        instrument.evidence.setMark(event.mark());
+        instrument.product.noteMark(instrument);
+    }
+
+    private void date(ExchangeEvent.MarkDated event) {
+        InstrumentView instrument = touch(event.instrumentId());
+        instrument.dateMark(event.setNs());
+        instrument.product.noteMark(instrument);
     }
 
     private void changePhase(ExchangeEvent.MarketPhaseChanged event, long timestampNs) {

@@ -14,6 +14,7 @@ import org.calx.model.MarginCharges;
 import org.calx.model.MarginPolicy;
 import org.calx.model.MarketGuards;
 import org.calx.model.MatchingRules;
+import org.calx.model.PriceRule;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProductSpec;
 import org.calx.model.ProtocolVersion;
@@ -41,6 +42,7 @@ public final class ProductView {
     private volatile SpreadCharges spreads = SpreadCharges.NONE;
     private volatile HaltSet halt;
     private volatile int paymentDays;
+    private volatile long curveSetNs = Long.MIN_VALUE / 2;
     volatile SetStressMargin stressMargin;
     volatile SetPriceWidths priceWidths;
 
@@ -55,6 +57,20 @@ public final class ProductView {
         guards = MarketGuards.none(spec.productId());
         blockRules = BlockRules.none(spec.productId());
         matchingRules = MatchingRules.priceTime(spec.productId());
+    }
+
+    /** Notes a contract's mark as a sign of the publisher's life, unless an operator may have set it. */
+    void noteMark(InstrumentView instrument) {
+        if (instrument.curveMark() != null
+                && instrument.curveMark().rule() != PriceRule.OPERATOR
+                && instrument.isMarkAgeKnown()) {
+            curveSetNs = Math.max(curveSetNs, instrument.markSetNs());
+        }
+    }
+
+    /** Whether the curve has marked any of its contracts within {@code staleNs} of log time. */
+    public boolean hasFreshCurve(long nowNs, long staleNs) {
+        return nowNs - curveSetNs <= staleNs;
     }
 
     /** Whether the product follows the rules that came with a protocol version. */

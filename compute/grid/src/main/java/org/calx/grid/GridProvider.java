@@ -189,6 +189,7 @@ public final class GridProvider implements ServiceProvider {
         if (config.yes("real-time", false)) {
             grid.useRealTime();
         }
+        grid.hasRunningOffers = config.yes("running-offers", false);
         grid.hasIndexFloors = config.yes("index-floors", true);
         grid.hasFirmLeases = config.yes("firm-leases", false);
         if (config.yes(Providers.ADMIT_KEY, false)) {

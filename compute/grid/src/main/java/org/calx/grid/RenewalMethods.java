@@ -111,13 +111,7 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
         }
         Quote quote = plan.quote().get();
         Demand demand = plan.demand().orElseThrow();
-        String model = service.matcher.offeredName(demand.model());
-        long firstMicros = Amounts.micros("price", quote.price());
-        long priceMicros = service.grid.clusters.open().stream()
-                .filter(cluster -> cluster.name.equals(quote.provider()) && cluster.prices.containsKey(model))
-                .mapToLong(cluster -> service.renewals.priceMicros(cluster, model, demand.tier(), firstMicros))
-                .max()
-                .orElse(firstMicros);
+        long priceMicros = service.renewals.priceMicros(quote, demand);
         return Optional.of(Renewals.terms(
                 quote, demand.gpus(), priceMicros, request.budget().map(budget -> Amounts.micros("budget", budget))));
     }

@@ -72,6 +72,22 @@ class CardRentalsTest {
         assertThat(quote.total()).isEqualByComparingTo("32");
     }
 
+    @Test
+    void aRentalByCardTakesAProvidersOfferButNoResoldHours() {
+        long noonS = Market.START.getEpochSecond();
+        long otherId = market.rent(BOB, h100(8, 1, Tier.STANDARD).from(noonS + 6 * HOUR))
+                .leaseId();
+        market.resell(BOB, otherId, Market.terms(8, 6, 1, "0.10"));
+        market.offer(SELLER, 1, Market.terms(8, 2, 3, "0.50"));
+
+        assertThat(market.rent(ALICE, h100(8, 2, Tier.STANDARD).from(noonS + 2 * HOUR))
+                        .state())
+                .isEqualTo(LeaseState.RESERVED);
+        assertThat(cards.view(ALICE).held()).as("16 hours at 0.50").isEqualByComparingTo("8");
+        assertThatThrownBy(() -> market.rent(ALICE, h100(8, 1, Tier.STANDARD).from(noonS + 6 * HOUR)))
+                .hasMessageContaining("no cluster has");
+    }
+
     private void assertEndsWith(String credit, String providerGain) {
         for (int i = 0; i < 3; i++) {
             market.settle();

@@ -42,6 +42,11 @@ class RandomMarketTest extends MarketTestBase {
     private final Random random = new Random(seed);
     private final Map<Long, Integer> buyers = new LinkedHashMap<>();
 
+    @Override
+    String config() {
+        return "running-offers = true\n";
+    }
+
     @Test
     void noNodeIsOversoldAndAllMoneyEndsWhereTheBillsSay() {
         run(250);

@@ -42,6 +42,11 @@ class RenewalsTest extends MarketTestBase {
     private final ByteArrayOutputStream shown = new ByteArrayOutputStream();
     private InstanceHost host;
 
+    @Override
+    String config() {
+        return "running-offers = true\n";
+    }
+
     @BeforeEach
     void join() {
         host = new InstanceHost(market, 1);
@@ -74,6 +79,30 @@ class RenewalsTest extends MarketTestBase {
 
     private Costs costs() {
         return market.call(ALICE, "get_costs", new NoParams(), Costs.class);
+    }
+
+    @Test
+    void aTaskRenewsAtAnOffersPriceWhileThatLastsAndThenAtTheLists() throws IOException {
+        market.offer(SELLER, 1, Market.terms(8, 1, 2, "0.50"));
+        host.pass(HOUR);
+        run(TASK, null);
+        host.pass(3 * HOUR);
+
+        assertThat(host.plan.jobs()).hasSize(1);
+        assertThat(costs().accrued().add(market.billed(ALICE)))
+                .as("two hours at 0.50 and one at 2.00")
+                .isEqualByComparingTo("3");
+    }
+
+    @Test
+    void aTaskWhoseLimitIsBelowTheListPriceEndsWithTheOffer() throws IOException {
+        market.offer(SELLER, 1, Market.terms(8, 1, 2, "0.50"));
+        host.pass(HOUR);
+        run("resources: {model: H100, gpus: 1, max_price: 1.00}\ncommand: train\n", "100");
+        host.pass(3 * HOUR);
+
+        assertThat(host.plan.jobs()).isEmpty();
+        assertThat(costs().accrued().add(market.billed(ALICE))).isEqualByComparingTo("1");
     }
 
     @Test

@@ -10,7 +10,6 @@ import java.util.Set;
 import org.calx.model.Fixing;
 import org.calx.model.MarketPhase;
 import org.calx.model.ProductParameters;
-import org.calx.model.Side;
 import org.calx.view.ChangeListener;
 import org.calx.view.Changes;
 import org.calx.view.InstrumentView;
@@ -122,20 +121,15 @@ final class DueInstruments implements ChangeListener {
             return true;
         }
         ProductParameters parameters = instrument.product.parameters();
-        if (!instrument.hasMark() || parameters == null || parameters.markStaleNs() <= 0 || isIdle(instrument)) {
+        if (!instrument.hasMark()
+                || parameters == null
+                || parameters.markStaleNs() <= 0
+                || FarContracts.isIdle(instrument)) {
             return false;
         }
         long setNs = instrument.isMarkAgeKnown() ? instrument.markSetNs() : Long.MIN_VALUE / 2;
         long newestNs = Math.max(setNs, sentNs.getOrDefault(instrument, Long.MIN_VALUE / 2));
         return mirror.logNowNs() - newestNs >= parameters.markStaleNs() / 2;
-    }
-
-    /** A far contract without positions or orders is marked only when its price changes and at the close, so that it does not grow the log. */
-    private static boolean isIdle(InstrumentView instrument) {
-        return FarContracts.isFar(instrument)
-                && instrument.openInterestLots() == 0
-                && instrument.book.best(Side.BUY) == null
-                && instrument.book.best(Side.SELL) == null;
     }
 
     /** A mark is sent, and may be refused. */

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.model.CurvePrice;
@@ -18,6 +19,7 @@ import org.calx.risk.array.RiskArrays;
 import org.calx.risk.array.ScanRange;
 import org.calx.view.InstrumentView;
 import org.calx.view.MonthDays;
+import org.calx.view.internal.FarContracts;
 
 /**
  * What the active publisher sends: each mark that the curve has changed or that would soon be stale, and the risk array that belongs to
@@ -29,6 +31,9 @@ final class Publication {
 
     /** A day passes in an option's scenarios. */
     private static final double LOOK_AHEAD_YEARS = 1 / 365.0;
+
+    /** An idle contract's mark and array lag by less than one part in this many, so trades in other months rarely move them. */
+    private static final int IDLE_LAG_ONE_IN = 100;
 
     private final DueInstruments due;
     private final Curves curves;
@@ -115,7 +120,9 @@ final class Publication {
 
     private boolean hasChanged(InstrumentView instrument, CurvePrice price) {
         long minMoveMicros = settings.leastMoveTicks() * MarketModel.tickMicros(instrument);
-        if (!instrument.hasMark() || Math.abs(price.priceMicros() - instrument.markMicros()) >= minMoveMicros) {
+        long lagMicros = FarContracts.isIdle(instrument) ? Math.abs(instrument.markMicros()) / IDLE_LAG_ONE_IN : 0;
+        if (!instrument.hasMark()
+                || Math.abs(price.priceMicros() - instrument.markMicros()) >= Math.max(minMoveMicros, lagMicros)) {
             return true;
         }
         // After the close the mark is the settlement price, so every micro counts.
@@ -182,8 +189,14 @@ final class Publication {
     /** A future's array belongs to its mark; an option's is due when a lot loses a mark's least move more or less in some scenario. */
     private boolean isDue(InstrumentView instrument, long[] losses) {
         long[] inForce = instrument.lossMicrosPerLot();
-        if (instrument.spec.option() == null || inForce == null || inForce.length != losses.length) {
-            return !Arrays.equals(losses, inForce);
+        if (inForce == null || inForce.length != losses.length) {
+            return true;
+        }
+        if (instrument.spec.option() == null) {
+            return FarContracts.isIdle(instrument)
+                    ? IntStream.range(0, losses.length)
+                            .anyMatch(i -> Math.abs(losses[i] - inForce[i]) > Math.abs(inForce[i]) / IDLE_LAG_ONE_IN)
+                    : !Arrays.equals(losses, inForce);
         }
         long least = settings.leastMoveTicks() * MarketModel.tickMicros(instrument) * instrument.spec.unitsPerLot();
         for (int scenario = 0; scenario < losses.length; scenario++) {

@@ -8,11 +8,16 @@ import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 import org.calx.model.Side;
 import org.calx.model.VolatilityState;
 import org.calx.risk.publish.Publisher;
+import org.calx.view.Detail;
+import org.calx.view.InstrumentView;
+import org.calx.view.VenueMirror;
+import org.calx.view.internal.FarContracts;
 import org.junit.jupiter.api.Test;
 
 /** Two publishers of one sender. */
@@ -218,12 +223,22 @@ class PublisherTest extends PublisherRig {
         assertThat(publisher.isPublishing()).isTrue();
     }
 
+    /** On a venue with curve marks and no quotes. */
+    private int listFarMonth() {
+        for (int version = 2; version <= ProtocolVersion.THIN_VENUE.number(); version++) {
+            done(operator.setProtocolVersion(version));
+        }
+        done(operator.massCancel(ACCOUNT, INSTRUMENT));
+        setParameters(50, 20 * SECOND);
+        int far = INSTRUMENT + 1;
+        done(operator.listInstrument(
+                new InstrumentSpec(far, "H100-FAR", 1, DAY + 160, DAY + 190, DAY + 190, 730, 2_500_000)));
+        return far;
+    }
+
     @Test
     void aFarMonthsMarkIsRepeatedOnlyWhileItHasAnOrder() {
-        int far = INSTRUMENT + 1;
-        setParameters(50, 20 * SECOND);
-        done(operator.listInstrument(
-                new InstrumentSpec(far, "H100-FAR", 1, DAY + 400, DAY + 430, DAY + 430, 730, 2_500_000)));
+        int far = listFarMonth();
         Publisher publisher = publisher();
         run(5, publisher);
         marks.clear();
@@ -233,6 +248,31 @@ class PublisherTest extends PublisherRig {
         done(operator.submitOrder(OrderRequest.limit(ACCOUNT, far, Side.BUY, 240, 1)));
         run(2, publisher);
         assertThat(marks).extracting(ExchangeEvent.MarkSet::instrumentId).contains(far);
+    }
+
+    @Test
+    void anIdleMonthIsCurrentWhileThePublisherLivesAndASmallFixingCostsItOneCommand() {
+        int far = listFarMonth();
+        Publisher publisher = publisher();
+        fix(DAY - 2, 2_500_000);
+        run(5, publisher);
+        marks.clear();
+        arrays.clear();
+        fix(DAY - 1, 2_510_000);
+        run(30, publisher);
+
+        assertThat(marks)
+                .filteredOn(mark -> mark.instrumentId() == far)
+                .extracting(ExchangeEvent.MarkSet::markMicros)
+                .containsExactly(2_510_000L);
+        assertThat(arrays).noneMatch(array -> array.instrumentId() == far);
+        VenueMirror mirror = new VenueMirror(Detail.ORDERS);
+        exchange.feed(0).poll(mirror, Integer.MAX_VALUE);
+        InstrumentView idle = mirror.listings().instrument(far);
+        assertThat(idle.hasFreshMark(mirror.logNowNs(), 20 * SECOND)).isFalse();
+        assertThat(FarContracts.hasCurrentMark(idle, mirror.logNowNs())).isTrue();
+        assertThat(FarContracts.hasCurrentMark(idle, mirror.logNowNs() + 21 * SECOND))
+                .isFalse();
     }
 
     @Test

@@ -11,9 +11,7 @@ public final class FirmPrices {
     /** Whether the mark is neither doubtful, under review nor stale at this log time. */
     public static boolean hasFirmMark(InstrumentView instrument, long logNowNs) {
         return instrument.curveMark() == null
-                || isFirm(instrument.curveMark())
-                        && instrument.hasFreshMark(
-                                logNowNs, instrument.product.parameters().markStaleNs());
+                || isFirm(instrument.curveMark()) && FarContracts.hasCurrentMark(instrument, logNowNs);
     }
 
     /** Whether the last daily settlement was neither doubtful nor under review. */

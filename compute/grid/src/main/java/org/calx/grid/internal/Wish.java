@@ -3,6 +3,7 @@ package org.calx.grid.internal;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Optional;
 import org.calx.grid.api.Renting.Demand;
 
 /**
@@ -61,6 +62,15 @@ public record Wish(List<Choice> choices, boolean isOrdered, long leaseId, JobPro
     /** On a lease of the buyer's. */
     public static Wish on(long leaseId) {
         return new Wish(List.of(), false, leaseId, JobProviders.ANY);
+    }
+
+    /** The highest of its choices' limits on the price of a GPU-hour or core-hour; empty unless each has one. */
+    public Optional<BigDecimal> maxPrice() {
+        return choices.stream().allMatch(each -> each.demand.maxPrice().isPresent())
+                ? choices.stream()
+                        .flatMap(each -> each.demand.maxPrice().stream())
+                        .max(BigDecimal::compareTo)
+                : Optional.empty();
     }
 
     /** The same with a limit on the price of a GPU-hour or core-hour. */

@@ -166,6 +166,8 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
             return Jobs.usable(rentals.leases().held(job.accountId, wish.leaseId()));
         }
         Lease lease = rentals.rent(job, wish, requestId);
+        lease.maxPriceMicros =
+                wish.maxPrice().map(max -> Amounts.micros("max_price", max)).orElse(null);
         job.isRequeued = lease.tier == Tier.SPOT;
         if (job.budgetMicros > 0) {
             new Renewals(grid, rentals.leases(), new Pricing(grid)).enable(lease, Optional.of(job.budgetMicros));

@@ -16,7 +16,7 @@ import org.calx.grid.state.Placement;
 /** Lets a rental take a standing offer of the lease book. The offer changes only once the rent is held. */
 record BookRentals(Grid grid, LeaseBook book) {
     /** The cheapest offer that has all of the machines, for a standard rental of whole hours. Changes nothing. */
-    Optional<Match> best(Want want, Predicate<Cluster> admits) {
+    Optional<Match> best(Want want, boolean resold, Predicate<Cluster> admits) {
         if (want.tier() != Tier.STANDARD || want.fromS() % Amounts.HOUR_S != 0 || want.toS() % Amounts.HOUR_S != 0) {
             return Optional.empty();
         }
@@ -24,6 +24,7 @@ record BookRentals(Grid grid, LeaseBook book) {
                 .offersAround(want.model(), want.fromS(), want.toS())
                 .takeWhile(offer -> offer.priceMicros <= want.maxPriceMicros())
                 .filter(offer -> !grid.actor.isAccount(offer.accountId)
+                        && (resold || !offer.isResale)
                         && (offer.renter == null || offer.renter.state != LeaseState.PENDING)
                         && want.accepts(grid.cluster(offer.clusterId))
                         && admits.test(grid.cluster(offer.clusterId)))
@@ -35,7 +36,8 @@ record BookRentals(Grid grid, LeaseBook book) {
         Window window = window(offer, want.fromS(), want.toS());
         int nodes = want.units() / window.nodeGpus();
         if (want.units() % window.nodeGpus() != 0
-                || offer.expiresS <= grid.nowS()
+                || offer.isRunning
+                || offer.dueS() <= grid.nowS()
                 || offer.allOrNothing && (nodes != offer.openNodes() || !window.equals(offer.window))) {
             return Optional.empty();
         }

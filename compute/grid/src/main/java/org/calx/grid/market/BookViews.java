@@ -68,7 +68,7 @@ public record BookViews(Grid grid, Matcher matcher, LeaseBook book) {
         Fills fills = book.fills(window);
         Stream<BookLevel> automatic = fills.automatic().stream()
                 .filter(_ -> window.startS() > grid.nowS())
-                .flatMap(offer -> levels(offer, fills.free(offer.clusterId, GradeClass.C)))
+                .flatMap(offer -> levels(offer, fills.share(offer, GradeClass.C)))
                 .limit(MAX_LEVELS);
         List<BookLevel> offers = Stream.concat(levels(window, OrderSide.SELL).stream(), automatic)
                 .sorted(Comparator.comparing(BookLevel::price))

@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Trading.OrderSide;
@@ -29,6 +31,10 @@ final class Fills implements OrderBook.Machines {
     private final Window window;
     private final Listener listener;
     private final Map<Pool, List<Placement>> free = new HashMap<>();
+
+    /** By cluster, the nodes that a running offer sells below the list price. */
+    private final Map<Long, Integer> cheaperNodes = new HashMap<>();
+
     private List<Order> automatic;
 
     /** Learns of each fill, and of its leases, which have their part of the bid's money. A rental has a null bid. */
@@ -54,7 +60,7 @@ final class Fills implements OrderBook.Machines {
         if (automatic == null) {
             automatic = grid.clusters.open().stream()
                     .filter(cluster -> matcher.sells(cluster, window.model()))
-                    .map(this::offerOf)
+                    .flatMap(this::offersOf)
                     .sorted(Comparator.comparingLong(offer -> offer.priceMicros))
                     .toList();
         }
@@ -69,6 +75,33 @@ final class Fills implements OrderBook.Machines {
                 .mapToLong(offer -> offer.priceMicros)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    /** The cluster's list price, and its cheapest running offer below that which has a node left. */
+    private Stream<Order> offersOf(Cluster cluster) {
+        Order listed = offerOf(cluster);
+        Optional<Order> cheaper = matcher.running
+                .best(cluster, node(GradeClass.C), listed.priceMicros)
+                .map(running -> {
+                    Order offer = offerOf(cluster);
+                    offer.partOf = running.id;
+                    offer.priceMicros = running.priceMicros;
+                    offer.nodes = running.unusedGpus(window.startS(), window.endS()) / window.nodeGpus();
+                    return offer;
+                });
+        cheaperNodes.put(cluster.id, cheaper.map(offer -> offer.nodes).orElse(0));
+        return Stream.concat(cheaper.stream(), Stream.of(listed));
+    }
+
+    /** An automatic offer's share of its cluster's free nodes, of which a running offer has the first. */
+    List<Placement> share(Order offer, GradeClass grade) {
+        Slices slices = Slices.of(free(offer.clusterId, grade), window, cheaperNodes.get(offer.clusterId));
+        return offer.partOf == 0 ? slices.rest() : slices.taken();
+    }
+
+    private Want node(GradeClass grade) {
+        return new Want(
+                window.model(), window.nodeGpus(), window.startS(), window.endS(), Tier.STANDARD, grade, null, 0);
     }
 
     private Order offerOf(Cluster cluster) {
@@ -97,19 +130,7 @@ final class Fills implements OrderBook.Machines {
         return free.computeIfAbsent(
                 new Pool(clusterId, grade),
                 _ -> Slices.free(
-                        matcher.rooms(
-                                grid.clusters.get(clusterId),
-                                new Want(
-                                        window.model(),
-                                        window.nodeGpus(),
-                                        window.startS(),
-                                        window.endS(),
-                                        Tier.STANDARD,
-                                        grade,
-                                        null,
-                                        0)),
-                        window.startS(),
-                        window.endS()));
+                        matcher.rooms(grid.clusters.get(clusterId), node(grade)), window.startS(), window.endS()));
     }
 
     @Override
@@ -119,8 +140,11 @@ final class Fills implements OrderBook.Machines {
 
     @Override
     public int available(Order bid, Order offer) {
+        // A bid that reaches the list price has taken the cheaper nodes, unless it fills from one offer.
+        boolean isRest = offer.id == 0 && offer.partOf == 0 && !bid.oneInterconnect;
+        int takenNodes = isRest ? cheaperNodes.getOrDefault(offer.clusterId, 0) : 0;
         return grid.mayTrade(bid.accountId) && grid.providers.serves(grid.cluster(offer.clusterId), bid.accountId)
-                ? Slices.nodes(offered(offer, bid.grade, offer.openNodes()), window)
+                ? Math.max(0, Slices.nodes(offered(offer, bid.grade, offer.openNodes()), window) - takenNodes)
                 : 0;
     }
 
@@ -175,6 +199,10 @@ final class Fills implements OrderBook.Machines {
                 parts.sell(grid.leases.get(offer.leaseId), lease, slices.rest());
             }
             leases.open(lease);
+            if (offer.id == 0 && offer.partOf != 0) {
+                matcher.running.use(grid.orders.get(offer.partOf), lease, window.startS(), window.endS());
+                automatic = null;
+            }
             grid.note(lease, "bought with order " + bid.id);
             bought.add(lease);
         }

@@ -122,7 +122,9 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
     /** @throws ApiException with the market's own reason, if it has no such machines for a lease either */
     private String whyNot(Instance instance, Set<String> needs) {
         Want want = matcher.match(
-                        demand(instance), false, cluster -> grid.providers.serves(cluster, instance.accountId))
+                        demand(instance),
+                        Matcher.Sources.FREE_NODES,
+                        cluster -> grid.providers.serves(cluster, instance.accountId))
                 .want();
         return matcher.cheapest(want, clusters(instance, needs, want).toList()::contains)
                 .map(match -> freeGb(match.placements().getFirst().node))
@@ -179,7 +181,8 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 : node.cluster.prices.containsKey(instance.model)
                         ? matcher.priceMicros(node.cluster, instance.model, tier, nowS, want.toS())
                         : instance.priceMicros;
-        return new Match(want, node.cluster, List.of(Placement.on(node, units, nowS, want.toS())), priceMicros, null);
+        return matcher.running.cheapen(
+                new Match(want, node.cluster, List.of(Placement.on(node, units, nowS, want.toS())), priceMicros, null));
     }
 
     private String obstacle(Instance instance, Node node, Want want, Set<String> needs) {

@@ -113,8 +113,11 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     }
 
     Match match(int buyer, Demand demand, Shape minimum, Set<String> needs, int nodes, Predicate<Cluster> among) {
-        Match match =
-                matcher.match(demand, minimum, false, among.and(cluster -> grid.providers.serves(cluster, buyer)));
+        Match match = matcher.match(
+                demand,
+                minimum,
+                Matcher.Sources.FREE_NODES,
+                among.and(cluster -> grid.providers.serves(cluster, buyer)));
         if (match.cluster().features.containsAll(needs) && hasLayout(match, nodes)) {
             return match;
         }
@@ -132,7 +135,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
             other = matcher.match(
                     demand,
                     minimum,
-                    false,
+                    Matcher.Sources.FREE_NODES,
                     cluster -> among.test(cluster)
                             && suits(cluster, buyer, needs)
                             && hasNodes(cluster, demand.model(), demand.gpus(), nodes));
@@ -205,7 +208,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 lease.minShare);
         matcher.best(
                         rest,
-                        false,
+                        Matcher.Sources.FREE_NODES,
                         cluster -> cluster.simulated == old.simulated
                                 && suits(cluster, lease.accountId, job.needs)
                                 && job.allows(grid, cluster)

@@ -1,6 +1,5 @@
 package org.calx.grid.market;
 
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.TreeSet;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.Trading.OrderState;
-import org.calx.grid.api.Trading.OrderTerms;
 import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.api.Trading.PlaceSell;
 import org.calx.grid.api.Trading.SetFallingPrice;
@@ -23,7 +21,6 @@ import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Enrolment.GradeClass;
-import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -35,22 +32,20 @@ import org.calx.grid.state.Placement;
 import org.calx.grid.state.Texts;
 import org.calx.model.RejectReason;
 import org.calx.service.method.ApiError;
-import org.calx.service.method.ApiException;
 
 /** Takes, matches and ends standing orders. A bid enters the book once its money is held, and an offer has its nodes from the start. */
 public final class LeaseBook {
-    private static final int MAX_OPEN_PER_ACCOUNT = 10_000;
-    private static final int USUAL_NODE_GPUS = 8;
     private static final int MAX_REMATCHED_WINDOWS = 100;
 
     private final Grid grid;
     private final Matcher matcher;
     private final Leases leases;
     private final LeaseParts parts;
+    private final NewOrders newOrders;
     private final Escrow escrow;
     private final BookTrades trades;
-    private final NavigableSet<Order> expiring = new TreeSet<>(
-            Comparator.<Order>comparingLong(order -> order.expiresS).thenComparingLong(order -> order.id));
+    private final NavigableSet<Order> expiring =
+            new TreeSet<>(Comparator.<Order>comparingLong(Order::dueS).thenComparingLong(order -> order.id));
     private final Set<Window> changedWindows = new LinkedHashSet<>();
     private OrderBook book = new OrderBook();
     private long lastSequence;
@@ -64,6 +59,7 @@ public final class LeaseBook {
         this.leases = leases;
         this.escrow = escrow;
         this.trades = trades;
+        newOrders = new NewOrders(grid, matcher);
         parts = new LeaseParts(grid, leases, settlement);
         matcher.include(new BookRentals(grid, this));
         grid.onLoad(this::load);
@@ -86,7 +82,11 @@ public final class LeaseBook {
     private void rest(Order order) {
         order.state = OrderState.OPEN;
         attach(order);
-        book.rest(order);
+        if (order.isRunning) {
+            grid.cluster(order.clusterId).runningOffers.add(order);
+        } else {
+            book.rest(order);
+        }
         expiring.add(order);
         changedWindows.add(order.window);
     }
@@ -103,7 +103,7 @@ public final class LeaseBook {
     /** Asks the exchange to hold a bid's value at its limit. A repeated request returns the first order. */
     public Order buy(int buyer, PlaceBuy request) {
         return grid.orders.ofRequest(buyer, request.requestId()).orElseGet(() -> {
-            Order bid = order(buyer, OrderSide.BUY, request.requestId(), request.model(), request.terms());
+            Order bid = newOrders.order(buyer, OrderSide.BUY, request.requestId(), request.model(), request.terms());
             bid.grade = request.grade();
             bid.region = request.region()
                     .map(name -> Texts.line(name).toUpperCase(Locale.ROOT))
@@ -163,7 +163,7 @@ public final class LeaseBook {
     private Order ofLease(int seller, PlaceSell request) {
         Lease lease = grid.leases.owned(seller, request.leaseId().orElseThrow());
         new UserBudgets(grid).requireOwn(lease);
-        Order offer = order(seller, OrderSide.SELL, request.requestId(), lease.model, request.terms());
+        Order offer = newOrders.order(seller, OrderSide.SELL, request.requestId(), lease.model, request.terms());
         Window window = offer.window;
         LeaseParts.obstacle(lease, window).ifPresent(obstacle -> {
             throw GridErrors.WRONG_STATE.because(obstacle);
@@ -186,7 +186,7 @@ public final class LeaseBook {
 
     private Order ofCluster(int seller, PlaceSell request) {
         Cluster cluster = ownCluster(seller, request.clusterId().orElseThrow());
-        Order offer = order(
+        Order offer = newOrders.order(
                 seller, OrderSide.SELL, request.requestId(), request.model().orElseThrow(), request.terms());
         List<Placement> free = cluster.pools.containsKey(offer.window.model())
                 ? fills(offer.window).free(cluster.id, GradeClass.C)
@@ -199,6 +199,9 @@ public final class LeaseBook {
                                 offer.priceMicros),
                         "an offer in the lease book")
                 .id;
+        if (grid.hasRunningOffers && request.terms().expiresS().isEmpty() && !offer.allOrNothing) {
+            offer.expiresS = offer.window.endS();
+        }
         return offer;
     }
 
@@ -218,45 +221,8 @@ public final class LeaseBook {
         }
     }
 
-    /** @throws ApiException naming the parameter that is wrong */
-    private Order order(int accountId, OrderSide side, String requestId, String model, OrderTerms terms) {
-        Order order = new Order();
-        order.accountId = accountId;
-        order.requestId = requestId;
-        order.side = side;
-        order.window = window(
-                model, terms.nodeGpus().orElse(Math.min(terms.gpus(), USUAL_NODE_GPUS)), terms.startS(), terms.hours());
-        order.nodes = terms.gpus() / order.window.nodeGpus();
-        order.priceMicros = Amounts.micros("price", terms.price());
-        order.expiresS = terms.expiresS().orElse(terms.startS());
-        order.allOrNothing = terms.allOrNothing();
-        if (terms.gpus() % order.window.nodeGpus() != 0) {
-            throw ApiException.invalid(
-                    "gpus", "must be whole nodes of " + order.window.nodeGpus() + "; set node_gpus for another size");
-        }
-        if (order.expiresS <= grid.nowS() || order.expiresS > terms.startS()) {
-            throw ApiException.invalid("expires_s", "must be in the future, and not after the window's start");
-        }
-        // Rejects a value that is too large for a lease.
-        order.window.valueMicros(order.priceMicros, order.nodes);
-        Account account = grid.accounts.get(accountId);
-        if (account != null && account.orders.size() >= MAX_OPEN_PER_ACCOUNT) {
-            throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_OPEN_PER_ACCOUNT + " open orders");
-        }
-        return order;
-    }
-
     Window window(String model, int nodeGpus, long startS, int hours) {
-        if (!model.matches("[A-Za-z0-9][\\w. -]*")) {
-            throw ApiException.invalid("model", "must be a name such as H100");
-        }
-        if (startS % Amounts.HOUR_S != 0 || startS <= grid.nowS() || startS > grid.nowS() + Want.MAX_AHEAD_S) {
-            throw ApiException.invalid(
-                    "start_s",
-                    "must be a whole hour within 366 days after the venue's time, "
-                            + Instant.ofEpochSecond(grid.nowS()));
-        }
-        return new Window(matcher.offeredName(model), nodeGpus, startS, startS + hours * Amounts.HOUR_S);
+        return newOrders.window(model, nodeGpus, startS, hours);
     }
 
     private void enter(Order order) {
@@ -306,6 +272,9 @@ public final class LeaseBook {
     private void end(Order order, OrderState state, String reason) {
         grid.changed(order).state = state;
         order.reason = reason;
+        if (order.isRunning) {
+            grid.cluster(order.clusterId).runningOffers.remove(order);
+        }
         book.remove(order);
         expiring.remove(order);
         changedWindows.add(order.window);
@@ -321,9 +290,24 @@ public final class LeaseBook {
     }
 
     private void expire() {
-        while (!expiring.isEmpty() && expiring.first().expiresS <= grid.nowS()) {
-            end(expiring.first(), OrderState.EXPIRED, null);
+        while (!expiring.isEmpty() && expiring.first().dueS() <= grid.nowS()) {
+            if (expiring.first().expiresS <= grid.nowS()) {
+                end(expiring.first(), OrderState.EXPIRED, null);
+            } else {
+                begin(expiring.pollFirst());
+            }
         }
+    }
+
+    /** Frees the nodes of an offer whose window has begun, and keeps its price for them. */
+    private void begin(Order offer) {
+        book.remove(offer);
+        leases.free(grid.leases.get(offer.leaseId));
+        grid.changed(offer).isRunning = true;
+        offer.leaseId = 0;
+        grid.cluster(offer.clusterId).runningOffers.add(offer);
+        expiring.add(offer);
+        changedWindows.add(offer.window);
     }
 
     /** Ends what has expired or can no longer trade, and matches the next windows again. Called every second. */

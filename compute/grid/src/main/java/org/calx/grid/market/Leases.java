@@ -65,7 +65,7 @@ public final class Leases {
                 origin,
                 () -> matcher.match(
                         demand,
-                        origin == Lease.Origin.RENT && !grid.cardCredit.isMainFunds(buyer),
+                        origin == Lease.Origin.RENT ? matcher.sources(buyer) : Matcher.Sources.FREE_NODES,
                         cluster -> grid.providers.serves(cluster, buyer)));
     }
 
@@ -77,10 +77,7 @@ public final class Leases {
                 requestId,
                 Lease.Origin.RENT,
                 () -> matcher.match(
-                        demand,
-                        minimum,
-                        !grid.cardCredit.isMainFunds(buyer),
-                        grid.providers.forRental(buyer, providerId)));
+                        demand, minimum, matcher.sources(buyer), grid.providers.forRental(buyer, providerId)));
     }
 
     Lease rent(int buyer, String requestId, Lease.Origin origin, Supplier<Match> best) {
@@ -98,6 +95,7 @@ public final class Leases {
             }
             open(lease);
             hold(lease, match.totalMicros());
+            matcher.running.use(match, lease);
             if (match.resold() != null) {
                 Lease.Resale offer = match.resold().resale;
                 grid.changed(match.resold()).resale = new Lease.Resale(offer.fromS(), offer.priceMicros(), lease.id);
@@ -193,6 +191,7 @@ public final class Leases {
         } else if (!accepted) {
             money.commitBond(lease, -Math.min(Settlement.freeCoverMicros(lease), Matcher.coverMicros(hold.micros())));
             cut(lease, lease.endS);
+            matcher.running.giveBack(lease);
             grid.note(lease, "not extended: " + reason.text());
         } else if (lease.isOpen()) {
             settlement.releaseSurplus(lease);
@@ -218,6 +217,7 @@ public final class Leases {
         bills.checkBudget(lease.accountId, added.totalMicros());
         hold(lease, added.totalMicros());
         new ContractRules(grid).noteCurve(lease, lease.endS, request.endS());
+        matcher.running.use(added, lease);
         lease.pendingEndS = request.endS();
         if (added.priceMicros() != lease.priceMicros()) {
             lease.pricesMicros.put(lease.endS, added.priceMicros());
@@ -266,9 +266,8 @@ public final class Leases {
         if (!free) {
             throw GridErrors.NO_CAPACITY.because("the nodes of lease " + lease.id + " are not free for that time");
         }
-        long priceMicros = lease.renewal != null
-                ? lease.renewal.priceMicros
-                : matcher.priceMicros(cluster, lease.model, lease.tier, lease.endS, request.endS());
+        Match added = matcher.extension(lease, placements, request.endS());
+        long priceMicros = added.priceMicros();
         if (request.maxPrice()
                 .filter(max -> Amounts.micros("max_price", max) < priceMicros)
                 .isPresent()) {
@@ -283,8 +282,7 @@ public final class Leases {
         if (lease.tier == Tier.GUARANTEED && !matcher.hasBond(lease.seller, Matcher.coverMicros(micros))) {
             throw GridErrors.NO_CAPACITY.because("the seller's bond does not cover the added time");
         }
-        return new Match(
-                Want.rest(lease, 0).during(lease.endS, request.endS()), cluster, placements, priceMicros, null);
+        return added;
     }
 
     /** Gives the machines back. */
@@ -386,6 +384,9 @@ public final class Leases {
     private void stop(Lease lease, LeaseState state, String reason) {
         grid.note(lease, reason);
         new LeaseStates(grid).move(lease, state);
+        if (state == LeaseState.REJECTED || lease.origin == Lease.Origin.JOB) {
+            matcher.running.giveBack(lease);
+        }
         lease.resale = null;
         grid.resales.remove(lease);
         for (Job job : List.copyOf(lease.jobs)) {

@@ -17,7 +17,7 @@ import org.calx.grid.state.Placement;
  * @param offer null unless it comes from the lease book
  */
 record Match(Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold, Offer offer) {
-    /** A standing offer, and the lease that has its nodes. */
+    /** A standing offer, and the lease that has its nodes; null if the offer is running. */
     record Offer(Order order, Lease source) {}
 
     Match(Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold) {
@@ -64,7 +64,7 @@ record Match(Want want, Cluster cluster, List<Placement> placements, long priceM
         lease.seller = cluster.accountId;
         lease.begin(want.fromS(), priceMicros);
         lease.endS = want.toS();
-        if (offer == null) {
+        if (offer == null || offer.order.isRunning) {
             lease.placements.addAll(placements);
         } else {
             lease.offerId = offer.order.id;

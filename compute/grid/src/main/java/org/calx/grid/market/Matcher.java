@@ -23,7 +23,9 @@ import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
+import org.calx.grid.state.Placement;
 
 /** Finds the cheapest machines for a demand, among providers' clusters, resold leases and standing offers. Changes nothing. */
 public final class Matcher {
@@ -38,57 +40,78 @@ public final class Matcher {
     private final Grid grid;
     private final Pricing pricing;
     private final Carbon carbon;
+    final RunningOffers running;
 
     private boolean isDelivering;
     private BookRentals standing;
 
-    private record Ask(Cluster cluster, long priceMicros) {}
+    /** @param offer null unless the price is that of a running offer */
+    private record Ask(Cluster cluster, long priceMicros, Match.Offer offer) {}
+
+    /** What a match may take. */
+    enum Sources {
+        /** At the list price or that of a running offer. A job ends for free, so it gets no hours that are set aside or paid for. */
+        FREE_NODES,
+        /** Also providers' offers that have not begun. */
+        PROVIDERS,
+        /** Also resold hours. */
+        ALL
+    }
 
     /** Matches within this grid. */
     public Matcher(Grid grid, Pricing pricing, Carbon carbon) {
         this.grid = grid;
         this.pricing = pricing;
         this.carbon = carbon;
+        running = new RunningOffers(grid);
     }
 
     /** The best match. @throws ApiException saying why there is none */
     public Quote quote(Demand demand) {
-        return match(demand, true, grid.providers::isAdmitted).quote();
+        return match(demand, Sources.ALL, grid.providers::isAdmitted).quote();
     }
 
     /** The best match that has at least so much in all, for a buyer or for 0. @throws ApiException saying why there is none */
     public Quote quote(int buyer, Demand demand, Shape minimum, Optional<Long> providerId) {
-        boolean resold = buyer == 0 || !grid.cardCredit.isMainFunds(buyer);
-        return match(demand, minimum, resold, grid.providers.forRental(buyer, providerId))
+        return match(
+                        demand,
+                        minimum,
+                        buyer == 0 ? Sources.ALL : sources(buyer),
+                        grid.providers.forRental(buyer, providerId))
                 .quote();
     }
 
-    /** @param resold whether resold time may be taken @param admits the clusters that serve the buyer */
-    Match match(Demand demand, boolean resold, Predicate<Cluster> admits) {
-        return match(demand, Shape.ANY, resold, admits);
+    /** What a buyer's rental may take. Card credit does not buy resold hours. */
+    Sources sources(int buyer) {
+        return grid.cardCredit.isMainFunds(buyer) ? Sources.PROVIDERS : Sources.ALL;
     }
 
-    Match match(Demand demand, Shape minimum, boolean resold, Predicate<Cluster> admits) {
+    /** @param admits the clusters that serve the buyer */
+    Match match(Demand demand, Sources sources, Predicate<Cluster> admits) {
+        return match(demand, Shape.ANY, sources, admits);
+    }
+
+    Match match(Demand demand, Shape minimum, Sources sources, Predicate<Cluster> admits) {
         Want want = Want.of(demand, grid.nowS())
                 .withModel(offeredName(demand.model()))
                 .with(minimum.dividedBy(demand.gpus()));
         if (!minimum.equals(Shape.ANY)
-                && cleanest(want.atAnyPrice(), demand.flexibleHours(), resold, admits)
+                && cleanest(want.atAnyPrice(), demand.flexibleHours(), sources, admits)
                         .isEmpty()
-                && best(want.atAnyPrice().with(Shape.ANY), resold, admits).isPresent()) {
+                && best(want.atAnyPrice().with(Shape.ANY), sources, admits).isPresent()) {
             throw GridErrors.NO_CAPACITY.because("no " + want.units() + " " + want.model() + " that are free come with "
                     + minimum.describe() + "; calx compute prices lists what comes with each");
         }
-        Optional<Match> match = cleanest(want, demand.flexibleHours(), resold, admits);
-        return match.orElseThrow(() -> GridErrors.NO_CAPACITY.because(whyNot(want, resold, admits)));
+        Optional<Match> match = cleanest(want, demand.flexibleHours(), sources, admits);
+        return match.orElseThrow(() -> GridErrors.NO_CAPACITY.because(whyNot(want, sources, admits)));
     }
 
     /** The cheapest match of each possible hour; of those, the one with the least carbon, and the earliest if they tie. */
-    private Optional<Match> cleanest(Want want, int flexibleHours, boolean resold, Predicate<Cluster> admits) {
+    private Optional<Match> cleanest(Want want, int flexibleHours, Sources sources, Predicate<Cluster> admits) {
         return IntStream.rangeClosed(0, flexibleHours)
                 .mapToObj(hours -> best(
                         want.during(want.fromS() + hours * Amounts.HOUR_S, want.toS() + hours * Amounts.HOUR_S),
-                        resold,
+                        sources,
                         admits))
                 .flatMap(Optional::stream)
                 .min(Comparator.comparingDouble(match -> carbon.meanIntensity(
@@ -98,8 +121,8 @@ public final class Matcher {
                         .orElse(Double.MAX_VALUE)));
     }
 
-    Optional<Match> best(Want want, boolean resold, Predicate<Cluster> admits) {
-        Optional<Match> direct = cheapest(want, admits);
+    Optional<Match> best(Want want, Sources sources, Predicate<Cluster> admits) {
+        Optional<Match> direct = cheapest(want, admits, true);
         if (direct.isEmpty() && want.tier() == Tier.SPOT && want.toS() - want.fromS() > MIN_SPOT_S) {
             return cheapest(want.during(want.fromS(), want.fromS() + MIN_SPOT_S), admits)
                     .filter(brief -> brief.placements().stream()
@@ -109,12 +132,13 @@ public final class Matcher {
                         return new Match(want, brief.cluster(), brief.placements(), brief.priceMicros(), null);
                     });
         }
-        Stream<Match> offered = !resold
+        Stream<Match> offered = sources == Sources.FREE_NODES
                 ? Stream.empty()
                 : Stream.concat(
-                        Stream.ofNullable(standing).flatMap(book -> book.best(want, admits).stream()),
+                        Stream.ofNullable(standing)
+                                .flatMap(book -> book.best(want, sources == Sources.ALL, admits).stream()),
                         grid.resales.stream()
-                                .filter(lease -> admits.test(grid.cluster(lease.clusterId)))
+                                .filter(lease -> sources == Sources.ALL && admits.test(grid.cluster(lease.clusterId)))
                                 .flatMap(lease -> Resales.match(grid, lease, want).stream()));
         return Stream.concat(offered, direct.stream()).min(Comparator.comparingLong(Match::priceMicros));
     }
@@ -130,16 +154,19 @@ public final class Matcher {
 
     /** The cheapest of some clusters that has the machines; of equal prices, the one that joined first. */
     Optional<Match> cheapest(Want want, Predicate<Cluster> eligible) {
+        return cheapest(want, eligible, false);
+    }
+
+    private Optional<Match> cheapest(Want want, Predicate<Cluster> eligible, boolean seesOffers) {
         List<Ask> asks = grid.clusters.open().stream()
                 .filter(cluster -> sells(cluster, want.model()) && want.accepts(cluster) && eligible.test(cluster))
-                .map(cluster ->
-                        new Ask(cluster, priceMicros(cluster, want.model(), want.tier(), want.fromS(), want.toS())))
+                .map(cluster -> ask(cluster, want, seesOffers))
                 .filter(ask -> ask.priceMicros() <= want.maxPriceMicros())
                 .sorted(Comparator.comparingLong(Ask::priceMicros))
                 .toList();
         for (Ask ask : asks) {
             Optional<Match> match = Packing.pack(ask.cluster(), want, rooms(ask.cluster(), want))
-                    .map(placements -> new Match(want, ask.cluster(), placements, ask.priceMicros(), null))
+                    .map(placements -> new Match(want, ask.cluster(), placements, ask.priceMicros(), null, ask.offer()))
                     .filter(found -> want.tier() != Tier.GUARANTEED
                             || hasBond(ask.cluster().accountId, coverMicros(found.totalMicros())));
             if (match.isPresent()) {
@@ -147,6 +174,23 @@ public final class Matcher {
             }
         }
         return Optional.empty();
+    }
+
+    /** A lease's nodes up to a later end: at its renewal's price or else the list's, unless a running offer is cheaper. */
+    Match extension(Lease lease, List<Placement> placements, long endS) {
+        Cluster cluster = grid.clusters.get(lease.clusterId);
+        long priceMicros = lease.renewal != null
+                ? lease.renewal.priceMicros
+                : priceMicros(cluster, lease.model, lease.tier, lease.endS, endS);
+        Match match = new Match(Want.rest(lease, 0).during(lease.endS, endS), cluster, placements, priceMicros, null);
+        return lease.tier == Tier.STANDARD ? running.cheapen(match) : match;
+    }
+
+    private Ask ask(Cluster cluster, Want want, boolean seesOffers) {
+        long listMicros = priceMicros(cluster, want.model(), want.tier(), want.fromS(), want.toS());
+        return running.best(cluster, want, seesOffers ? listMicros : 0)
+                .map(offer -> new Ask(cluster, offer.priceMicros, new Match.Offer(offer, null)))
+                .orElseGet(() -> new Ask(cluster, listMicros, null));
     }
 
     /** A cluster's price for an interval. In the standard tier, hours that are near may cost less. */
@@ -207,18 +251,18 @@ public final class Matcher {
         return Math.ceilDiv(valueMicros * COVER_PERCENT, 100);
     }
 
-    private String whyNot(Want want, boolean resold, Predicate<Cluster> admits) {
+    private String whyNot(Want want, Sources sources, Predicate<Cluster> admits) {
         Set<String> models = new TreeSet<>();
         grid.clusters.open().forEach(cluster -> models.addAll(cluster.prices.keySet()));
         if (!models.contains(want.model())) {
             return "nobody offers " + want.model()
                     + (models.isEmpty() ? ", or any other model" : "; offered are " + String.join(", ", models));
         }
-        if (best(want, resold, _ -> true).isPresent()) {
+        if (best(want, sources, _ -> true).isPresent()) {
             return "the providers that have it at this price are not admitted or not chosen (see calx compute providers),"
                     + " or bar your country or customers without an approved application";
         }
-        return best(want.atAnyPrice(), resold, admits)
+        return best(want.atAnyPrice(), sources, admits)
                 .map(match -> "the lowest price is " + Amounts.decimal(match.priceMicros()) + ", above your "
                         + Amounts.decimal(want.maxPriceMicros()))
                 .orElse("no cluster" + (want.region() == null ? "" : " in " + want.region()) + " has " + want.units()

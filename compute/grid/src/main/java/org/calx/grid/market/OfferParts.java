@@ -56,7 +56,7 @@ record OfferParts(Grid grid, Leases leases, Consumer<Order> book) {
         part.region = offer.region;
         part.nodes = nodes;
         part.priceMicros = offer.priceMicros;
-        part.expiresS = offer.expiresS;
+        part.expiresS = offer.expiresS > offer.window.startS() ? window.endS() : offer.expiresS;
         part.oneInterconnect = offer.oneInterconnect;
         part.sequence = offer.sequence;
         part.leaseId = leaseId;

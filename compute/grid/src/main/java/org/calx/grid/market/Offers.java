@@ -23,6 +23,7 @@ import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
+import org.calx.grid.state.Order;
 
 /** The price list. */
 public final class Offers {
@@ -61,6 +62,10 @@ public final class Offers {
                     .forEach(model ->
                             addOffers(offers, cluster, model, Optional.ofNullable(greenMicros.get(cluster.region))));
         }
+        grid.clusters.open().stream()
+                .flatMap(cluster -> cluster.runningOffers.stream())
+                .filter(order -> wanted.test(order.window.model()))
+                .forEach(order -> addRunning(offers, order));
         grid.resales.stream()
                 .filter(lease ->
                         wanted.test(lease.model) && grid.providers.isAdmitted(grid.clusters.get(lease.clusterId)))
@@ -107,6 +112,32 @@ public final class Offers {
                                                 priceMicros + Math.ceilDiv(ask * watts, WH_PER_MWH))))))));
     }
 
+    /** A running offer that is below the list price and has GPUs free for the next hour, or for what is left of it. */
+    private void addRunning(List<Sizing.Offer> offers, Order order) {
+        Cluster cluster = grid.cluster(order.clusterId);
+        String model = order.window.model();
+        if (!matcher.sells(cluster, model)
+                || !grid.providers.isAdmitted(cluster)
+                || order.priceMicros >= pricing.priceMicros(cluster, model, Tier.STANDARD)) {
+            return;
+        }
+        long nowS = grid.nowS();
+        long toS = Math.clamp(order.window.endS(), nowS + 1, nowS + Amounts.HOUR_S);
+        List<Packing.Room> rooms =
+                matcher.rooms(cluster, new Want(model, 1, nowS, toS, Tier.STANDARD, order.grade, null, 0));
+        int gpus = Math.min(
+                order.unusedGpus(nowS, toS),
+                rooms.stream().mapToInt(Packing.Room::units).sum());
+        if (gpus > 0) {
+            String provider = cluster.name + ", on offer until " + Instant.ofEpochSecond(order.window.endS());
+            offers.add(part(
+                    rooms.stream().map(Packing.Room::node).toList(),
+                    cluster,
+                    provider,
+                    new Part(model, order.grade, gpus, order.priceMicros)));
+        }
+    }
+
     private static Sizing.Offer sized(List<Node> nodes, Offer offer) {
         Shape share = nodes.stream().map(Node::share).reduce(Shape::min).orElse(Shape.ANY);
         return new Sizing.Offer(
@@ -121,23 +152,32 @@ public final class Offers {
         List<Node> nodes = lease.current(grid.nowS()).stream()
                 .map(placement -> placement.node)
                 .toList();
+        String provider = "%s, resold %s to %s"
+                .formatted(
+                        cluster.name,
+                        Instant.ofEpochSecond(Math.max(grid.nowS(), lease.resale.fromS())),
+                        Instant.ofEpochSecond(lease.endS));
+        return part(
+                nodes, cluster, provider, new Part(lease.model, lease.grade, lease.units, lease.resale.priceMicros()));
+    }
+
+    /** Some of a cluster's GPUs at a price of their own. */
+    private record Part(String model, GradeClass grade, int gpus, long priceMicros) {}
+
+    private Sizing.Offer part(List<Node> nodes, Cluster cluster, String provider, Part part) {
         return sized(
                 nodes,
                 new Offer(
-                        lease.model,
-                        lease.grade,
+                        part.model(),
+                        part.grade(),
                         standardUnits(nodes),
                         cluster.region,
-                        "%s, resold %s to %s"
-                                .formatted(
-                                        cluster.name,
-                                        Instant.ofEpochSecond(Math.max(grid.nowS(), lease.resale.fromS())),
-                                        Instant.ofEpochSecond(lease.endS)),
+                        provider,
                         cluster.interconnect,
                         cluster.simulated,
                         0,
-                        lease.units,
-                        Amounts.decimal(lease.resale.priceMicros()),
+                        part.gpus(),
+                        Amounts.decimal(part.priceMicros()),
                         Optional.empty(),
                         Optional.empty(),
                         intensity(cluster),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renewing.RenewalTerms;
+import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
@@ -44,11 +45,31 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
 
     private static final long RETRY_S = 60;
 
-    /** The price at which machines that are rented now renew. The discount on near hours is not for later ones. */
+    /** The price at which machines that are rented now renew. A discount on near hours, or an offer's price, is not for later ones. */
     public long priceMicros(Cluster cluster, String model, Tier tier, long firstMicros) {
         return cluster.falls.containsKey(model)
+                        || cluster.runningOffers.stream().anyMatch(offer -> offer.priceMicros == firstMicros)
                 ? Math.max(firstMicros, pricing.priceMicros(cluster, model, tier))
                 : firstMicros;
+    }
+
+    /** The same for a quote. */
+    public long priceMicros(Quote quote, Demand demand) {
+        String model = leases.matcher.offeredName(demand.model());
+        long firstMicros = Amounts.micros("price", quote.price());
+        return grid.clusters.open().stream()
+                .filter(cluster -> cluster.name.equals(quote.provider()) && cluster.prices.containsKey(model))
+                .mapToLong(cluster -> priceMicros(cluster, model, demand.tier(), firstMicros))
+                .max()
+                .orElse(firstMicros);
+    }
+
+    /** The same for a new lease, whose offer may have ended since. */
+    public long priceMicros(Lease lease) {
+        Cluster cluster = grid.cluster(lease.clusterId);
+        return lease.hasOfferPrice && cluster.prices.containsKey(lease.model)
+                ? Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease.model, lease.tier))
+                : priceMicros(cluster, lease.model, lease.tier, lease.priceMicros());
     }
 
     /**
@@ -128,7 +149,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         if (lease.renewal != null) {
             renewal.priceMicros = lease.renewal.priceMicros;
         } else if (lease.origin == Lease.Origin.JOB && grid.nowS() - lease.startS <= FRESH_S) {
-            renewal.priceMicros = priceMicros(cluster, lease.model, lease.tier, lease.priceMicros());
+            renewal.priceMicros = priceMicros(lease);
         } else {
             renewal.priceMicros = Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease.model, lease.tier));
         }
@@ -170,7 +191,10 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         try {
             requireRenewable(lease, endS);
             grid.actor.set(lease.accountId, lease.userId);
-            leases.extend(lease, new Extend(lease.id, endS, Optional.empty()));
+            Optional<BigDecimal> maxPrice = Optional.ofNullable(lease.maxPriceMicros)
+                    .filter(_ -> lease.hasOfferPrice)
+                    .map(Amounts::decimal);
+            leases.extend(lease, new Extend(lease.id, endS, maxPrice));
         } catch (ApiException e) {
             warn(lease, e.reason());
         }

@@ -47,6 +47,9 @@ public final class Cluster extends Document {
     /** By model, in upper case. */
     public final transient Map<String, Pool> pools = new TreeMap<>();
 
+    /** Its open offers whose windows have begun, oldest first. */
+    public final transient List<Order> runningOffers = new ArrayList<>();
+
     /** Every lease with a booking here, and some that had one. */
     public final transient Set<Lease> leases = new LinkedHashSet<>();
 

@@ -52,6 +52,9 @@ public final class Grid {
     /** Whether new leases bind their providers, and conversions have deposits. */
     public boolean hasFirmLeases;
 
+    /** Whether a provider's new offer without an expiry lasts until its window ends. */
+    public boolean hasRunningOffers;
+
     /** What instances' disks cost for a GB and a month, unless their provider has set a price. */
     public long storagePriceMicros;
 

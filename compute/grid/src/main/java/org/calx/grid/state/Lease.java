@@ -132,6 +132,12 @@ public final class Lease extends Document {
     /** The standing offer that it was rented from; 0 for none. */
     public long offerId;
 
+    /** Whether a running offer has priced any of its hours, so that its price is not one at which it may renew. */
+    public boolean hasOfferPrice;
+
+    /** The price limit of its job or service, which a renewal keeps to after an offer; null for none. */
+    public Long maxPriceMicros;
+
     /** The first lease of its hours, if it was resold or split off; otherwise 0. */
     public long contractId;
 

@@ -43,6 +43,12 @@ public final class Order extends Document {
     /** The offer whose unsold hours these are; 0 for an order that its account placed. */
     public long partOf;
 
+    /** Whether it is a provider's offer whose window has begun. It then has no nodes, and is not in the book. */
+    public boolean isRunning;
+
+    /** The hours that leases have at its price since it runs. */
+    public List<Use> uses = new ArrayList<>();
+
     /** The latest rental that has chosen this offer. */
     public transient Lease renter;
 
@@ -55,6 +61,23 @@ public final class Order extends Document {
         public long valueMicros(long priceMicros, int nodes) {
             return Amounts.valueMicros(priceMicros, (long) nodes * nodeGpus, endS - startS);
         }
+    }
+
+    /** GPUs of a lease for an interval. */
+    public record Use(long leaseId, int gpus, long fromS, long toS) {}
+
+    /** The open GPUs less those of all uses that overlap an interval. */
+    public int unusedGpus(long fromS, long toS) {
+        return openNodes() * window.nodeGpus()
+                - uses.stream()
+                        .filter(use -> use.fromS() < toS && fromS < use.toS())
+                        .mapToInt(Use::gpus)
+                        .sum();
+    }
+
+    /** When it expires, or before that begins to run. */
+    public long dueS() {
+        return isRunning ? expiresS : Math.min(expiresS, window.startS());
     }
 
     public int openNodes() {

@@ -7,6 +7,7 @@ import org.calx.model.CurvePrice;
 import org.calx.model.PriceRule;
 import org.calx.model.PriceStatus;
 import org.calx.view.InstrumentView;
+import org.calx.view.internal.FarContracts;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The rule and evidence of marks and settlement prices. A price that came without any gets no field. */
@@ -45,8 +46,7 @@ final class EvidenceShape {
             return false;
         }
         return instrument.legs().isEmpty()
-                ? !instrument.hasFreshMark(
-                        logNowNs, instrument.product.parameters().markStaleNs())
+                ? !FarContracts.hasCurrentMark(instrument, logNowNs)
                 : instrument.legs().stream().anyMatch(leg -> isStale(leg, logNowNs));
     }
 

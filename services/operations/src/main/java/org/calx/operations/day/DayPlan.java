@@ -3,10 +3,13 @@ package org.calx.operations.day;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,6 +47,12 @@ public final class DayPlan {
     private final RemovalSteps removals;
     private final CallSteps calls;
     private final DayEnd end;
+
+    /** The plan is made many times a second, so a market is searched for missing contracts only when these have changed. */
+    private final Map<MarketView, Listed> complete = new HashMap<>();
+
+    private record Listed(
+            int businessDay, MarketPhase phase, int instruments, int protocolVersion, Set<String> products) {}
 
     /** @param work what is done besides the calendar's steps */
     public DayPlan(VenueMirror venue, VenueCalendar calendar, DayWork work) {
@@ -103,7 +112,7 @@ public final class DayPlan {
                             ? settlementWindow(market, session)
                             : steps.phase(DayStep.Kind.OPEN, market, MarketPhase.OPEN, period.opens()));
         } else if (market.phase() != MarketPhase.CLOSED) {
-            next.addAll(firstListings(market, now));
+            next.addAll(firstListings(market, days, now));
             next.addAll(work.due(market, false));
             next.addAll(calls.call(market, calendar, session, now));
             next.add(pause(market, periods, now).orElseGet(() -> trading(market, days, session, now)));
@@ -129,20 +138,48 @@ public final class DayPlan {
     }
 
     /** A product that gets its first price during trading hours is listed at once, not on the next business date. */
-    private List<DayStep> firstListings(MarketView market, Instant now) {
+    private List<DayStep> firstListings(MarketView market, MarketCalendar days, Instant now) {
         Map<String, ProductMonths> products = products(product -> product.market == market
                 && hasPrice(product)
                 && instruments(product).noneMatch(InstrumentView::isSettled));
         if (products.isEmpty()) {
             return List.of();
         }
+        return unlessComplete(market, products, () -> firstContracts(market, days, products, now));
+    }
+
+    /** Options follow their months at once, since commands that wait for a first listing return when those can trade. */
+    private List<DayStep> firstContracts(
+            MarketView market, MarketCalendar days, Map<String, ProductMonths> products, Instant now) {
+        FreeInstrumentIds ids = new FreeInstrumentIds(venue);
         List<DayStep> next = steps.list(market, products, now);
         if (next.isEmpty()
                 && products.values().stream()
                         .anyMatch(months -> months.perpetual().isPresent())) {
             next = perpetuals.list(market, products, steps.nextInstrumentId(), now);
         }
-        return next.isEmpty() ? options.listFirst(market, products, now) : next;
+        if (next.isEmpty()) {
+            next = options.listFirst(market, products, now);
+        }
+        if (next.isEmpty()) {
+            next = strips.list(market, days, products, ids, now);
+        }
+        return next.isEmpty() ? spreads.list(market, products, ids, now) : next;
+    }
+
+    private List<DayStep> unlessComplete(
+            MarketView market, Map<String, ProductMonths> products, Supplier<List<DayStep>> missing) {
+        Listed listed = new Listed(
+                market.businessDay(),
+                market.phase(),
+                venue.listings().instruments().size(),
+                venue.venue().protocolVersion(),
+                products.keySet());
+        List<DayStep> next = listed.equals(complete.get(market)) ? List.of() : missing.get();
+        if (next.isEmpty()) {
+            complete.put(market, listed);
+        }
+        return next;
     }
 
     private Map<String, ProductMonths> products(Predicate<ProductView> condition) {
@@ -166,6 +203,11 @@ public final class DayPlan {
     /** Months first: the others are on what is listed. */
     private List<DayStep> listings(MarketView market, MarketCalendar days, Instant due) {
         FreeInstrumentIds ids = new FreeInstrumentIds(venue);
+        List<DayStep> next = unlessComplete(market, products(this::hasPrice), () -> futures(market, days, ids, due));
+        return next.isEmpty() ? options.list(market, calendar.products(), ids, due) : next;
+    }
+
+    private List<DayStep> futures(MarketView market, MarketCalendar days, FreeInstrumentIds ids, Instant due) {
         List<DayStep> next = steps.list(market, products(this::hasPrice), due);
         if (next.isEmpty()) {
             next = rests.list(market, days, calendar.products(), ids, due);
@@ -179,10 +221,7 @@ public final class DayPlan {
         if (next.isEmpty()) {
             next = perpetuals.list(market, products(this::hasPrice), steps.nextInstrumentId(), due);
         }
-        if (next.isEmpty()) {
-            next = spreads.list(market, calendar.products(), ids, due);
-        }
-        return next.isEmpty() ? options.list(market, calendar.products(), ids, due) : next;
+        return next.isEmpty() ? spreads.list(market, calendar.products(), ids, due) : next;
     }
 
     /** The call for the opening auction; the opening where there is none, or its time is over. */

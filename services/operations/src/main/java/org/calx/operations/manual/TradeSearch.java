@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.EventsMissingException;
 import org.calx.api.event.EventReader;
@@ -31,6 +32,7 @@ public final class TradeSearch implements EventReader {
     private ErrorTrade found;
     private Integer settledDay;
     private final Map<Integer, Integer> settledDays = new HashMap<>();
+    private final Map<Integer, Long> marksMicros = new HashMap<>();
     private boolean imageRuns;
     private long lastSequence;
 
@@ -46,22 +48,40 @@ public final class TradeSearch implements EventReader {
      * @throws OperatorError if the recorded events do not have it
      */
     public static ErrorTrade find(long tradeId, VenueMirror venue, LongFunction<EventFeed> recording) {
+        TradeSearch search = search(tradeId, venue, recording, each -> each.found != null)
+                .orElseThrow(() ->
+                        new OperatorError(OperatorError.Kind.UNKNOWN, "the recorded events have no trade " + tradeId));
+        return search.dated(search.found, venue);
+    }
+
+    /**
+     * The mark of a trade's instrument when it was made.
+     *
+     * @return micros per unit; empty if the recorded events lack the trade, or a mark before it
+     */
+    public static Optional<Long> markMicros(long tradeId, VenueMirror venue, LongFunction<EventFeed> recording) {
+        return search(tradeId, venue, recording, each -> each.markBeforeMicros() != null)
+                .map(TradeSearch::markBeforeMicros);
+    }
+
+    private Long markBeforeMicros() {
+        return found == null ? null : marksMicros.get(found.instrumentId());
+    }
+
+    private static Optional<TradeSearch> search(
+            long tradeId, VenueMirror venue, LongFunction<EventFeed> recording, Predicate<TradeSearch> isDone) {
         long last = venue.lastSequence();
         for (long length = FIRST_LOOK; length <= LONGEST_LOOK; length *= 4) {
             long after = Math.max(0, last - length);
-            Optional<ErrorTrade> trade = look(tradeId, last, after, venue, recording);
-            if (trade.isPresent()) {
-                return trade.get();
-            }
-            if (after == 0) {
-                break;
+            Optional<TradeSearch> search = look(tradeId, last, after, recording).filter(isDone);
+            if (search.isPresent() || after == 0) {
+                return search;
             }
         }
-        throw new OperatorError(OperatorError.Kind.UNKNOWN, "the recorded events have no trade " + tradeId);
+        return Optional.empty();
     }
 
-    private static Optional<ErrorTrade> look(
-            long tradeId, long last, long after, VenueMirror venue, LongFunction<EventFeed> recording) {
+    private static Optional<TradeSearch> look(long tradeId, long last, long after, LongFunction<EventFeed> recording) {
         TradeSearch search = new TradeSearch(tradeId);
         try (EventFeed feed = recording.apply(after)) {
             long startNs = System.nanoTime();
@@ -73,7 +93,7 @@ public final class TradeSearch implements EventReader {
         } catch (EventsMissingException e) {
             return Optional.empty();
         }
-        return Optional.ofNullable(search.found).map(trade -> search.dated(trade, venue));
+        return Optional.of(search);
     }
 
     private ErrorTrade dated(ErrorTrade trade, VenueMirror venue) {
@@ -99,6 +119,7 @@ public final class TradeSearch implements EventReader {
             case ExchangeEvent.ImageBegin _ -> imageRuns = true;
             case ExchangeEvent.ImageEnd _ -> imageRuns = false;
             case ExchangeEvent.SettlementPriceSet e -> onSettlement(e);
+            case ExchangeEvent.MarkSet e when found == null -> marksMicros.put(e.instrumentId(), e.markMicros());
             default ->
                 tradeOf(event, 0, timestampNs)
                         .filter(trade -> trade.tradeId() == tradeId)

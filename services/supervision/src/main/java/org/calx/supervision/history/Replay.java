@@ -43,6 +43,7 @@ import org.calx.api.event.ExchangeEvent.ProductDefined;
 import org.calx.api.event.ExchangeEvent.ProductParametersSet;
 import org.calx.api.event.ExchangeEvent.ProtocolVersionSet;
 import org.calx.api.event.ExchangeEvent.RequirementChanged;
+import org.calx.api.event.ExchangeEvent.RiskRulesSet;
 import org.calx.api.event.ExchangeEvent.SettlementExplained;
 import org.calx.api.event.ExchangeEvent.SettlementPriceSet;
 import org.calx.api.event.ExchangeEvent.SpreadOrderFilled;
@@ -97,6 +98,7 @@ public final class Replay {
                     ImageBalance.class,
                     ProductDefined.class,
                     ProductParametersSet.class,
+                    RiskRulesSet.class,
                     InstrumentListed.class,
                     InstrumentExpired.class,
                     SettlementPriceSet.class,

@@ -36,6 +36,7 @@ import org.calx.api.event.ExchangeEvent.ProductDefined;
 import org.calx.api.event.ExchangeEvent.ProductParametersSet;
 import org.calx.api.event.ExchangeEvent.ProtocolVersionSet;
 import org.calx.api.event.ExchangeEvent.RequirementChanged;
+import org.calx.api.event.ExchangeEvent.RiskRulesSet;
 import org.calx.api.event.ExchangeEvent.SettlementPriceSet;
 import org.calx.api.event.ExchangeEvent.SpreadOrderFilled;
 import org.calx.api.event.ExchangeEvent.Trade;
@@ -243,6 +244,7 @@ public final class Market implements Stateful {
                 switch (event) {
                     case ProductDefined e -> e.product().productId();
                     case ProductParametersSet e -> e.parameters().productId();
+                    case RiskRulesSet e -> e.rules().productId();
                     case MarketPhaseChanged e -> e.marketId();
                     case VenueClockSet _ -> 0;
                     case ProtocolVersionSet _ -> 0;

@@ -141,6 +141,7 @@ final class Journal {
                 .ifPresent(_ -> applied.putAll(Published.read(transaction).thresholds()));
         surveillance = saved.load(transaction, log.size(), applied, raised::add);
         raised.clear();
+        applied.clear();
         applied.putAll(settings.published().thresholds());
         Published.set(transaction, "published", ApiJson.MAPPER.writeValueAsString(settings.published()));
         Published.set(transaction, Published.COLD_FOLDER, settings.coldFolder().toString());

@@ -105,8 +105,12 @@ record Settings(
             config.refuseUnknown(
                     "thresholds",
                     Stream.of(Threshold.values()).map(Threshold::key).collect(Collectors.toSet()));
-            thresholds.replaceAll(
-                    (threshold, byDefault) -> config.number("thresholds." + threshold.key(), 0, 1e15, byDefault));
+            for (Threshold threshold : Threshold.values()) {
+                String key = "thresholds." + threshold.key();
+                if (config.has(key)) {
+                    thresholds.put(threshold, config.number(key, 0, 1e15, 0));
+                }
+            }
         }
         String mic = config.text("mic", "XXXX");
         String lei = config.text("lei", "");

@@ -7,6 +7,7 @@ import org.calx.api.event.ExchangeEvent.OrderAccepted;
 import org.calx.api.event.ExchangeEvent.OrderRejected;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
 import org.calx.api.event.ExchangeEvent.ProductParametersSet;
+import org.calx.api.event.ExchangeEvent.RiskRulesSet;
 import org.calx.model.OrderType;
 import org.calx.model.Side;
 import org.calx.supervision.market.Book;
@@ -100,6 +101,9 @@ final class Sizes implements Conduct, Stateful {
             int groupId = watch.market.group(e.accountId());
             long before = book.groupPosition(groupId);
             long lots = Math.abs(before + e.positionLots() - book.position(e.accountId()));
+            if (!watch.market.isCarrying()) {
+                checkAccountable(groupId, book, e.positionLots() - book.position(e.accountId()));
+            }
             if (lots > Math.abs(before) && !watch.market.isCarrying() && !watch.market.isHedger(e.accountId(), book)) {
                 grown(groupId, book, lots);
             }
@@ -107,10 +111,46 @@ final class Sizes implements Conduct, Stateful {
             for (Book book : watch.market.books()) {
                 long before = book.groupPosition(e.groupId());
                 long lots = Math.abs(before + book.position(e.accountId()));
+                checkAccountable(e.groupId(), book, book.position(e.accountId()));
                 if (lots > Math.abs(before) && !watch.market.isHedger(e.accountId(), book)) {
                     grown(e.groupId(), book, lots);
                 }
             }
+        }
+    }
+
+    /** Accountability levels are multiples of the spot-month limit, and also apply to hedgers. */
+    private void checkAccountable(int groupId, Book book, long addedLots) {
+        double monthFactor = watch.get(Threshold.ACCOUNTABLE_MONTH);
+        double allFactor = watch.get(Threshold.ACCOUNTABLE_ALL_MONTHS);
+        if (monthFactor + allFactor == 0 || addedLots == 0 || !book.isOutright()) {
+            return;
+        }
+        long spotLots = watch.market
+                .latest(RiskRulesSet.class, book.product.productId())
+                .filter(set -> set.rules().spotMonthDays() > 0)
+                .map(set -> set.rules().spotMonthLimitLots())
+                .orElse(0L);
+        long netLots = watch.market.books().stream()
+                .filter(each -> each.isOutright() && each.product.productId() == book.product.productId())
+                .mapToLong(each -> each.groupPosition(groupId))
+                .sum();
+        checkLevel(groupId, book, book.groupPosition(groupId), addedLots, monthFactor * spotLots, "this month");
+        checkLevel(groupId, book, netLots, addedLots, allFactor * spotLots, "all months");
+    }
+
+    private void checkLevel(int groupId, Book book, long beforeLots, long addedLots, double levelLots, String scope) {
+        long lots = Math.abs(beforeLots + addedLots);
+        if (levelLots > 0 && lots > levelLots && lots > Math.abs(beforeLots)) {
+            watch.raise(
+                    "accountability",
+                    groupId,
+                    book,
+                    List.of(),
+                    "The group holds %d lots in %s; the accountability level is %.0f.",
+                    lots,
+                    scope,
+                    levelLots);
         }
     }
 

@@ -36,7 +36,9 @@ public enum Threshold {
     SPOOF_MODEST_CYCLES(10),
     WASH_PERIOD_TRADES(5),
     WASH_PERIOD_LOTS(100),
-    WASH_PERIOD_DAYS(365);
+    WASH_PERIOD_DAYS(365),
+    ACCOUNTABLE_MONTH(0),
+    ACCOUNTABLE_ALL_MONTHS(0);
 
     private final double byDefault;
 
@@ -53,10 +55,12 @@ public enum Threshold {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** All of them at their defaults, to be changed. */
+    /** Those that are on by default, at their defaults, to be changed. */
     public static Map<Threshold, Double> defaults() {
         Map<Threshold, Double> values = new EnumMap<>(Threshold.class);
-        Stream.of(values()).forEach(threshold -> values.put(threshold, threshold.byDefault));
+        Stream.of(values())
+                .filter(threshold -> threshold.byDefault > 0)
+                .forEach(threshold -> values.put(threshold, threshold.byDefault));
         return values;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.calx.api.event.ExchangeEvent.InstrumentListed;
 import org.calx.api.event.ExchangeEvent.MarkSet;
@@ -11,7 +12,9 @@ import org.calx.api.event.ExchangeEvent.MarketPhaseChanged;
 import org.calx.api.event.ExchangeEvent.OrderAccepted;
 import org.calx.api.event.ExchangeEvent.OrderCancelled;
 import org.calx.api.event.ExchangeEvent.OrderRested;
+import org.calx.api.event.ExchangeEvent.PositionChanged;
 import org.calx.api.event.ExchangeEvent.ProductDefined;
+import org.calx.api.event.ExchangeEvent.RiskRulesSet;
 import org.calx.api.event.ExchangeEvent.Trade;
 import org.calx.model.CancelReason;
 import org.calx.model.Currency;
@@ -20,8 +23,10 @@ import org.calx.model.MarketPhase;
 import org.calx.model.OrderType;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
+import org.calx.model.RiskRules;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
+import org.calx.model.VolatilityState;
 import org.calx.supervision.market.Order;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +106,29 @@ class SmallPatternsTest {
             layers.forEach(this::cancel);
         }
         assertThat(String.join(" ", rules())).isEqualTo(rule);
+    }
+
+    /** CME's GPU2 has a spot-month limit of 5,500, and levels of 11,000 in one month and 16,500 in all. */
+    @ParameterizedTest
+    @CsvSource({
+        "11000, 5500, ''",
+        "11001, 0, this month; the accountability level is 11000",
+        "-9000, -7501, all months; the accountability level is 16500",
+        "9000, -9000, ''"
+    })
+    void positionsAboveAnAccountabilityLevel(long firstLots, long secondLots, String alert) {
+        surveillance = new Surveillance(
+                Map.of(Threshold.ACCOUNTABLE_MONTH, 2.0, Threshold.ACCOUNTABLE_ALL_MONTHS, 3.0),
+                List.of(),
+                alerts::add);
+        list();
+        apply(new RiskRulesSet(new RiskRules(1, VolatilityState.NORMAL, 0, 0, 0, 0, 0, 0, 0, 0, 0, 5, 5_500, 0)));
+        apply(new PositionChanged(TRADER, 1, firstLots, 0));
+        apply(new PositionChanged(TRADER, 2, secondLots, 0));
+
+        assertThat(alerts.stream().filter(each -> each.rule().equals("accountability")))
+                .hasSize(alert.isEmpty() ? 0 : 1)
+                .allMatch(each -> each.summary().contains(alert));
     }
 
     @ParameterizedTest

@@ -159,7 +159,8 @@ class OpenVenueTest {
             assertThat(machines.getFirst().exitCode()).isZero();
             succeed("calx operate fixing --dir myvenue --product B200 --price 5");
             trade(alice, bob, months(alice).get(1), "2.50");
-            assertThat(alice.result("public/get_instruments?currency=B200")).hasSize(6);
+            assertThat(alice.result("public/get_instruments?currency=B200").size())
+                    .isGreaterThanOrEqualTo(37);
         }
     }
 

@@ -96,7 +96,7 @@ class BrokerStoryTest {
                         port,
                         "--fix",
                         port + 1))
-                .contains("alpha: 6 futures", "100000.00 USD");
+                .contains("alpha: 37 futures", "100000.00 USD");
         start();
         for (String name : List.of("ann", "bob")) {
             logins.put(
@@ -252,7 +252,7 @@ class BrokerStoryTest {
                                         .path("balance")
                                         .asLong(0)
                                 > 0
-                        && atVenue(venue, 2, "public/get_instruments").size() >= 34);
+                        && atVenue(venue, 2, "public/get_instruments").size() >= 37 + 28);
         return venue;
     }
 

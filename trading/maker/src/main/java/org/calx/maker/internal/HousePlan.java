@@ -1,5 +1,8 @@
 package org.calx.maker.internal;
 
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +19,6 @@ import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
 import org.calx.view.VenueMirror;
 import org.calx.view.duty.DutyDay;
-import org.calx.view.internal.FarContracts;
 
 /** The quotes that the house wants now. They follow from marks, fixings and its account; no order book is read. */
 final class HousePlan {
@@ -64,9 +66,16 @@ final class HousePlan {
                 && future.spec.kind() == InstrumentKind.MONTH_FUTURE
                 && future.deliveryTerms() == null
                 && instrument.spec.lastTradingDay() >= instrument.product.market.businessDay()
-                && (!FarContracts.isFar(instrument)
+                && (monthsAhead(instrument) < terms.months()
+                        || duties.containsKey(instrument.spec.instrumentId())
                         || account.position(instrument).lots() != 0)
                 && HousePrices.isQuotable(instrument, venue.logNowNs());
+    }
+
+    private static long monthsAhead(InstrumentView instrument) {
+        return ChronoUnit.MONTHS.between(
+                YearMonth.from(LocalDate.ofEpochDay(instrument.product.market.businessDay())),
+                YearMonth.from(LocalDate.ofEpochDay(instrument.spec.firstFixingDay())));
     }
 
     private static int weight(InstrumentView instrument) {

@@ -17,6 +17,7 @@ import org.calx.view.FixingHistory;
 import org.calx.view.InstrumentView;
 import org.calx.view.MonthDays;
 import org.calx.view.PublishedFixing;
+import org.calx.view.internal.FarContracts;
 import org.calx.view.internal.FirmPrices;
 
 /**
@@ -54,8 +55,7 @@ final class HousePrices {
         return FirmPrices.hasFirmMark(instrument, logNowNs)
                 || instrument.curveMark().status() == PriceStatus.UNDER_REVIEW
                         && instrument.product.fixings.last().isPresent()
-                        && instrument.hasFreshMark(
-                                logNowNs, instrument.product.parameters().markStaleNs());
+                        && FarContracts.hasCurrentMark(instrument, logNowNs);
     }
 
     /** The instrument itself, or the future of an option. */

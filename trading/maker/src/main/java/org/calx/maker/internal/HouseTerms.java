@@ -13,6 +13,7 @@ import org.calx.model.Currency;
  * @param quotesFutures whether it quotes futures; otherwise it quotes options and hedges in futures
  * @param currency of its capital
  * @param lossLimitMicros it stops when it is worth this much less than its capital
+ * @param months how many calendar months it quotes, counting the present one
  */
 public record HouseTerms(
         int accountId,
@@ -20,7 +21,8 @@ public record HouseTerms(
         boolean quotesFutures,
         Currency currency,
         long capitalMicros,
-        long lossLimitMicros) {
+        long lossLimitMicros,
+        int months) {
     private static final int MICRO_DIGITS = 6;
 
     /** Reads a maker's file. The result is empty unless it has the section {@code house}. */
@@ -43,13 +45,14 @@ public record HouseTerms(
                         "recordings",
                         "standby",
                         "house"));
-        config.refuseUnknown("house", Set.of("currency", "capital", "loss-limit"));
+        config.refuseUnknown("house", Set.of("currency", "capital", "loss-limit", "months"));
         return Optional.of(new HouseTerms(
                 config.whole("account", 1, Integer.MAX_VALUE),
                 config.texts("products"),
                 config.yes("futures.on", false),
                 config.oneOf("house.currency", Currency.class, Currency.USD),
                 config.decimal("house.capital", MICRO_DIGITS, 0, Long.MAX_VALUE),
-                config.decimal("house.loss-limit", MICRO_DIGITS, 0, Long.MAX_VALUE)));
+                config.decimal("house.loss-limit", MICRO_DIGITS, 0, Long.MAX_VALUE),
+                config.has("house.months") ? config.whole("house.months", 1, Integer.MAX_VALUE) : Integer.MAX_VALUE));
     }
 }

@@ -91,7 +91,7 @@ class HouseQuoterTest {
     }
 
     @Test
-    void spendsNoCapitalOnMonthsThatAreOverAYearAway() {
+    void spendsNoCapitalBeyondItsMonths() {
         int far = 9;
         int first = (int) LocalDate.of(2028, 6, 1).toEpochDay();
         exchange.done(exchange.operator.listInstrument(
@@ -238,7 +238,8 @@ class HouseQuoterTest {
                 quotesFutures,
                 Currency.USD,
                 100_000 * Currency.MICROS,
-                25_000 * Currency.MICROS);
+                25_000 * Currency.MICROS,
+                6);
     }
 
     private void move(long micros) {

@@ -83,10 +83,10 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
             if (lease.isLive() && lease.renewal == null) {
                 grid.changed(lease).renewal = new Renewal();
                 lease.renewal.budgetMicros = valueMicros(lease);
-                lease.renewal.priceMicros = Math.min(
-                        service.maxPriceMicros,
-                        renewals.priceMicros(
-                                grid.cluster(lease.clusterId), lease.model, lease.tier, lease.priceMicros()));
+                lease.renewal.priceMicros = lease.hasOfferPrice
+                        ? renewals.priceMicros(lease)
+                        : Math.min(service.maxPriceMicros, renewals.priceMicros(lease));
+                lease.maxPriceMicros = service.maxPriceMicros;
                 lease.renewal.priceMicros = Math.max(lease.renewal.priceMicros, lease.priceMicros());
             }
             if (isShort(service, lease)) {

@@ -48,6 +48,7 @@ public final class Services {
     private final Grid grid;
     private final TaskRunner tasks;
     private final Endpoints endpoints;
+    private final Renewals renewals;
     private final ServiceBudgets budgets;
     private final Replicas replicas;
 
@@ -56,6 +57,7 @@ public final class Services {
         grid = tasks.grid();
         this.tasks = tasks;
         this.endpoints = endpoints;
+        this.renewals = renewals;
         budgets = new ServiceBudgets(grid, renewals);
         replicas = new Replicas(tasks, endpoints, budgets);
         endpoints.alsoPublish(() -> grid.deployments.open().stream()
@@ -105,7 +107,10 @@ public final class Services {
         Demand demand = first.plan().demand().orElseThrow();
         BigDecimal hourly = first.plan()
                 .quote()
-                .map(quote -> quote.total().divide(demand.hours(), PRICE_DIGITS, RoundingMode.UP))
+                // A service outlasts a discount on its first hour.
+                .map(quote -> quote.total()
+                        .divide(demand.hours(), PRICE_DIGITS, RoundingMode.UP)
+                        .max(Amounts.decimal(renewals.priceMicros(quote, demand) * demand.gpus())))
                 .orElseGet(() -> first.maxTotal().orElseThrow().divide(demand.hours(), PRICE_DIGITS, RoundingMode.UP));
         BigDecimal maxPrice = demand.maxPrice().or(given::maxPrice).orElseGet(() -> hourly.multiply(PRICE_FACTOR)
                 .divide(BigDecimal.valueOf(demand.gpus()), PRICE_DIGITS, RoundingMode.UP));

@@ -1,0 +1,63 @@
+package org.calx.grid.market;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Order;
+
+/**
+ * Providers' offers whose windows have begun. They set no nodes aside: each is a price for so many of its cluster's free GPUs, so it
+ * serves any size and any seconds, and takes no capacity from a rental that it does not serve.
+ */
+record RunningOffers(Grid grid) {
+    /** The cluster's cheapest offer below a price that covers all of a demand. */
+    Optional<Order> best(Cluster cluster, Want want, long belowMicros) {
+        return cluster.runningOffers.stream()
+                .filter(offer -> want.tier() == Tier.STANDARD
+                        && offer.priceMicros < belowMicros
+                        && offer.window.model().equals(want.model())
+                        && want.toS() <= offer.window.endS()
+                        && offer.unusedGpus(want.fromS(), want.toS()) >= want.units())
+                .min(Comparator.comparingLong(offer -> offer.priceMicros));
+    }
+
+    /** The same machines at the price of an offer, if one is cheaper. */
+    Match cheapen(Match match) {
+        return best(match.cluster(), match.want(), match.priceMicros())
+                .map(offer -> new Match(
+                        match.want(),
+                        match.cluster(),
+                        match.placements(),
+                        offer.priceMicros,
+                        null,
+                        new Match.Offer(offer, null)))
+                .orElse(match);
+    }
+
+    /** Counts the hours of a stored lease against the offer that has priced its match, if one has. */
+    void use(Match match, Lease lease) {
+        if (match.offer() != null && match.offer().order().isRunning) {
+            use(match.offer().order(), lease, match.want().fromS(), match.want().toS());
+        }
+    }
+
+    void use(Order offer, Lease lease, long fromS, long toS) {
+        grid.changed(offer).uses.removeIf(use -> use.toS() <= grid.nowS());
+        offer.uses.add(new Order.Use(lease.id, lease.units, fromS, toS));
+        grid.changed(lease).hasOfferPrice = true;
+    }
+
+    /** Puts the hours that a lease has lost at its end on offer again. */
+    void giveBack(Lease lease) {
+        List<Order> offers = lease.hasOfferPrice ? grid.cluster(lease.clusterId).runningOffers : List.of();
+        for (Order offer : offers) {
+            if (offer.uses.removeIf(use -> use.leaseId() == lease.id && use.toS() > lease.endS)) {
+                grid.changed(offer);
+            }
+        }
+    }
+}
