@@ -3,7 +3,7 @@
  *
  *   node e2e/forms.mjs STAGE [--matrix] [--shots FOLDER] [STORY...]
  *
- * The story `stranger` needs a stage of its own, and is played only by name.
+ * The stories `stranger` and `treasurer` need a stage of their own, and are played only by name.
  * With --matrix, each screen is checked in both languages and themes at three widths.
  */
 import { join } from 'node:path';
@@ -21,6 +21,7 @@ import * as staff from './forms/staff.mjs';
 import { openStage } from './forms/stage.mjs';
 import { stranger } from './forms/stranger.mjs';
 import * as trading from './forms/trading.mjs';
+import { treasurer } from './forms/treasurer.mjs';
 import { createUser } from './forms/user.mjs';
 
 // The last two move the clock and add a second operator.
@@ -50,7 +51,7 @@ const user = createUser(await context.newPage(), stage.url, options);
 for (const name of named.length > 0 ? named : Object.keys(STORIES)) {
   const known = user.faults.length;
   try {
-    await { ...STORIES, stranger }[name](user, stage, options);
+    await { ...STORIES, stranger, treasurer }[name](user, stage, options);
     console.log(`played ${name}`);
   } catch (error) {
     const alerts = await user.page.getByRole('alert').allInnerTexts();

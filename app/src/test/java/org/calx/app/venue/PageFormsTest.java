@@ -84,6 +84,18 @@ class PageFormsTest {
         }
     }
 
+    /** With {@code -Dcalx.shots=FOLDER} it takes pictures. */
+    @Test
+    @Tag("long")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void aTreasurerGoesFromABillToAContractAndTheAuditorsReport() throws IOException, InterruptedException {
+        try (PageStage stage = new PageStage(folder, Setup.UNEDITED)) {
+            String shots = System.getProperty("calx.shots");
+            assertThat(shots == null ? stage.play("treasurer") : stage.play("treasurer", "--shots", shots))
+                    .contains("played treasurer");
+        }
+    }
+
     private int run(Object... words) throws IOException, InterruptedException {
         String[] command = Stream.of(words).map(String::valueOf).toArray(String[]::new);
         return ForeignProgram.run(folder, Map.of(), command).status();

@@ -77,16 +77,29 @@ final class PageStage implements AutoCloseable {
         /** All that any form needs, and first fixings. */
         EVERY_FORM,
         /** Only the manual's keys for mail, sign-up and cards. The venue runs on real time, and starts from published prices. */
-        SELF_SERVICE
+        SELF_SERVICE,
+        /** Nothing. The venue rehearses on published prices, from Friday 31 July 2026. */
+        UNEDITED
     }
 
     PageStage(Path folder, Setup setup) throws IOException {
         this.folder = folder;
         Path home = folder.resolve("venue");
-        created = setup == Setup.EVERY_FORM
-                ? Calx.output("init", home, "--hours", "always", "--http", port, "--start", "2027-01-12T10:00:00Z")
-                : Calx.output("init", home, "--hours", "always", "--http", port, "--prices", PUBLISHED_PRICES);
-        String config = setup == Setup.EVERY_FORM ? everyFormConfig() : selfServiceConfig(home);
+        created = switch (setup) {
+            case EVERY_FORM ->
+                Calx.output("init", home, "--hours", "always", "--http", port, "--start", "2027-01-12T10:00:00Z");
+            case SELF_SERVICE ->
+                Calx.output("init", home, "--hours", "always", "--http", port, "--prices", PUBLISHED_PRICES);
+            case UNEDITED ->
+                Calx.output(
+                        "init", home, "--http", port, "--prices", PUBLISHED_PRICES, "--start", "2026-07-31T15:00:00Z");
+        };
+        String config =
+                switch (setup) {
+                    case EVERY_FORM -> everyFormConfig();
+                    case SELF_SERVICE -> selfServiceConfig(home);
+                    case UNEDITED -> "";
+                };
         Files.writeString(home.resolve("venue.conf"), config, StandardOpenOption.APPEND);
         venue = InProcessVenue.open(home);
         if (setup == Setup.EVERY_FORM) {
