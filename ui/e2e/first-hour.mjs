@@ -52,6 +52,9 @@ async function take(user, id, button, values, isReviewed = true) {
 async function noScreenIsBlank(user) {
   for (const fragment of [...PUBLIC_PAGES, ...CONSOLE_PAGES]) {
     await user.go(fragment);
+    // Otherwise the screen before could pass for this one.
+    await user.page.reload();
+    await user.page.getByTestId('account').waitFor();
     await check(user, fragment, async () => {
       await user.page.waitForFunction((min) => {
         const text = document.querySelector('main')?.innerText ?? '';

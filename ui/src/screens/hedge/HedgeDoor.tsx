@@ -25,6 +25,7 @@ export function HedgeDoor() {
   const { t } = useTranslation();
   const { instruments } = useExchange();
   const loaded = useStore(instruments.store, (state) => state.loaded);
+  const isUnlisted = useStore(instruments.store, (state) => state.loaded && state.list.length === 0);
   const { rest, stage } = useStore(basket);
   const sending = stage === 'waiting' || stage === 'sending';
   const plan = usePlan();
@@ -59,7 +60,7 @@ export function HedgeDoor() {
           </Suspense>
         )}
       </section>
-      <OfferPanel plan={plan} quote={quote} fresh={fresh} />
+      {!isUnlisted && <OfferPanel plan={plan} quote={quote} fresh={fresh} />}
       {plan && quote && quote.totals.price !== null && (
         <section className={css.how} aria-labelledby="how-title">
           <h2 id="how-title">{t('hedge.how.title')}</h2>

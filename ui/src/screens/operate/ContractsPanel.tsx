@@ -29,6 +29,7 @@ export function ContractsPanel({ className }: { className?: string }) {
   const format = useFormat();
   const { instruments, tickers, venue, operator } = useExchange();
   const list = useStore(instruments.store, (state) => state.list);
+  const loaded = useStore(instruments.store, (state) => state.loaded);
   const byName = useStore(tickers.store, (state) => state.byName);
   const halts = useStore(venue.store);
   const signs = useStore(operator.store, (state) => state.operator !== null);
@@ -117,6 +118,7 @@ export function ContractsPanel({ className }: { className?: string }) {
         columns={columns}
         rows={rows}
         rowKey={({ instrument }) => instrument.name}
+        empty={loaded && t('instruments.awaitsPrice')}
       />
       {halting && <HaltDialog market={halting.name} whole={productOf(halting)} onAnswer={onAnswer} />}
       <Veil />

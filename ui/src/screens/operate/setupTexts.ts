@@ -133,7 +133,7 @@ const zh: typeof en = {
   mailSent: (to) => `邮件服务器已接收发往 ${to} 的邮件，请确认是否送达。`,
   cores: '出租的核心数',
   coresHint: '留空则出租全部 GPU；没有 GPU 时出租全部核心。',
-  hourPrice: '每个每小时的价格',
+  hourPrice: '每小时单价',
   rentOut: '出租本机',
   reviewProvider:
     '客户的命令将在交易场所主机的沙箱中运行。若 calx up 不是以 root 运行，其资源用量不受限制。请仅用于试用。',
