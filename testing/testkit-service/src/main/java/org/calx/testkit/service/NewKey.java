@@ -15,7 +15,7 @@ import org.calx.support.internal.keys.LaterKeys;
 public final class NewKey {
     private NewKey() {}
 
-    /** Leaves only a new key in the file. Call it on the service's thread. */
+    /** Leaves only a new key in the file. */
     public static Reencryption.Totals replaceOld(ServiceApi api, Path keyFile) {
         try {
             LaterKeys.add(keyFile, Instant.EPOCH);
