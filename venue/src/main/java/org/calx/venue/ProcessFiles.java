@@ -338,8 +338,11 @@ public final class ProcessFiles {
 
     /** The publisher's heartbeats, or else the day runner's, keep the log's time moving, which stamps tickers and ages marks. */
     private String heartbeats(Admin kind) {
-        if (kind != Admin.PUBLISHER && kind != Admin.DAYS || deployment.serviceCopies() > 1) {
+        if (kind != Admin.PUBLISHER && kind != Admin.DAYS) {
             return "";
+        }
+        if (deployment.serviceCopies() > 1) {
+            return Roster.isGrown(folder) ? SLOW_BEAT + "takeover = 4s\n" : "";
         }
         if (kind == Admin.PUBLISHER) {
             return SLOW_BEAT + EXCLUSIVE;

@@ -30,6 +30,14 @@ public final class ClientDriver implements AutoCloseable {
     private static final int TERM_LENGTH = 1024 * 1024;
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
+    /** A reader that gives a member up reads a whole term again, which on a busy host makes the others seem silent too. */
+    private static final Duration BACKGROUND_SILENCE = Duration.ofSeconds(10);
+
+    /** A host runs a dozen services in one process, and each driver of their own would poll. The class's lock guards both. */
+    private static MediaDriver background;
+
+    private static int backgroundUsers;
+
     private final IdleMode idle;
     private MediaDriver driver;
 
@@ -39,24 +47,42 @@ public final class ClientDriver implements AutoCloseable {
 
     /**
      * A driver with one thread, which starts when it is first needed: a {@link HostedNode} lends its own. A member that is silent for two
-     * seconds counts as lost to its readers.
+     * seconds counts as lost to its readers. All of a process's drivers in {@link IdleMode#BACKGROUND} are one, which waits ten.
      */
     public static ClientDriver start(IdleMode idle) {
         return new ClientDriver(idle);
     }
 
-    private MediaDriver launch() {
+    private static synchronized MediaDriver acquireBackground() {
+        if (background == null) {
+            background = launch(IdleMode.BACKGROUND);
+        }
+        backgroundUsers++;
+        return background;
+    }
+
+    private static synchronized void releaseBackground() {
+        if (--backgroundUsers == 0) {
+            MediaDriver unused = background;
+            background = null;
+            unused.close();
+        }
+    }
+
+    private static MediaDriver launch(IdleMode idle) {
         return MediaDriver.launch(new MediaDriver.Context()
                 .aeronDirectoryName(directory().toString())
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedIdleStrategy(idle.strategy())
+                // That thread only resolves names, and by default polls a thousand times a second.
+                .asyncExecutorIdleStrategy(IdleMode.BACKGROUND.strategy())
                 .epochClock(SteadyClock.INSTANCE)
                 .counterValuesBufferLength(COUNTERS_LENGTH)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .ipcTermBufferLength(TERM_LENGTH)
                 .publicationTermBufferLength(TERM_LENGTH)
-                .imageLivenessTimeoutNs(SILENCE.toNanos())
+                .imageLivenessTimeoutNs((idle == IdleMode.BACKGROUND ? BACKGROUND_SILENCE : SILENCE).toNanos())
                 .clientLivenessTimeoutNs(OWN_CLIENTS_TIMEOUT.toNanos())
                 .publicationUnblockTimeoutNs(OWN_CLIENTS_TIMEOUT.plusSeconds(1).toNanos())
                 .errorHandler(error -> System.getLogger("org.calx.cluster")
@@ -75,7 +101,7 @@ public final class ClientDriver implements AutoCloseable {
 
     private synchronized AeronEndpoint remote(List<MemberAddress> members, String host) {
         if (driver == null) {
-            driver = launch();
+            driver = idle == IdleMode.BACKGROUND ? acquireBackground() : launch(idle);
         }
         return new AeronEndpoint(
                 driver.aeronDirectoryName(),
@@ -87,7 +113,12 @@ public final class ClientDriver implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        CloseHelper.close(driver);
+        if (idle != IdleMode.BACKGROUND) {
+            CloseHelper.close(driver);
+        } else if (driver != null) {
+            driver = null;
+            releaseBackground();
+        }
     }
 
     /** The members' ingress in the words of Aeron Cluster. */

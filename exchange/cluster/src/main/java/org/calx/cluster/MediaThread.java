@@ -141,8 +141,9 @@ final class MediaThread implements AutoCloseable {
         return new MediaDriver.Context()
                 .aeronDirectoryName(folder.driver().getPath())
                 .threadingMode(ThreadingMode.INVOKER)
-                // That thread resolves the names of peers, and polls a thousand times a second.
+                // That thread resolves the names of peers, and by default polls a thousand times a second.
                 .asyncExecutorEnabled(!nodeIdle.isHosted())
+                .asyncExecutorIdleStrategy(IdleMode.BACKGROUND.strategy())
                 .counterValuesBufferLength(ClientDriver.COUNTERS_LENGTH)
                 .epochClock(SteadyClock.INSTANCE)
                 .dirDeleteOnStart(true)

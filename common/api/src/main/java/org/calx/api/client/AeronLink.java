@@ -5,6 +5,7 @@ import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.client.AeronArchive;
 import java.io.File;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.calx.api.client.internal.RunningClock;
 
@@ -66,10 +67,12 @@ final class AeronLink implements AutoCloseable {
 
     /** Waits a moment for the archive. */
     void idle() {
-        if (shared == null) {
+        if (shared != null) {
+            shared.idle();
+        } else if (endpoint.archives().isEmpty()) {
             Thread.yield();
         } else {
-            shared.idle();
+            LockSupport.parkNanos(EventStream.REMOTE_POLL_NS);
         }
     }
 

@@ -6,6 +6,7 @@ import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.logbuffer.FragmentHandler;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.calx.api.wire.EventDecoder;
 
@@ -263,7 +264,7 @@ public record EventRecording(
             if (System.nanoTime() - deadlineNs > 0) {
                 throw new IllegalStateException("no address for the copy of the event stream");
             }
-            Thread.yield();
+            LockSupport.parkNanos(EventStream.REMOTE_POLL_NS);
             endpoint = subscription.resolvedEndpoint();
         }
         return endpoint;

@@ -1,6 +1,8 @@
 package org.calx.api.client;
 
 import io.aeron.archive.client.AeronArchive;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.SleepingIdleStrategy;
 
 /** How the recorded event stream is named on Aeron. */
 public final class EventStream {
@@ -15,6 +17,9 @@ public final class EventStream {
 
     /** Channel on which a recording is replayed. */
     public static final String REPLAY_CHANNEL = "aeron:ipc";
+
+    /** How long a reader sleeps while it waits for an archive over the network. */
+    static final long REMOTE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private EventStream() {}
 
@@ -35,6 +40,8 @@ public final class EventStream {
     static AeronArchive.Context remoteArchive(String archive, String responseChannel) {
         return new AeronArchive.Context()
                 .controlRequestChannel("aeron:udp?endpoint=" + archive)
-                .controlResponseChannel(responseChannel);
+                .controlResponseChannel(responseChannel)
+                // Aeron would yield, and dozens of readers that connect at once would starve their own media driver.
+                .idleStrategy(new SleepingIdleStrategy(REMOTE_POLL_NS));
     }
 }

@@ -15,14 +15,12 @@ import org.agrona.CloseHelper;
  */
 final class Replica implements AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final AeronLink link;
     private final String address;
 
     private Opening opening;
     private long changedNs = System.nanoTime() - PATIENCE_NS;
-    private long lookedNs;
     private EventsMissingException missing;
 
     Replica(AeronLink link, String address) {
@@ -70,8 +68,8 @@ final class Replica implements AutoCloseable {
             return 0;
         }
         int taken = image.poll(handler, limit);
-        if (taken == 0) {
-            look(image);
+        if (taken == 0 && image.isClosed()) {
+            fail(new IllegalStateException("the copy has ended"));
         }
         return taken;
     }
@@ -93,27 +91,10 @@ final class Replica implements AutoCloseable {
         close();
     }
 
-    private void look(Image image) {
-        if (image.isClosed()) {
-            fail(new IllegalStateException("the copy has ended"));
-            return;
-        }
-        long nowNs = System.nanoTime();
-        if (nowNs - lookedNs > LOOK_NS) {
-            lookedNs = nowNs;
-            try {
-                opening.archive.checkForErrorResponse();
-            } catch (RuntimeException e) {
-                fail(e);
-            }
-        }
-    }
-
     /** What is being opened, and then what is open. */
     private final class Opening implements Runnable, AutoCloseable {
         private final long afterSequence;
         private final long deadlineNs = System.nanoTime() + 2 * PATIENCE_NS;
-        private AeronArchive archive;
         private Subscription subscription;
         private Exception failure;
         private Image image;
@@ -126,10 +107,10 @@ final class Replica implements AutoCloseable {
 
         @Override
         public void run() {
-            try {
-                String channel = link.endpoint().egressChannel();
-                archive = AeronArchive.connect(
-                        EventStream.remoteArchive(address, channel).aeron(link.aeron()));
+            String channel = link.endpoint().egressChannel();
+            // The replay outlives the session, whose two streams would triple the packets of an idle reader.
+            try (AeronArchive archive = AeronArchive.connect(
+                    EventStream.remoteArchive(address, channel).aeron(link.aeron()))) {
                 EventRecording recording = EventRecording.find(archive);
                 if (recording == null) {
                     throw new IllegalStateException("records no events yet");
@@ -172,11 +153,11 @@ final class Replica implements AutoCloseable {
         }
 
         private void release() {
-            CloseHelper.quietCloseAll(subscription, archive);
+            CloseHelper.quietClose(subscription);
         }
 
         private static void idle() {
-            LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(50));
+            LockSupport.parkNanos(EventStream.REMOTE_POLL_NS);
         }
     }
 }

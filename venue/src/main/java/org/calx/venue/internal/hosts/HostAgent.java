@@ -41,7 +41,8 @@ import org.calx.venue.internal.link.LinkServer;
  */
 public final class HostAgent implements AutoCloseable {
     private static final long ROUND_MS = 1_000;
-    private static final int ROUNDS_PER_FULL_SCAN = 10;
+    private static final int ROUNDS_PER_SCAN = 3;
+    private static final int ROUNDS_PER_FULL_SCAN = 4 * ROUNDS_PER_SCAN;
 
     /** The answer to the last invitation must not be cut off. */
     private static final int LINGERING_ROUNDS = 30;
@@ -174,7 +175,10 @@ public final class HostAgent implements AutoCloseable {
                 listen(roster.get());
                 answerInvitations(roster.get());
                 steer(roster.get());
-                files.scan(rounds++ % ROUNDS_PER_FULL_SCAN == 0);
+                if (rounds % ROUNDS_PER_SCAN == 0) {
+                    files.scan(rounds % ROUNDS_PER_FULL_SCAN == 0);
+                }
+                rounds++;
                 reconfigure();
             }
         } catch (IOException | RuntimeException e) {
