@@ -23,7 +23,7 @@ export type Methods = {
   /** Returns a month's trial balance, income statement and journal. */ 'private/records.get_books': { params: { month: string }; result: MonthBooks };
   /** Holds what is owed to customers against the banks, in each currency. */ 'private/records.get_client_money': { params: { date?: string }; result: Array<ClientMoney> };
   /** Closes a month and all before it, for good. */ 'private/records.close_books': { params: { month: string }; result: MonthBooks };
-  /** Moves a bank charge or interest out of suspense. */ 'private/records.explain_bank_item': { params: { reference: string; kind: "charge" | "interest"; date: string; currency: "USD" | "EUR" | "CNY"; amount: Decimal | number }; result: BankItem };
+  /** Moves a bank charge, interest or a sweep's transfer out of suspense. */ 'private/records.explain_bank_item': { params: { reference: string; kind: "charge" | "interest"; date: string; currency: "USD" | "EUR" | "CNY"; amount: Decimal | number }; result: BankItem };
   /** Lists the last 100 sweeps, newest first. */ 'private/records.get_sweeps': { params: Record<string, never>; result: Array<Sweep> };
   /** Proposes to move earnings to the house's own bank account. */ 'private/records.propose_sweep': { params: { currency: "USD" | "EUR" | "CNY"; amount: Decimal | number }; result: Sweep };
   /** Approves another operator's sweep. */ 'private/records.approve_sweep': { params: { sweep_id: number }; result: Sweep };

@@ -117,9 +117,9 @@ public final class BooksCommand {
         (format == Format.CSV ? export.csv() : export.hledger()).forEach(System.out::println);
     }
 
-    @Command(name = "explain", description = "Move a bank charge or interest out of suspense.")
+    @Command(name = "explain", description = "Move a bank charge, interest or a sweep's transfer out of suspense.")
     void explain(
-            @Parameters(paramLabel = "charge|interest", description = "What the item is.") String kind,
+            @Parameters(paramLabel = "charge|interest|sweep", description = "What the item is.") String kind,
             @Mixin Amount amount,
             @Option(names = "--date", required = true, paramLabel = "YYYY-MM-DD", description = "The bank's date.")
                     String date,

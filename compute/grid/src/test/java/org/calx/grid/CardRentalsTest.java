@@ -155,6 +155,19 @@ class CardRentalsTest {
     }
 
     @Test
+    void theCommissionIsTakenOnlyFromWhatAProviderGets() throws IOException {
+        Files.writeString(folder.resolve("grid.conf"), "\ncommission.percent = 2.5\n", StandardOpenOption.APPEND);
+        market.restart();
+        market.rent(ALICE, h100(4, 2, Tier.STANDARD));
+        assertEndsWith("184", "15.60");
+
+        market.rent(ALICE, h100(4, 2, Tier.STANDARD));
+        List.of(ALICE, SELLER).forEach(account -> market.unlisted("set_group", new SetGroup(account, "family")));
+
+        assertEndsWith("184", "15.60");
+    }
+
+    @Test
     void itPaysAStrangerOnlyOnceThatIsAdmitted() throws IOException {
         Files.writeString(folder.resolve("grid.conf"), "\nadmit-providers = true\n", StandardOpenOption.APPEND);
         market.restart();

@@ -101,6 +101,23 @@ class PapersTest extends MarketTestBase {
         assertThatThrownBy(() -> papers(ALICE, "2027-01", "Another")).hasMessageContaining("RENT-000001");
     }
 
+    @Test
+    void aFullRefundMirrorsTheRoundedInvoice() throws IOException {
+        configure("vat { rate = 0.2, seller.name = Venue }");
+        long startS = market.rent(ALICE, h100(7, 1, Tier.STANDARD)).startS();
+        market.settle();
+        cluster.report(
+                List.of(new Interval(1, "n1", startS, startS + HOUR, 0, Optional.empty())),
+                List.of(new Complete(1, market.nowS)));
+        market.work();
+        passUntil("2027-02-01T00:00:00Z");
+
+        List<Paper> papers = papers(ALICE, "2027-01", NAME);
+
+        assertThat(papers.getFirst().html()).contains("<th>14.58</th><th>2.92</th><th>17.50</th>");
+        assertThat(papers.getLast().html()).contains("<th>-14.58</th><th>-2.92</th><th>-17.50</th>");
+    }
+
     private List<Paper> corrected(int account, String name) {
         return market.as(Caller.account(account, "key"))
                 .list(

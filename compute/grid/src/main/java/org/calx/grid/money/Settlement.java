@@ -234,7 +234,14 @@ public final class Settlement {
     /** The payee pays the commission, and does not get it back if it later lowers its report. */
     private void payLessCommission(Lease lease, int payer, int payee, long micros, PaymentCause cause) {
         boolean takesFees = grid.runtime.venue().venue().protocolVersion() >= ProtocolVersion.THIN_VENUE.number();
-        Commission terms = takesFees && payer != payee ? Commission.of(grid.sql(), lease.contract()) : Commission.NONE;
+        // Card money for a related provider goes back to the buyer, so there is no payment to take a share of.
+        boolean isReturned = payer == payee
+                || grid.cardCredit.isRelated(payer, payee)
+                        && grid.cardCredit
+                                .funding(cause.describe())
+                                .filter(funding -> funding.accountId() == payer)
+                                .isPresent();
+        Commission terms = takesFees && !isReturned ? Commission.of(grid.sql(), lease.contract()) : Commission.NONE;
         long commissionMicros = terms.shareMicros(micros);
         escrow.pay(payer, payee, micros - commissionMicros, cause);
         if (commissionMicros > 0) {

@@ -29,7 +29,7 @@ public final class RecordsApi {
         return Request.of("private/records.close_books", MonthBooks.class).with("month", month);
     }
 
-    /** Moves a bank charge or interest out of suspense. */
+    /** Moves a bank charge, interest or a sweep's transfer out of suspense. */
     public static Request<BankItem> explainBankItem(
             String reference, String kind, String date, String currency, BigDecimal amount) {
         return Request.of("private/records.explain_bank_item", BankItem.class)

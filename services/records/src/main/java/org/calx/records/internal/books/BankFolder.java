@@ -10,9 +10,11 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.bank.BankEntry;
 import org.calx.app.bank.BankStatement;
 import org.calx.app.bank.TreasuryItems;
 import org.calx.model.Currency;
@@ -28,6 +30,16 @@ import org.calx.table.TableFault;
  */
 record BankFolder(Path folder, long limitMicros) {
     private static final int DATE_LENGTH = "2027-01-31".length();
+    private static final String DATED_NAME = "\\d{4}-\\d\\d-\\d\\d.*";
+
+    /** Hidden files and office programs' lock files are no statements. */
+    private static final String STATEMENT_NAME = "(?i)[^.~].*\\.(xml|csv|xlsx)(\\.gz)?";
+
+    /** A Friday's statement may have the weekend, and the bank's clock may be ahead. */
+    private static final int MAX_LATER_DAYS = 3;
+
+    /** @param name empty for a table, which does not say it */
+    private record BankAccount(Currency currency, String name) {}
 
     private record Closing(long day, String account, long micros, long treasuryMicros) {}
 
@@ -36,63 +48,110 @@ record BankFolder(Path folder, long limitMicros) {
     }
 
     /**
-     * Reads new and changed files up to today's.
+     * Reads each date up to today whose files have changed. An open date has the balances of the files that are there, so removing a wrong
+     * file undoes it.
      *
      * @return why files cannot be used
      */
     List<String> read(Journal journal, long today) {
+        if (!exists()) {
+            return List.of();
+        }
         List<String> faults = new ArrayList<>();
-        Set<String> known = Set.copyOf(
-                journal.sql().query("SELECT name, version FROM book_file", row -> row.getString(1) + row.getString(2)));
-        try (Stream<Path> files = exists() ? Files.list(folder) : Stream.empty()) {
+        Map<String, Map<String, String>> known = new TreeMap<>();
+        journal.sql()
+                .query("SELECT name, version FROM book_file", row -> Map.entry(row.getString(1), row.getString(2)))
+                .forEach(file -> versionsOfDate(known, file.getKey()).put(file.getKey(), file.getValue()));
+        Map<String, Map<String, String>> found = new TreeMap<>();
+        known.keySet().forEach(date -> found.put(date, new TreeMap<>()));
+        try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.sorted().toList()) {
                 String name = file.getFileName().toString();
-                String version = Files.size(file) + " " + Files.getLastModifiedTime(file);
-                try {
-                    if (name.matches("\\d{4}-\\d\\d-\\d\\d.*")
-                            && !known.contains(name + version)
-                            && dayOf(name) <= today) {
-                        take(journal, file, version);
-                    }
-                } catch (UserError | TableFault | DateTimeParseException e) {
-                    faults.add("the bank statement " + name + " is not in the books: " + e.getMessage());
+                if (name.matches(DATED_NAME)) {
+                    versionsOfDate(found, name).put(name, Files.size(file) + " " + Files.getLastModifiedTime(file));
+                } else if (name.matches(STATEMENT_NAME)) {
+                    faults.add("the bank statement " + name
+                            + " is not in the books: its name must begin with the business date, such as 2027-01-29");
                 }
             }
         } catch (IOException e) {
-            faults.add("the folder " + folder + " cannot be read: " + e);
+            return List.of("the folder " + folder + " cannot be read: " + e);
         }
+        found.forEach((date, versions) -> {
+            try {
+                if (!versions.equals(known.get(date)) && LocalDate.parse(date).toEpochDay() <= today) {
+                    take(journal, LocalDate.parse(date), versions);
+                }
+            } catch (UserError | TableFault | DateTimeParseException e) {
+                faults.add("the bank statements of " + date + " are not in the books: " + e.getMessage());
+            }
+        });
         return faults;
     }
 
-    private static long dayOf(String name) {
-        return LocalDate.parse(name.substring(0, DATE_LENGTH)).toEpochDay();
+    private static Map<String, String> versionsOfDate(Map<String, Map<String, String>> byDate, String name) {
+        return byDate.computeIfAbsent(name.substring(0, DATE_LENGTH), _ -> new TreeMap<>());
     }
 
-    private void take(Journal journal, Path file, String version) {
-        String name = file.getFileName().toString();
-        long day = dayOf(name);
+    /** @param versions of all files of this date, by name */
+    private void take(Journal journal, LocalDate date, Map<String, String> versions) {
+        List<BankStatement> statements = versions.keySet().stream()
+                .flatMap(name -> BankStatement.read(folder.resolve(name), "", null, null, null).stream())
+                .toList();
+        statements.forEach(statement -> checkDates(statement, date));
         long firstDay = Math.max(
                 journal.firstOpenDay(),
                 journal.sql().number("SELECT MIN(day) FROM book_leg WHERE kind = ?", Journal.OPENING));
-        for (BankStatement statement : BankStatement.read(file, "", null, null, null)) {
-            statement.entries().forEach(entry -> new Sweeps(journal).onBankEntry(statement.currency(), entry));
-            if (day >= firstDay) {
-                journal.sql()
-                        .update(
-                                "INSERT INTO book_bank VALUES (?, ?, ?, ?, ?) ON CONFLICT (currency, day, account)"
-                                        + " DO UPDATE SET micros = excluded.micros, treasury_micros = excluded.treasury_micros",
-                                statement.currency().name(),
-                                day,
-                                statement.account(),
-                                statement.closingMicros(),
-                                TreasuryItems.micros(folder, statement.currency()));
-            }
+        if (date.toEpochDay() >= firstDay) {
+            replaceClosings(journal, date.toEpochDay(), statements);
         }
-        journal.sql()
+        for (BankStatement statement : statements) {
+            statement.entries().forEach(entry -> new Sweeps(journal).onBankEntry(statement.currency(), entry));
+        }
+        journal.sql().update("DELETE FROM book_file WHERE name LIKE ?", date + "%");
+        versions.forEach((name, version) -> journal.sql().update("INSERT INTO book_file VALUES (?, ?)", name, version));
+    }
+
+    /** Under its first date, a month's statement would count the month's payments twice. */
+    private static void checkDates(BankStatement statement, LocalDate date) {
+        long lastDay = statement.entries().stream()
+                .mapToLong(BankEntry::bookingDay)
+                .max()
+                .orElse(0);
+        if (lastDay > date.toEpochDay() + MAX_LATER_DAYS) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    statement.name() + " has entries up to " + LocalDate.ofEpochDay(lastDay)
+                            + ", so the file's name must begin with that date");
+        }
+    }
+
+    /** Of several statements of one bank account the last one counts. An unchanged balance keeps the treasury's items of its time. */
+    private void replaceClosings(Journal journal, long day, List<BankStatement> statements) {
+        Map<BankAccount, Long> closingMicros = new HashMap<>();
+        statements.forEach(statement -> closingMicros.put(
+                new BankAccount(statement.currency(), statement.account()), statement.closingMicros()));
+        List<BankAccount> stored = journal.sql()
+                .query(
+                        "SELECT currency, account FROM book_bank WHERE day = ?",
+                        row -> new BankAccount(Currency.valueOf(row.getString(1)), row.getString(2)),
+                        day);
+        closingMicros.forEach((account, micros) -> journal.sql()
                 .update(
-                        "INSERT INTO book_file VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET version = excluded.version",
-                        name,
-                        version);
+                        "INSERT INTO book_bank VALUES (?, ?, ?, ?, ?) ON CONFLICT (currency, day, account)"
+                                + " DO UPDATE SET micros = excluded.micros, treasury_micros = excluded.treasury_micros"
+                                + " WHERE book_bank.micros <> excluded.micros",
+                        account.currency.name(),
+                        day,
+                        account.name,
+                        micros,
+                        TreasuryItems.micros(folder, account.currency)));
+        stored.stream().filter(account -> !closingMicros.containsKey(account)).forEach(account -> journal.sql()
+                .update(
+                        "DELETE FROM book_bank WHERE currency = ? AND day = ? AND account = ?",
+                        account.currency.name(),
+                        day,
+                        account.name));
     }
 
     /** Brings the bank account to the closing balances of each open date that has a statement. */
@@ -114,6 +173,11 @@ record BankFolder(Path folder, long limitMicros) {
         long summedDay = -1;
         for (int index = 0; index < closings.size(); index++) {
             Closing closing = closings.get(index);
+            if (index == 0 || closings.get(index - 1).day != closing.day) {
+                // A table names no account, and sorts first. It may be of any account, so no balance is carried to or
+                // from its date.
+                bankMicros.keySet().removeIf(account -> account.isEmpty() || closing.account.isEmpty());
+            }
             bankMicros.put(closing.account, closing.micros);
             if (closing.day < openDay || index + 1 < closings.size() && closings.get(index + 1).day == closing.day) {
                 continue;

@@ -19,8 +19,8 @@ import org.calx.records.internal.books.BookShapes.MonthBooks;
  * @param names that system's name for accounts of the chart; the others keep theirs
  */
 public record BookExport(MonthBooks books, Map<String, String> names) {
-    /** Words with single spaces between them. hledger reads two spaces, a semicolon or a leading bracket as syntax. */
-    private static final String NAME = "[\\p{L}\\p{N}][^\\s;]*( [^\\s;]+)*";
+    /** Words with single spaces between them. hledger reads two spaces of any script, a semicolon or a leading bracket as syntax. */
+    private static final String NAME = "(?U)[\\p{L}\\p{N}][^\\s;]*( [^\\s;]+)*";
 
     /**
      * Reads a table with the columns {@code account} and {@code name}.
@@ -39,7 +39,8 @@ public record BookExport(MonthBooks books, Map<String, String> names) {
                 throw table.refuseRow(row, account + " is none of " + String.join(", ", chart));
             }
             if (!table.text(row, "name").matches(NAME)) {
-                throw table.refuseRow(row, "name must begin with a letter or digit, and have no ';' or double space");
+                throw table.refuseRow(
+                        row, "name must begin with a letter or digit, and have no ';' and only single, plain spaces");
             }
             if (names.put(account, table.text(row, "name")) != null) {
                 throw table.refuseRow(row, account + " has a name already");
@@ -67,10 +68,10 @@ public record BookExport(MonthBooks books, Map<String, String> names) {
         return rows;
     }
 
-    /** A journal that stands alone: it begins with the month's opening balances. */
+    /** A journal that stands alone: it begins with the balances of the day before, which are no income of the month. */
     public List<String> hledger() {
         List<String> rows = new ArrayList<>(List.of("decimal-mark .", ""));
-        rows.add(YearMonth.parse(books.month()).atDay(1) + " opening balances");
+        rows.add(YearMonth.parse(books.month()).atDay(1).minusDays(1) + " opening balances");
         for (BookBalance balance : books.balances()) {
             if (balance.opening().signum() != 0) {
                 rows.add(posting(balance.account(), balance.opening().toPlainString(), balance.currency()));

@@ -85,7 +85,7 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
                 command(
                         "explain_bank_item",
                         Access.OPERATOR,
-                        "Moves a bank charge or interest out of suspense.",
+                        "Moves a bank charge, interest or a sweep's transfer out of suspense.",
                         ITEM,
                         ITEM),
                 this::explain);
@@ -150,20 +150,25 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
                 .first("SELECT content FROM book_item WHERE reference = ?", row -> row.getString(1), item.reference());
         if (earlier.isEmpty()) {
             journal.sql().update("INSERT INTO book_item VALUES (?, ?, ?)", item.reference(), content, caller.name());
-            boolean isCharge = "charge".equals(item.kind());
-            journal.post(
-                    new Leg(
-                            day,
-                            Currency.valueOf(item.currency()),
-                            Source.HOUSE,
-                            "bank_" + item.kind(),
-                            Chart.SUSPENSE),
-                    isCharge ? Chart.BANK_CHARGES : Chart.BANK_INTEREST,
-                    isCharge ? -micros : micros);
+            post(journal, item, day, micros);
         } else if (!earlier.get().equals(content)) {
             throw ApiException.invalid("reference", "is booked already, as " + earlier.get());
         }
         return item;
+    }
+
+    private void post(Journal journal, BankItem item, long day, long micros) {
+        long firstDay = journal.sql().number("SELECT COALESCE(MIN(day), ?) FROM book_leg", keeper.today());
+        if (day < firstDay) {
+            throw ApiException.invalid("date", "is before the books begin, on " + LocalDate.ofEpochDay(firstDay));
+        }
+        Currency currency = Currency.valueOf(item.currency());
+        Leg suspense = new Leg(day, currency, Source.HOUSE, "bank_" + item.kind(), Chart.SUSPENSE);
+        switch (item.kind()) {
+            case "charge" -> journal.post(suspense, Chart.BANK_CHARGES, -micros);
+            case "interest" -> journal.post(suspense, Chart.BANK_INTEREST, micros);
+            default -> new Sweeps(journal).explain(currency, micros, day);
+        }
     }
 
     private long pastDay(LocalDate date) {

@@ -89,7 +89,7 @@ public final class BookShapes {
 
             @Field(
                     value = "What it is.",
-                    values = {"charge", "interest"})
+                    values = {"charge", "interest", "sweep"})
             String kind,
 
             @Field("The bank's date. An item of a closed month goes to the first open date.")

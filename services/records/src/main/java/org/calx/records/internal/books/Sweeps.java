@@ -69,11 +69,26 @@ record Sweeps(Journal journal) {
                 .matcher(text)
                 .results()
                 .flatMap(found -> select("id = ?", Long.parseLong(found.group(1))).stream())
-                .filter(sweep -> APPROVED.equals(sweep.state())
-                        && sweep.currency().equals(currency.name())
-                        && micros(sweep) == -entry.amountMicros())
+                .filter(sweep -> isPayable(sweep, currency, -entry.amountMicros()))
                 .findFirst()
-                .ifPresent(sweep -> move(sweep, "paid", entry.bookingDay(), Chart.SWEEPS_PAYABLE, Chart.SUSPENSE));
+                .ifPresent(sweep -> pay(sweep, entry.bookingDay()));
+    }
+
+    /** Ends the oldest approved sweep of this amount, whose transfer lacked its text or came before the approval. */
+    void explain(Currency currency, long micros, long day) {
+        Sweep sweep = select("state = '" + APPROVED + "' AND micros = ?", micros).reversed().stream()
+                .filter(approved -> isPayable(approved, currency, micros))
+                .findFirst()
+                .orElseThrow(() -> ApiException.invalid("amount", "is not that of an approved sweep"));
+        pay(sweep, day);
+    }
+
+    private static boolean isPayable(Sweep sweep, Currency currency, long micros) {
+        return APPROVED.equals(sweep.state()) && sweep.currency().equals(currency.name()) && micros(sweep) == micros;
+    }
+
+    private void pay(Sweep sweep, long day) {
+        move(sweep, "paid", day, Chart.SWEEPS_PAYABLE, Chart.SUSPENSE);
     }
 
     /** Newest first. */
