@@ -2,7 +2,7 @@
 export type Decimal = string;
 export type ActivityItem = { id: number; time_ms: number; kind: string; currency: string; amount: Decimal; held: Decimal; fee: Decimal; instrument_name?: string; lots?: number; price?: Decimal; service?: string; purpose?: string; subject?: string; subject_id?: number; from_s?: number; to_s?: number; hours?: Decimal; business_date?: string; counterparty?: number; receipt: ReceiptSubject };
 export type ActivityPage = { items: Array<ActivityItem>; continuation?: string };
-export type BankItem = { reference: string; kind: "charge" | "interest"; date: string; currency: "USD" | "EUR" | "CNY"; amount: Decimal };
+export type BankItem = { reference: string; kind: "charge" | "interest" | "sweep"; date: string; currency: "USD" | "EUR" | "CNY"; amount: Decimal };
 export type BookBalance = { currency: string; account: string; opening: Decimal; closing: Decimal };
 export type BookLine = { date: string; currency: string; kind: string; account: string; amount: Decimal };
 export type ClientMoney = { date: string; currency: string; parts: Array<NamedAmount>; owed: Decimal; bank: Decimal; statement_date?: string; suspense: Decimal; excess: Decimal; sweepable: Decimal };
@@ -23,7 +23,7 @@ export type Methods = {
   /** Returns a month's trial balance, income statement and journal. */ 'private/records.get_books': { params: { month: string }; result: MonthBooks };
   /** Holds what is owed to customers against the banks, in each currency. */ 'private/records.get_client_money': { params: { date?: string }; result: Array<ClientMoney> };
   /** Closes a month and all before it, for good. */ 'private/records.close_books': { params: { month: string }; result: MonthBooks };
-  /** Moves a bank charge, interest or a sweep's transfer out of suspense. */ 'private/records.explain_bank_item': { params: { reference: string; kind: "charge" | "interest"; date: string; currency: "USD" | "EUR" | "CNY"; amount: Decimal | number }; result: BankItem };
+  /** Moves a bank charge, interest or a sweep's transfer out of suspense. */ 'private/records.explain_bank_item': { params: { reference: string; kind: "charge" | "interest" | "sweep"; date: string; currency: "USD" | "EUR" | "CNY"; amount: Decimal | number }; result: BankItem };
   /** Lists the last 100 sweeps, newest first. */ 'private/records.get_sweeps': { params: Record<string, never>; result: Array<Sweep> };
   /** Proposes to move earnings to the house's own bank account. */ 'private/records.propose_sweep': { params: { currency: "USD" | "EUR" | "CNY"; amount: Decimal | number }; result: Sweep };
   /** Approves another operator's sweep. */ 'private/records.approve_sweep': { params: { sweep_id: number }; result: Sweep };

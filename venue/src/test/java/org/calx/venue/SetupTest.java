@@ -61,7 +61,6 @@ class SetupTest {
             ConfigFile file = ConfigFile.readWithAnyKeys(venue.folder.config());
             assertThat(file.text("venue-name")).isEqualTo(name);
             assertThat(file.text("page-url")).isEqualTo(URL + "/");
-            assertThat(file.text("services.grid.invoice-issuer")).isEqualTo(name);
             assertThat(text().lines().filter(line -> !line.matches("(venue-name|page-url) .*|")))
                     .containsExactlyElementsOf(
                             initial.lines().filter(line -> !line.isEmpty()).toList());

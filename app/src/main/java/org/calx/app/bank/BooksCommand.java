@@ -29,9 +29,9 @@ public final class BooksCommand {
     private static final String MONTH = "A month such as 2027-01.";
     private static final String SWEEP = "The sweep's number.";
 
-    /** The venue whose books are meant. */
+    /** The venue whose books are meant. With both options, the file gives the key and the folder gives the service. */
     static final class Venue {
-        @ArgGroup(exclusive = true)
+        @ArgGroup(exclusive = false)
         private VenueOptions given;
 
         JsonNode call(String method, Map<String, ?> params) {
