@@ -46,6 +46,22 @@ it('the inbox lists what waits in each service, and decides a dispute', async ()
   await waitFor(() => expect(call).toHaveBeenCalledWith('private/grid.resolve_dispute', { lease_id: 7, upheld: true }));
 });
 
+it('the inbox approves a sweep, and then asks for its transfer', async () => {
+  const sweep = (sweep_id: number, state: string) => ({
+    ...{ sweep_id, state, amount: 800, currency: 'USD', reference: `CALXS00000000${sweep_id}` },
+  });
+  const get_sweeps = [sweep(3, 'proposed'), sweep(2, 'approved'), sweep(1, 'paid')];
+  const call = show(InboxPage, { get_readiness: { checks: [], problems: [] }, get_sweeps }, ['operator'], {
+    records: true,
+  });
+  await screen.findByText(/Sweep 3 of 800.00 USD/);
+  expect(screen.getByText(/^Transfer 800.00 USD/).textContent).toContain('CALXS000000002');
+
+  fireEvent.click(screen.getByRole('button', { name: 'Approve' }));
+  fireEvent.submit(screen.getByRole('form'));
+  await waitFor(() => expect(call).toHaveBeenCalledWith('private/records.approve_sweep', { sweep_id: 3 }));
+});
+
 it('buying units, lending and borrowing leave the total on Home as it was', async () => {
   // Of 1,000, 250 went into units and 300 into a loan, and 200 were borrowed.
   const cash = { total: 650, equity: 650, free: 650, margin: 0, options: 0, set_aside: 0, history: [] };

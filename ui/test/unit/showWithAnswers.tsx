@@ -6,13 +6,18 @@ import { ExchangeContext } from '../../src/services/context';
 import type { Exchange } from '../../src/services/exchange';
 
 /** @param answers by the method's last name */
-export function show(View: ComponentType, answers: Record<string, object>, scopes = ['read', 'trade', 'manage']) {
+export function show(
+  View: ComponentType,
+  answers: Record<string, object>,
+  scopes = ['read', 'trade', 'manage'],
+  services = {},
+) {
   const call = vi.fn((method: string) => Promise.resolve(answers[method.split(/[./]/).at(-1)!] ?? {}));
   const exchange = {
     api: { call },
     session: { store: createStore(() => ({ scopes })) },
     operator: { store: createStore(() => ({ operator: null })) },
-    services: createStore(() => ({ available: { grid: true, finance: false, supervision: true } })),
+    services: createStore(() => ({ available: { grid: true, finance: false, supervision: true, ...services } })),
     overview: { withdrawals: () => Promise.resolve([]) },
     instruments: { store: createStore(() => ({ list: [] })) },
     link: createStore(() => ({ state: 'live' })),

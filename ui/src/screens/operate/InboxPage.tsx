@@ -80,6 +80,28 @@ function useRentalSources(): Source[] {
   return [providers, leases];
 }
 
+/** Each request makes the books look at the bank's statements. */
+const SWEEPS_PAUSE_MS = 15_000;
+
+function useSweepSource(): Source {
+  const texts = useConsoleTexts();
+  const { api } = useExchange();
+  const hasBooks = useVisitor().services?.records !== undefined;
+  type Sweep = { sweep_id: number; amount: number; currency: string; state: string; reference: string };
+  const answer = usePolled<Sweep[]>('private/records.get_sweeps', hasBooks ? {} : null, SWEEPS_PAUSE_MS);
+  if (!hasBooks) return { items: [] };
+  return sourceOf('sweep', answer, (all) =>
+    all.flatMap(({ sweep_id: id, amount, currency, state, reference }): Item[] => {
+      const money = `${Number(amount).toFixed(2)} ${currency}`;
+      if (state === 'approved') return [{ id, detail: texts.transfer(money, reference) }];
+      if (state !== 'proposed') return [];
+      const approve = () => api.call('private/records.approve_sweep', { sweep_id: id });
+      const action = <Ask small label={texts.approve} description={texts.approveHint} onSubmit={approve} />;
+      return [{ id, detail: texts.sweep(id, money), action }];
+    }),
+  );
+}
+
 const isHeldPrice = (problem: string) => /the fixing of .* is held/.test(problem);
 const itemOf = (text: string) => ({ id: text, detail: text });
 
@@ -145,7 +167,7 @@ function useVenueSources(signs: boolean): Source[] {
 export default function InboxPage() {
   const texts = useConsoleTexts();
   const signs = useStore(useExchange().operator.store, (state) => state.operator !== null);
-  const sources = [...useRentalSources(), ...useVenueSources(signs)];
+  const sources = [...useRentalSources(), useSweepSource(), ...useVenueSources(signs)];
   const items = sources.flatMap((source) => source.items ?? []);
   const isKnown = items.length > 0 || sources.every((source) => source.items);
   return (
