@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseId;
@@ -30,7 +31,9 @@ import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.internal.card.CardApi.CardLine;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Lease;
+import org.calx.model.Currency;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.NoParams;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +47,7 @@ class RandomMarketTest extends MarketTestBase {
 
     @Override
     String config() {
-        return "running-offers = true\n";
+        return "running-offers = true\ncommission.percent = 2.5\n";
     }
 
     @Test
@@ -86,6 +89,9 @@ class RandomMarketTest extends MarketTestBase {
             assertSettled(account, BigDecimal.ZERO);
         }
         assertThat(market.gain(SELLER).add(market.gain(RIVAL))).isPositive();
+        assertThat(Stream.of(ALICE, BOB, SELLER, RIVAL).map(market::gain).reduce(BigDecimal.ZERO, BigDecimal::add))
+                .as("the commission, seed %d", seed)
+                .isEqualByComparingTo(Amounts.decimal(-market.books.accounts().feesMicros(Currency.USD)));
         assertThat(PaymentLinksTest.purposes(market, ALICE)).as("seed %d", seed).allMatch(line -> line.purpose()
                 .isPresent());
     }

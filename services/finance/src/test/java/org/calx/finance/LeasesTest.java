@@ -9,6 +9,7 @@ import static org.calx.finance.Venue.CUSTOMER;
 import static org.calx.finance.Venue.INVESTOR;
 import static org.calx.finance.Venue.LENDER;
 
+import java.io.IOException;
 import java.time.Duration;
 import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.Leasing.LeaseReceivableView;
@@ -124,6 +125,19 @@ class LeasesTest extends VenueTestBase {
         assertThat(venue.gain(Venue.MAKER)).isPositive();
         assertThat(venue.gain(BORROWER).add(venue.gain(Venue.MAKER)).doubleValue())
                 .isCloseTo(190, within(0.0001));
+    }
+
+    @Test
+    void theProviderPaysTheCommissionOnRentThatItHasSold() throws IOException {
+        venue.configureGrid("commission.percent = 2.5");
+        rent(10);
+        sell();
+        run(14);
+
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("10");
+        assertThat(venue.gain(BORROWER).doubleValue())
+                .as("190 less 2.5 % of 200")
+                .isCloseTo(185, within(0.0001));
     }
 
     @Test

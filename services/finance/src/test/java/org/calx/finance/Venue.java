@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -117,6 +118,12 @@ final class Venue implements AutoCloseable {
         phase(MarketPhase.OPEN);
         grid.restart();
         finance.restart();
+        work();
+    }
+
+    void configureGrid(String line) throws IOException {
+        Files.writeString(folder.resolve("grid.conf"), line + "\n", StandardOpenOption.APPEND);
+        grid.restart();
         work();
     }
 
