@@ -50,8 +50,9 @@ it('the inbox approves a sweep, and then asks for its transfer', async () => {
   const sweep = (sweep_id: number, state: string) => ({
     ...{ sweep_id, state, amount: 800, currency: 'USD', reference: `CALXS00000000${sweep_id}` },
   });
+  const none = { get_proposals: [], get_provider_accounts: [], get_contested_leases: [] };
   const get_sweeps = [sweep(3, 'proposed'), sweep(2, 'approved'), sweep(1, 'paid')];
-  const call = show(InboxPage, { get_readiness: { checks: [], problems: [] }, get_sweeps }, ['operator'], {
+  const call = show(InboxPage, { ...none, get_readiness: { checks: [], problems: [] }, get_sweeps }, ['operator'], {
     records: true,
   });
   await screen.findByText(/Sweep 3 of 800.00 USD/);
