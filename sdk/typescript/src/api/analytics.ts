@@ -37,6 +37,7 @@ export type Methods = {
   /** Lists who made up to 500 of the account's things, first those that wait for an admin. */ 'private/analytics.get_makers': { params: Record<string, never>; result: Array<MadeThing> };
   /** Lets an admin keep or end what a removed person or an ended key has left behind. */ 'private/analytics.decide_orphans': { params: { kind: string; id?: string; keep: boolean }; result: OrphansDecided };
   /** Stores plans and contracts. */ 'private/analytics.add_to_book': { params: { content: string }; result: BookSize };
+  /** Stores the recent use and price of cloud bills as the plan of the coming months. */ 'private/analytics.add_plan_to_book': { params: { bills: Array<CloudBill>; months: number }; result: BookSize };
   /** Removes a plan or contract. */ 'private/analytics.remove_from_book': { params: { reference: string }; result: BookSize };
   /** Replaces all of the book's limits. */ 'private/analytics.set_book_limits': { params: { value_at_risk?: Decimal | number; stress_loss?: Decimal | number; cash_need?: Decimal | number; open_hours?: Decimal | number }; result: BookSize };
   /** Stores actual costs for the report. */ 'private/analytics.add_bills_to_book': { params: { source: string; bills: Array<CloudBill> }; result: BookSize };

@@ -1,5 +1,6 @@
 // Generated from the API's declarations by GeneratedSdkTest. Do not edit.
 export type Decimal = string;
+export type AcceptAnswer = { tender_id: number; answer_id: number };
 export type AccountRating = { account_id: number; rating: "a" | "b" | "c" | "d"; deposit_percent: number };
 export type Activity = { time_s: number; kind: "started" | "preempted" | "replaced" | "bought_in"; model: string; gpus: number; provider: string; simulated: boolean };
 export type Assignment = { lease_id: number; tenant: string; model: string; slots: Array<Slot>; start_s: number; end_s: number; preemptible: boolean; metering: "reservation" | "job" };
@@ -25,6 +26,7 @@ export type ClusterOffer = { cluster_id: number; listed: boolean; end_s?: number
 export type ClusterView = { cluster_id: number; name: string; region: string; engine: string; simulated: boolean; nodes: number; healthy_nodes: number; units: number; leased_units: number; prices: Array<GridPrice> };
 export type CommissionRate = { percent: Decimal };
 export type Complete = { lease_id: number; until_s: number };
+export type ContractConfirmation = { text: string };
 export type ContractGuarantee = { held: Decimal; pending: Decimal };
 export type ContractMonth = { start_s: number; end_s: number; due_s: number; price: Decimal; rent: Decimal; lease_id?: number };
 export type ContractSecurity = { held: Decimal; guaranteed: Decimal; titles: Decimal; required: Decimal; call_due_s?: number };
@@ -312,6 +314,7 @@ export type Methods = {
   /** Signs a firm contract. */ 'private/grid.accept_answer': { params: { tender_id: number; answer_id: number }; result: FirmContractView };
   /** Returns a firm contract with its confirmation. */ 'private/grid.get_contract': { params: { contract_id: number }; result: FirmContractView };
   /** Lists the firm contracts in which the account buys or provides. */ 'private/grid.get_contracts': { params: { count?: number; continuation?: string }; result: FirmContractPage };
+  /** Returns the terms of a firm contract, or of an answer to a tender, in English or Chinese. */ 'private/grid.get_confirmation': { params: { contract_id?: number; answer?: AcceptAnswer; language?: "en" | "zh" }; result: ContractConfirmation };
   /** Tries a missed instalment or call for security now, instead of within the hour. */ 'private/grid.pay_contract': { params: { contract_id: number }; result: FirmContractView };
   /** Ends a firm contract at the cost of the other party, whose call for security is overdue. */ 'private/grid.terminate_contract': { params: { contract_id: number }; result: FirmContractView };
   /** Backs one party to a firm contract with the caller's cash until it ends. */ 'private/grid.guarantee_contract': { params: { contract_id: number; side: "buyer" | "provider"; amount: Decimal | number }; result: ContractGuarantee };

@@ -47,6 +47,7 @@ def get_hedge_report(*, month: str) -> Request[HedgeReport]: "Returns budget aga
 def get_makers() -> Request[list[MadeThing]]: "Lists who made up to 500 of the account's things, first those that wait for an admin."; return Request("private/analytics.get_makers", locals())
 def decide_orphans(*, kind: str, keep: bool, id: str | None = None) -> Request[OrphansDecided]: "Lets an admin keep or end what a removed person or an ended key has left behind."; return Request("private/analytics.decide_orphans", locals())
 def add_to_book(*, content: str) -> Request[BookSize]: "Stores plans and contracts."; return Request("private/analytics.add_to_book", locals())
+def add_plan_to_book(*, bills: Sequence[Mapping[str, Any]], months: int) -> Request[BookSize]: "Stores the recent use and price of cloud bills as the plan of the coming months."; return Request("private/analytics.add_plan_to_book", locals())
 def remove_from_book(*, reference: str) -> Request[BookSize]: "Removes a plan or contract."; return Request("private/analytics.remove_from_book", locals())
 def set_book_limits(*, value_at_risk: Price | None = None, stress_loss: Price | None = None, cash_need: Price | None = None, open_hours: Price | None = None) -> Request[BookSize]: "Replaces all of the book's limits."; return Request("private/analytics.set_book_limits", locals())
 def add_bills_to_book(*, source: str, bills: Sequence[Mapping[str, Any]]) -> Request[BookSize]: "Stores actual costs for the report."; return Request("private/analytics.add_bills_to_book", locals())

@@ -10,6 +10,7 @@ from typing_extensions import NotRequired, TypedDict
 
 from calx.request import Price, Request
 
+AcceptAnswer = TypedDict("AcceptAnswer", {"tender_id": "int", "answer_id": "int"})
 AccountRating = TypedDict("AccountRating", {"account_id": "int", "rating": "str", "deposit_percent": "int"})
 Activity = TypedDict("Activity", {"time_s": "int", "kind": "str", "model": "str", "gpus": "int", "provider": "str", "simulated": "bool"})
 Assignment = TypedDict("Assignment", {"lease_id": "int", "tenant": "str", "model": "str", "slots": "list[Slot]", "start_s": "int", "end_s": "int", "preemptible": "bool", "metering": "str"})
@@ -35,6 +36,7 @@ ClusterOffer = TypedDict("ClusterOffer", {"cluster_id": "int", "listed": "bool",
 ClusterView = TypedDict("ClusterView", {"cluster_id": "int", "name": "str", "region": "str", "engine": "str", "simulated": "bool", "nodes": "int", "healthy_nodes": "int", "units": "int", "leased_units": "int", "prices": "list[GridPrice]"})
 CommissionRate = TypedDict("CommissionRate", {"percent": "Decimal"})
 Complete = TypedDict("Complete", {"lease_id": "int", "until_s": "int"})
+ContractConfirmation = TypedDict("ContractConfirmation", {"text": "str"})
 ContractGuarantee = TypedDict("ContractGuarantee", {"held": "Decimal", "pending": "Decimal"})
 ContractMonth = TypedDict("ContractMonth", {"start_s": "int", "end_s": "int", "due_s": "int", "price": "Decimal", "rent": "Decimal", "lease_id": NotRequired["int"]})
 ContractSecurity = TypedDict("ContractSecurity", {"held": "Decimal", "guaranteed": "Decimal", "titles": "Decimal", "required": "Decimal", "call_due_s": NotRequired["int"]})
@@ -314,6 +316,7 @@ def get_tenders() -> Request[TenderList]: "Lists 200 open tenders: the account's
 def accept_answer(*, tender_id: int, answer_id: int) -> Request[FirmContractView]: "Signs a firm contract."; return Request("private/grid.accept_answer", locals())
 def get_contract(*, contract_id: int) -> Request[FirmContractView]: "Returns a firm contract with its confirmation."; return Request("private/grid.get_contract", locals())
 def get_contracts(*, count: int | None = None, continuation: str | None = None) -> Request[FirmContractPage]: "Lists the firm contracts in which the account buys or provides."; return Request("private/grid.get_contracts", locals())
+def get_confirmation(*, contract_id: int | None = None, answer: Mapping[str, Any] | None = None, language: str | None = None) -> Request[ContractConfirmation]: "Returns the terms of a firm contract, or of an answer to a tender, in English or Chinese."; return Request("private/grid.get_confirmation", locals())
 def pay_contract(*, contract_id: int) -> Request[FirmContractView]: "Tries a missed instalment or call for security now, instead of within the hour."; return Request("private/grid.pay_contract", locals())
 def terminate_contract(*, contract_id: int) -> Request[FirmContractView]: "Ends a firm contract at the cost of the other party, whose call for security is overdue."; return Request("private/grid.terminate_contract", locals())
 def guarantee_contract(*, contract_id: int, side: str, amount: Price) -> Request[ContractGuarantee]: "Backs one party to a firm contract with the caller's cash until it ends."; return Request("private/grid.guarantee_contract", locals())
