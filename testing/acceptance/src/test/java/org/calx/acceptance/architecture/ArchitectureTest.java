@@ -75,7 +75,8 @@ class ArchitectureTest {
                         .map(access -> access.getOriginOwner().getName())
                         // The scenario language and the simulator send every command of the core, without a service.
                         .filter(sender -> !sender.matches("org\\.calx\\.(api|lab\\.scenario|acceptance)\\..*")))
-                .containsOnly(Payments.class.getName());
+                // After lost commits, the second sets a payment off against what the ledger has already moved.
+                .containsOnly(Payments.class.getName(), "org.calx.service.CashCommand");
     }
 
     /** The two readers remain for offline commands, and for configurations that name another service's file. */
