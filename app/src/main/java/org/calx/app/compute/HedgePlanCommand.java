@@ -76,14 +76,7 @@ final class HedgePlanCommand implements Runnable {
     private boolean json;
 
     static CloudBill read(List<Path> files) {
-        if (files.stream()
-                        .map(file -> file.toAbsolutePath().normalize())
-                        .distinct()
-                        .count()
-                < files.size()) {
-            throw new UserError(ExitCode.USAGE, "a bill is named twice, and would count twice");
-        }
-        return fromFile(() -> CloudBill.sum(files.stream().map(BillReader::read).toList()));
+        return fromFile(() -> BillReader.read(files));
     }
 
     /** Reports a fault in a user's file as such. */

@@ -23,6 +23,8 @@ enum BillFormat {
         CURRENCY BillingCurrency
         KIND ChargeCategory ChargeType
         STATUS CommitmentDiscountStatus
+        CLASS ChargeClass
+        INVOICED BillingPeriodStart
         SERVICE x_SkuMeterCategory"""),
     AWS("""
         START lineItem/UsageStartDate
@@ -33,6 +35,7 @@ enum BillFormat {
         COST lineItem/NetUnblendedCost lineItem/UnblendedCost
         CURRENCY lineItem/CurrencyCode
         KIND lineItem/LineItemType
+        INVOICED bill/BillingPeriodStartDate
         NET_COST lineItem/NetUnblendedCost
         RESERVED_COST reservation/NetEffectiveCost reservation/EffectiveCost
         SAVINGS_COST savingsPlan/NetSavingsPlanEffectiveCost savingsPlan/SavingsPlanEffectiveCost
@@ -56,6 +59,7 @@ enum BillFormat {
         COST UnroundedCost cost
         CURRENCY currency
         KIND cost_type
+        INVOICED invoice.month
         CREDITS credits.amount credits
         STATUS credit_type"""),
     /** Any other provider's invoices, typed into a table. */
@@ -80,6 +84,8 @@ enum BillFormat {
         CURRENCY,
         KIND,
         STATUS,
+        CLASS,
+        INVOICED,
         SERVICE,
         CREDITS,
         NET_COST,

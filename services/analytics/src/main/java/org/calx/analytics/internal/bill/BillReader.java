@@ -3,6 +3,7 @@ package org.calx.analytics.internal.bill;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -89,10 +90,30 @@ public final class BillReader {
                 Stream.concat(bill.notes().stream(), notices.stream()).toList());
     }
 
+    /**
+     * Adds up the parts of an export.
+     *
+     * @throws IOException if a part is given twice, also as a copy
+     */
+    public static CloudBill read(List<Path> files) throws IOException {
+        List<CloudBill> parts = files.stream().map(BillReader::read).toList();
+        for (int at = 0; at < parts.size(); at++) {
+            for (int earlier = 0; earlier < at; earlier++) {
+                if (parts.get(at).usage().equals(parts.get(earlier).usage())
+                        && !parts.get(at).usage().isEmpty()
+                        && Files.mismatch(files.get(at), files.get(earlier)) < 0) {
+                    throw new IOException(
+                            files.get(at) + " is the same as " + files.get(earlier) + ", and would count twice");
+                }
+            }
+        }
+        return CloudBill.sum(parts);
+    }
+
     private CloudBill read() throws IOException {
         for (String[] cells = table.next(); cells != null; cells = table.next()) {
             row.set(cells);
-            String day = day(row.text(Role.START));
+            String day = day(row.bookedTime());
             if (!day.isEmpty() && starts.add(day)) {
                 requireTime(day);
             }
@@ -121,7 +142,8 @@ public final class BillReader {
         Named found = null;
         for (int place : row.places(Role.TEXT)) {
             Named named = names.of(cells[place]);
-            if (!named.model().isEmpty() && (found == null || named.isSurcharge())) {
+            if (!named.model().isEmpty()
+                    && (found == null || found.gpus() == 0 && named.gpus() > 0 || named.isSurcharge())) {
                 found = named;
             }
         }
@@ -130,7 +152,8 @@ public final class BillReader {
 
     private void add(Named named, String day) {
         BillRow.Kind kind = row.kind();
-        if (kind == BillRow.Kind.NONE) {
+        if (kind == BillRow.Kind.NONE
+                || named.gpus() == 0 && row.text(Role.COST).isEmpty()) {
             return;
         }
         if (day.isEmpty()) {

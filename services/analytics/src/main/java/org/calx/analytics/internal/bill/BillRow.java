@@ -1,7 +1,14 @@
 package org.calx.analytics.internal.bill;
 
 import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -13,9 +20,12 @@ import org.calx.table.Decimals;
 /** The current row of an export, and what its format makes of it. */
 final class BillRow {
     private static final int MAX_DIGITS = 40;
+    private static final int MAX_REMEMBERED = 20_000;
     private static final char NO_BREAK_SPACE = 0xa0;
     private static final long SECONDS_PER_HOUR = 3_600;
     private static final long SECONDS_PER_MINUTE = 60;
+    private static final int ISO_DAY_LENGTH = "2026-10-01".length();
+    private static final DateTimeFormatter INVOICE_MONTH = DateTimeFormatter.ofPattern("uuuuMM");
     private static final Pattern CREDIT = Pattern.compile("\"amount\"\\s*:\\s*\"?(-?[\\d.]+(?:[eE][-+]?\\d+)?)");
 
     /** How a charge counts. */
@@ -34,6 +44,10 @@ final class BillRow {
     private final UserTable table;
     private final Map<Role, int[]> places = new EnumMap<>(Role.class);
     private final Decimals decimals = new Decimals('.');
+
+    /** By start, end and invoice, which few rows differ in. */
+    private final Map<List<String>, String> googleTimes = new HashMap<>();
+
     private String[] cells;
 
     BillRow(UserTable table) {
@@ -67,6 +81,49 @@ final class BillRow {
         return -1;
     }
 
+    /**
+     * The time to which the charge is booked. That is its start, unless its invoice is for another month: a sliver of that month would pass
+     * for the month's whole bill.
+     */
+    String bookedTime() {
+        String start = text(Role.START);
+        if (format == BillFormat.GOOGLE) {
+            if (googleTimes.size() > MAX_REMEMBERED) {
+                googleTimes.clear();
+            }
+            return googleTimes.computeIfAbsent(
+                    List.of(start, text(Role.END), text(Role.INVOICED)), _ -> withinGoogleInvoice(start));
+        }
+        return isCorrection() && place(Role.INVOICED) >= 0 ? text(Role.INVOICED) : start;
+    }
+
+    private boolean isCorrection() {
+        String kind = text(Role.KIND);
+        return "correction".equalsIgnoreCase(text(Role.CLASS))
+                || "refund".equalsIgnoreCase(kind)
+                || "credit".equalsIgnoreCase(kind);
+    }
+
+    /** Google's months end in Pacific time, and include late usage. The cost table names no month, but a row's days lie mostly in it. */
+    private String withinGoogleInvoice(String start) {
+        String invoice = text(Role.INVOICED);
+        String end = text(Role.END);
+        try {
+            LocalDate day = LocalDate.parse(start.substring(0, Math.min(start.length(), ISO_DAY_LENGTH)));
+            YearMonth month = YearMonth.from(day);
+            if (!invoice.isEmpty()) {
+                month = YearMonth.parse(invoice, INVOICE_MONTH);
+            } else if (end.length() == ISO_DAY_LENGTH) {
+                month = YearMonth.from(day.plusDays(Math.ceilDiv(day.until(LocalDate.parse(end), ChronoUnit.DAYS), 2)));
+            }
+            int order = month.compareTo(YearMonth.from(day));
+            return order == 0 ? start : (order > 0 ? month.atDay(1) : month.atEndOfMonth()).toString();
+        } catch (DateTimeException _) {
+            // A spreadsheet has saved the dates in its own form, which only the whole file shows.
+            return start;
+        }
+    }
+
     Kind kind() {
         String kind = text(Role.KIND).toLowerCase(Locale.ROOT);
         String service = text(Role.SERVICE).replace(NO_BREAK_SPACE, ' ');
@@ -77,7 +134,8 @@ final class BillRow {
             case "", "usage", "regular", "discountedusage", "savingsplancoveredusage" -> {
                 boolean isCredit = format == BillFormat.GOOGLE && !status.isEmpty();
                 boolean isOtherService = !service.isEmpty() && !"Virtual Machines".equalsIgnoreCase(service);
-                yield isCredit || isOtherService || "unused".equalsIgnoreCase(status) ? Kind.COST : Kind.USAGE;
+                boolean hasNoHours = "unused".equalsIgnoreCase(status) || isCorrection() && place(Role.QUANTITY) < 0;
+                yield isCredit || isOtherService || hasNoHours ? Kind.COST : Kind.USAGE;
             }
             // AWS's net costs already have its discount rows in them.
             default -> kind.endsWith("discount") && places(Role.NET_COST).length > 0 ? Kind.NONE : Kind.COST;

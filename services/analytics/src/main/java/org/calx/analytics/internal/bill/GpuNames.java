@@ -20,7 +20,10 @@ final class GpuNames {
 
     /** Charges beside an instance's own, which repeat its hours. */
     private static final Pattern SURCHARGE = Pattern.compile("ebsoptimized|mbps per|unused|reservation:|per reservation"
-            + "|dedicatedres|softwareusage|licens|^commitment");
+            + "|dedicatedres|software ?usage|licens|^commitment|management|\\bemr\\b");
+
+    /** GPUs without a name that is known here, as in a dedicated host or another cloud's service. */
+    private static final Pattern OTHER = Pattern.compile("gpu|nvidia|hostusage:[pg]\\d|^n[cdv]\\d");
 
     private static final Map<String, GpuInstance> INSTANCES =
             GpuInstance.all().stream().collect(Collectors.toMap(each -> key(each.name()), each -> each));
@@ -56,7 +59,7 @@ final class GpuNames {
         }
         Matcher gpu = GOOGLE.matcher(text);
         if (!text.contains("gpu") || !gpu.find()) {
-            return new Named("", 0, false, false);
+            return new Named(OTHER.matcher(text).find() ? "other machines" : "", 0, false, false);
         }
         String model = key(gpu.group(1)).toUpperCase(Locale.ROOT);
         boolean isSmallA100 = "A100".equals(model) && !text.contains("80gb");

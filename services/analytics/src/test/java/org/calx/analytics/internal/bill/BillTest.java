@@ -110,6 +110,65 @@ class BillTest {
     }
 
     @Test
+    void aCorrectionOfAnEarlierMonthCountsInItsInvoicesMonth() throws IOException {
+        CloudBill focus = read("""
+            BilledCost,ChargeClass,ChargeDescription,BillingPeriodStart,ChargePeriodStart,ChargePeriodEnd,ConsumedQuantity
+            40000,,p5.48xlarge,2026-10-01T00:00:00Z,2026-10-01T00:00:00Z,2026-11-01T00:00:00Z,744
+            -55,Correction,p5.48xlarge,2026-10-01T00:00:00Z,2026-08-03T00:00:00Z,2026-08-04T00:00:00Z,NULL
+            """);
+        assertThat(rows(focus)).containsExactly("H100 USD 2026-10 5952 39945");
+        assertThat(plan(focus, Map.of()).hedges().getFirst().gpus()).isEqualByComparingTo("8");
+        assertThat(rows(read("""
+            bill_billing_period_start_date,line_item_usage_start_date,line_item_line_item_type,line_item_usage_type,\
+            line_item_usage_amount,line_item_unblended_cost
+            2026-10-01T00:00:00Z,2026-10-02T00:00:00Z,Usage,BoxUsage:p5.48xlarge,2,110
+            2026-10-01T00:00:00Z,2026-09-02T00:00:00Z,Refund,BoxUsage:p5.48xlarge,0,-10
+            """))).containsExactly("H100 USD 2026-10 16 100");
+    }
+
+    @Test
+    void googlesUsageBeyondTheCalendarMonthStaysInItsInvoice() throws IOException {
+        CloudBill export = read("""
+            invoice.month,sku.description,usage_start_time,usage.amount_in_pricing_units,cost
+            202610,Nvidia H100 80GB GPU running in Americas,2026-09-30 22:00:00 UTC,8,80
+            202610,Nvidia H100 80GB GPU running in Americas,2026-10-12 07:00:00 UTC,5888,900
+            202610,Nvidia H100 80GB GPU running in Americas,2026-11-01 00:00:00 UTC,56,20
+            """);
+        assertThat(rows(export)).containsExactly("H100 USD 2026-10 5952 1000");
+        assertThat(plan(export, Map.of()).hedges().getFirst().gpus()).isEqualByComparingTo("8");
+        assertThat(rows(read("""
+            SKU description,Usage start date,Usage end date,Usage amount,Cost
+            Nvidia H100 80GB GPU running in Americas,2026-09-30,2026-10-31,744,7000
+            Nvidia H100 80GB GPU running in Sydney,2026-10-01,2026-11-01,744,8000
+            """))).containsExactly("H100 USD 2026-10 1488 15000");
+    }
+
+    @Test
+    void feesOnAnInstanceAddNoHoursAndUnknownGpusAreNoted() throws IOException {
+        CloudBill bill = read("""
+            lineItem/UsageStartDate,lineItem/LineItemType,lineItem/UsageType,lineItem/LineItemDescription,\
+            lineItem/UsageAmount,lineItem/UnblendedCost
+            2026-10-01T00:00:00Z,Usage,BoxUsage:p5.48xlarge,On Demand Linux p5.48xlarge Instance Hour,1,55
+            2026-10-01T00:00:00Z,Usage,BoxUsage:p5.48xlarge,$14 per hour for EMR p5.48xlarge,1,14
+            2026-10-01T00:00:00Z,Usage,USE1-EKS-Auto:p5.48xlarge-management-hours,EKS Auto Mode,1,6
+            2026-10-01T00:00:00Z,Usage,,AWS Marketplace hourly software usage|us-east-1|p5.48xlarge,1,5
+            2026-10-01T00:00:00Z,Usage,HostUsage:p3,On Demand P3 Dedicated Host Hour,1,26.93
+            2026-10-01T00:00:00Z,Usage,USE1-EKS-EC2-GPU-Hours,,1,
+            """);
+        assertThat(rows(bill)).containsExactly("H100 USD 2026-10 8 80");
+        assertThat(bill.notes()).contains("Left out: 26.93 USD for other machines, whose GPUs are unknown.");
+    }
+
+    @Test
+    void aCopyOfAPartIsRejectedAndAnotherPartWithTheSameSumsIsAdded() throws IOException {
+        Path part = Files.writeString(folder.resolve("part.csv"), FOCUS);
+        Path copy = Files.copy(part, folder.resolve("part (1).csv"));
+        assertThatThrownBy(() -> BillReader.read(List.of(part, copy))).hasMessageContaining("would count twice");
+        Path other = Files.writeString(folder.resolve("other.csv"), FOCUS.replace("m5.large", "m6.large"));
+        assertThat(rows(BillReader.read(List.of(part, other)))).containsExactly("H100 USD 2026-10 11904 81899.52");
+    }
+
+    @Test
     void eachCloudsParquetIsRead() throws Exception {
         for (String name : List.of("focus.parquet", "cur2.parquet", "azure.parquet", "google.parquet")) {
             assertThat(rows(BillReader.read(
