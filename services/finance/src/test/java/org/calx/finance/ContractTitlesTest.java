@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.grid.cli.PledgeCommands;
 import org.calx.grid.cli.Terminal;
@@ -92,6 +93,15 @@ class ContractTitlesTest extends VenueTestBase {
         assertThat(contract().at("/provider_security/titles").decimalValue()).isEqualByComparingTo("60000");
         venue.mark(250);
         assertThat(contract().at("/provider_security/held").asDouble()).isCloseTo(DEPOSIT, within(0.01));
+    }
+
+    @Test
+    void anOfferRegistersTitlesToNewNodes() {
+        venue.cluster.replace("n3", List.of("new-0", "new-1"));
+        venue.cluster.tick();
+        commands(BORROWER).offer(1, "H100", 18, BigDecimal.valueOf(120_000));
+
+        assertThat(venue.loan(1).gpus()).isEqualTo(18);
     }
 
     @Test

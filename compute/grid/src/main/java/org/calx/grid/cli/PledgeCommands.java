@@ -11,6 +11,7 @@ import java.util.UUID;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
 import org.calx.grid.internal.ContractApi.ContractStatement;
 import org.calx.grid.internal.ContractApi.FirmContractId;
 import org.calx.service.method.NoParams;
@@ -24,7 +25,7 @@ public record PledgeCommands(Rpc rpc, Terminal terminal) {
         terminal.result(Map.of("pledges", all), () -> all.isEmpty() ? "No pledges." : describe(all));
     }
 
-    /** Asks, and offers titles to the other party. */
+    /** Asks, registers titles to the account's nodes that have none, and offers titles to the other party. */
     public void offer(long contractId, String model, int gpus, BigDecimal amount) {
         ContractStatement contract = rpc.call(
                 "private/grid.get_contract_statement", new FirmContractId(contractId), ContractStatement.class);
@@ -32,6 +33,7 @@ public record PledgeCommands(Rpc rpc, Terminal terminal) {
                 "Once the other party accepts, the titles stay pledged until contract " + contractId
                         + " ends. If you default, they are auctioned to pay up to " + text(amount) + ".",
                 "Pledge?");
+        titleStatements().forEach(statement -> rpc.call("private/finance.register_titles", statement));
         send(
                 "pledge_titles",
                 Map.of(
@@ -45,6 +47,18 @@ public record PledgeCommands(Rpc rpc, Terminal terminal) {
                         gpus,
                         "amount",
                         amount));
+    }
+
+    /** Of the account's own nodes. A key without the scope {@code provider} gets none, and pledges titles that are registered already. */
+    private List<JsonNode> titleStatements() {
+        try {
+            return rpc.list("private/grid.get_title_statements", new NoParams(), JsonNode.class);
+        } catch (RpcException e) {
+            if (e.isTransient()) {
+                throw e;
+            }
+            return List.of();
+        }
     }
 
     /** Shows the other party's titles, asks, and accepts them in place of cash. */

@@ -49,7 +49,7 @@ public final class Resales {
                 || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
                 || lease.pendingEndS > 0) {
             throw GridErrors.WRONG_STATE.because(
-                    "only a standard lease that was rented from a provider can be resold whole; the lease book also takes resold and converted hours");
+                    "only a standard lease that was rented from a provider can be resold whole; the lease book also takes resold and converted hours, and the months of contracts");
         }
         new UserBudgets(grid).requireOwn(lease);
         if (!lease.offers.isEmpty()) {
