@@ -78,7 +78,7 @@ export function LeaseReceivables() {
         (seller === me
           ? ask('cancel', {}, () => send('cancel_lease_receivable', { id }))
           : ask('buy', {}, () => send('buy_lease_receivable', { id }, price), {
-              description: `${t.proceed} ${money(price)}`,
+              description: `${t.rentRisk} ${t.proceed} ${money(price)}`,
             }))
       }
     />

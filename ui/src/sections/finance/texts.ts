@@ -235,6 +235,10 @@ const BOTH = {
   deliveryReceivables: ['Payments of deliveries', '交割应收款'],
   sellPayments: ['Sell payments', '出售应收款'],
   sellRent: ['Sell rent', '出售租金'],
+  rentRisk: [
+    'The rent goes to the provider, and is then collected from its cash. If it withholds that cash, you can lose all you pay. Only when it defaults on a firm contract does its deposit pay you, after the buyer. The model’s price leaves out this risk.',
+    '租金先付给供应商，再从其现金中收取。若供应商不留现金，您可能损失全部价款。仅当其在长期合同下违约时，其保证金才会在赔付买方之后偿付您。模型价格未计入此风险。',
+  ],
   noReceivables: [
     'None is on offer. As the seller of a delivery you can sell its next payments.',
     '暂无挂牌。交割卖方可出售其后续款项。',

@@ -41,7 +41,8 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                         query.meters().stream()
                                 .flatMap(meter -> hours(facts, meter).stream())
                                 .toList(),
-                        query.titles().map(new TitleSecurity(service.grid)::sync))));
+                        query.titles().map(new TitleSecurity(service.grid)::sync),
+                        new RentSecurity(service.grid, service.escrow).sync(query))));
     }
 
     private static Optional<BilledHours> hours(LeaseFacts facts, HoursQuery of) {

@@ -108,7 +108,9 @@ class BookWithOtherRulesTest extends MarketTestBase {
     private long metered(int account, boolean buys) {
         long fromS = Market.START.getEpochSecond();
         HoursQuery meter = new HoursQuery(1, account, buys, "H100", fromS, fromS + 6 * HOUR);
-        return market.unlisted("sync_leases", new RevenueQuery(List.of(), List.of(meter), Optional.empty()))
+        return market.unlisted(
+                                "sync_leases",
+                                new RevenueQuery(List.of(), List.of(meter), Optional.empty(), Optional.empty()))
                         .at("/readings/0/gpu_s")
                         .asLong()
                 / HOUR;

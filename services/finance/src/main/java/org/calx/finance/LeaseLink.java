@@ -1,15 +1,18 @@
 package org.calx.finance;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.calx.finance.credit.ContractPledges;
 import org.calx.finance.delivery.LeaseContract;
 import org.calx.finance.delivery.LeaseContracts;
+import org.calx.finance.delivery.Receivables;
 import org.calx.finance.delivery.Swap;
 import org.calx.finance.delivery.Swaps;
 import org.calx.finance.state.Books;
 import org.calx.model.Side;
 import org.calx.service.Problem;
+import org.calx.service.internal.ComputeFacts.DepositPayout;
 import org.calx.service.internal.ComputeFacts.HoursQuery;
 import org.calx.service.internal.ComputeFacts.LeaseRevenue;
 import org.calx.service.internal.ComputeFacts.RevenueQuery;
@@ -55,6 +58,8 @@ final class LeaseLink {
             answer.leases().stream().map(LeaseLink::stored).forEach(new LeaseContracts(books)::update);
             answer.readings().forEach(reading -> books.get(Swap.class, reading.id()).meteredGpuS = reading.gpuS());
             answer.claims().ifPresent(claims -> claims.forEach(new ContractPledges(books)::settle));
+            answer.deposits().orElse(List.of()).forEach(deposit -> new Receivables(books)
+                    .onDeposit(deposit.contract(), deposit.micros()));
             return null;
         });
     }
@@ -88,7 +93,15 @@ final class LeaseLink {
                                         swap.startS(),
                                         swap.endS()))
                                 .toList(),
-                Optional.of(new ContractPledges(books).accepted()).filter(titles -> !titles.isEmpty()));
+                Optional.of(new ContractPledges(books).accepted()).filter(titles -> !titles.isEmpty()),
+                Optional.of(payouts(books)).filter(payouts -> !payouts.isEmpty()));
+    }
+
+    private static List<DepositPayout> payouts(Books books) {
+        return books.open(LeaseContract.class).stream()
+                .filter(contract -> contract.payout != null)
+                .map(contract -> new DepositPayout(contract.id, contract.payout.investorId(), contract.payout.micros()))
+                .toList();
     }
 
     Optional<Problem> problem() {

@@ -10,6 +10,7 @@ import static org.calx.finance.Venue.INVESTOR;
 import static org.calx.finance.Venue.LENDER;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.time.Duration;
 import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.Leasing.LeaseReceivableView;
@@ -193,25 +194,72 @@ class LeasesTest extends VenueTestBase {
         assertThat(sold().state()).isEqualTo(DealState.OFFERED);
     }
 
-    @Test
-    void aLenderOfAFirmContractHasRecourseWhenTheProviderStops() {
+    /** Signs 8 GPUs for 24 months at 2.50, and sells rent of it for 5,000 less than its face value. */
+    private void sellFirmRent(long face) {
         venue.allowGrid(BORROWER);
         String terms = "{'model': 'H100', 'gpus': 8, 'months': 24, 'start_s': " + (venue.nowS + 1_800) + "}";
         venue.grid(CUSTOMER, "post_tender", "{'request_id': 'a', 'terms': " + terms + "}");
         venue.grid(BORROWER, "answer_tender", "{'tender_id': 1, 'price': 2.50}");
         venue.grid(CUSTOMER, "accept_answer", "{'tender_id': 1, 'answer_id': 1}");
         venue.work();
-        venue.act(BORROWER, "offer_lease_receivable", "'terms': {" + signed(1) + ", 'face': 300000}, 'price': 280000");
+        venue.act(
+                BORROWER,
+                "offer_lease_receivable",
+                "'terms': {%s, 'face': %d}, 'price': %d".formatted(signed(1), face, face - 5_000));
         venue.act(INVESTOR, "buy_lease_receivable", "'id': 1");
+    }
+
+    private void stopDelivering() {
         venue.cluster.set("n1", NodeState.FAILED);
         for (int halfDay = 0; halfDay < 16; halfDay++) {
             venue.cluster.tick();
             venue.pass(Duration.ofHours(12));
         }
         run(1);
+        venue.finance.restart();
+        run(1);
+    }
+
+    @Test
+    void aLenderOfAFirmContractHasRecourseWhenTheProviderStops() {
+        sellFirmRent(300_000);
+        stopDelivering();
 
         assertThat(sold().state()).isEqualTo(DealState.ENDED);
-        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("20000");
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("5000");
+        assertThat(venue.gain(BORROWER).add(venue.gain(CUSTOMER))).isEqualByComparingTo("-5000");
+    }
+
+    @Test
+    void aProviderThatKeepsItsCashAwayLosesItsWholeDepositToTheBuyerAndTheLender() {
+        venue.done(venue.operator.publishFixing(
+                new Fixing(ClockedVenue.PRODUCT, venue.today(), 2_500_000, 5, FixingStatus.FINAL)));
+        sellFirmRent(300_000);
+        venue.allow(BORROWER, 0);
+        stopDelivering();
+
+        BigDecimal deposit = venue.grid(CUSTOMER, "get_contract", "{'contract_id': 1}")
+                .get("months")
+                .valueStream()
+                .map(month -> month.get("rent").decimalValue().multiply(new BigDecimal("0.30")))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        assertThat(sold().collected()).isEqualByComparingTo(deposit.subtract(venue.gain(CUSTOMER)));
+        assertThat(sold().collected().add(sold().arrears())).isEqualByComparingTo("300000");
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo(sold().collected().subtract(sold().price()));
+        assertThat(venue.gain(BORROWER)).isEqualByComparingTo(sold().price().subtract(deposit));
+    }
+
+    @Test
+    void aDepositPaysTheLendersArrearsAndTheRestReturns() {
+        venue.done(venue.operator.publishFixing(
+                new Fixing(ClockedVenue.PRODUCT, venue.today(), 2_500_000, 5, FixingStatus.FINAL)));
+        sellFirmRent(50_000);
+        venue.allow(BORROWER, 0);
+        stopDelivering();
+
+        assertThat(sold().state()).isEqualTo(DealState.ENDED);
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("5000");
+        assertThat(venue.gain(BORROWER).add(venue.gain(CUSTOMER))).isEqualByComparingTo("-5000");
     }
 
     private void swap(int holder, String fields) {

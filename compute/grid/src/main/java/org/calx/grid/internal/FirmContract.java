@@ -70,6 +70,18 @@ public final class FirmContract extends Document {
     /** The rent of the hours that the provider has failed to deliver, which it still owes to a lender. */
     public long recourseMicros;
 
+    public Financing financing = Financing.NONE;
+
+    /** Whether an investor may have a claim on the provider's deposit. */
+    public enum Financing {
+        NONE,
+        /** The finance service follows its rent. */
+        FOLLOWED,
+        /** The provider has defaulted, and the rest of its deposit waits for that service's payout. */
+        DEPOSIT_WAITS,
+        PAID_OUT
+    }
+
     /** One instalment. */
     public static final class Month {
         public long startS;

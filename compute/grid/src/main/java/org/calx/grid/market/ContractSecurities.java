@@ -84,10 +84,12 @@ record ContractSecurities(Grid grid, Escrow escrow) {
         escrow.release(party.accountId, micros, PaymentCause.ofContract(contract.id, Purpose.BOND));
     }
 
-    /** Returns all security of both parties and their guarantors. */
+    /** Returns all security of both parties and their guarantors, except a deposit that waits for an investor. */
     void releaseAll(FirmContract contract) {
         for (Party party : List.of(contract.buyer, contract.provider)) {
-            release(contract, party, party.heldMicros);
+            if (party == contract.buyer || contract.financing != FirmContract.Financing.DEPOSIT_WAITS) {
+                release(contract, party, party.heldMicros);
+            }
             party.guaranteesMicros.forEach((accountId, micros) ->
                     escrow.release(accountId, micros, PaymentCause.ofContract(contract.id, Purpose.BOND)));
             party.guaranteesMicros.clear();

@@ -13,6 +13,7 @@ import org.calx.grid.internal.ContractApi.GuaranteeContract;
 import org.calx.grid.internal.ContractNotices;
 import org.calx.grid.internal.ContractValue;
 import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.FirmContract.Financing;
 import org.calx.grid.internal.FirmContract.Month;
 import org.calx.grid.internal.FirmContract.Party;
 import org.calx.grid.internal.LeaseMoney;
@@ -251,7 +252,18 @@ public final class FirmContracts {
     }
 
     private void close(FirmContract contract) {
-        securities.releaseAll(grid.changed(contract));
+        if (contract.financing == Financing.DEPOSIT_WAITS) {
+            return;
+        }
+        grid.changed(contract);
+        if (contract.financing == Financing.FOLLOWED
+                && contract.defaulter == ContractSide.PROVIDER
+                && contract.provider.heldMicros > 0) {
+            contract.financing = Financing.DEPOSIT_WAITS;
+            securities.releaseAll(contract);
+            return;
+        }
+        securities.releaseAll(contract);
         contract.isClosed = true;
         contract.cureDueS = 0;
         if (contract.state == FirmContractState.ACTIVE) {

@@ -132,8 +132,18 @@ public record LeaseFacts(Grid grid, Bills bills) {
                             + open.stream()
                                     .mapToLong(lease -> unpaidMicros(lease, first.seller))
                                     .sum(),
-                    recourse.comingMicros == 0 && parts.stream().noneMatch(Lease::isOpen));
+                    recourse.comingMicros == 0
+                            && parts.stream().noneMatch(Lease::isOpen)
+                            && !holdsDefaultersDeposit(id));
         });
+    }
+
+    /** The finance service stops asking about a settled lease, and would miss the deposit. */
+    private boolean holdsDefaultersDeposit(long id) {
+        return grid.contracts
+                .find(id)
+                .filter(firm -> firm.isOpen() && firm.defaulter == ContractSide.PROVIDER)
+                .isPresent();
     }
 
     /** Rent that a firm contract will not pay, and that its provider still owes to a lender. */

@@ -101,7 +101,21 @@ public final class ComputeFacts {
             List<HoursQuery> meters,
 
             @Field(value = "The titles that secure firm contracts; absent if none do.", max = MAX_ITEMS)
-            Optional<List<PledgedTitles>> titles) {}
+            Optional<List<PledgedTitles>> titles,
+
+            @Field(value = "What becomes of the deposits that wait; absent if none do.", max = MAX_ITEMS)
+            Optional<List<DepositPayout>> payouts) {}
+
+    /** What a defaulted provider's deposit has left after the buyer's damages. It stays held until its {@link DepositPayout}. */
+    public record LeftDeposit(
+            @Field("The firm contract.") long contract,
+            @Field("The held cash.") long micros) {}
+
+    /** Pays an investor's arrears from a {@link LeftDeposit}, and returns the rest. A repeat changes nothing. */
+    public record DepositPayout(
+            @Field("The firm contract.") long contract,
+            @Field("The investor; 0 for none.") int account,
+            @Field("What it is paid.") long micros) {}
 
     /** The text of the signed statement with which a party to a firm contract pledges titles. */
     public record ContractParties(long contract, int account, int counterparty) {
@@ -158,7 +172,10 @@ public final class ComputeFacts {
             @Field("The meters whose hours are all billed.") List<BilledHours> readings,
 
             @Field("The claims on those titles that no longer secure anything.")
-            Optional<List<TitleClaim>> claims) {}
+            Optional<List<TitleClaim>> claims,
+
+            @Field("The deposits that wait for a payout; absent if none do.")
+            Optional<List<LeftDeposit>> deposits) {}
 
     /** A user's monthly budget for leases. */
     public record UserBudget(

@@ -14,6 +14,12 @@ public final class LeaseContract extends Document {
     /** What it had earned when that loan last looked. */
     public long sweptMicros;
 
+    /** What the provider's deposit pays after its default; null until that is decided. */
+    public Payout payout;
+
+    /** @param investorId 0 if there is none */
+    public record Payout(int investorId, long micros) {}
+
     /**
      * The compute market's statement.
      *

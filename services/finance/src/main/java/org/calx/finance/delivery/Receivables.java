@@ -129,11 +129,7 @@ public record Receivables(Books books) {
             if (receivable.state == DealState.OFFERED) {
                 receivable.state = isForSale(receivable) ? DealState.OFFERED : DealState.CANCELLED;
             } else if (!receivable.collecting) {
-                // A provider that lowers its usage afterwards gets nothing back from the investor.
-                receivable.earnedMicros = Math.clamp(
-                        paidMicros(receivable) - receivable.paidBeforeMicros,
-                        receivable.collectedMicros,
-                        receivable.faceMicros());
+                updateEarned(receivable);
                 Document source = receivable.isOfLease() ? contract(receivable) : delivery(receivable);
                 receivable.writtenOffMicros = source.isOpen() ? 0 : receivable.faceMicros() - receivable.earnedMicros;
                 receivable.collecting = books.cash.collect(
@@ -144,6 +140,36 @@ public record Receivables(Books books) {
                 endIfSettled(receivable);
             }
         }
+    }
+
+    /** A provider that lowers its usage afterwards gets nothing back from the investor. */
+    private void updateEarned(Receivable receivable) {
+        receivable.earnedMicros = Math.clamp(
+                paidMicros(receivable) - receivable.paidBeforeMicros,
+                receivable.collectedMicros,
+                receivable.faceMicros());
+    }
+
+    /**
+     * Sets a defaulted provider's deposit against the arrears of its sold rent, once. The amount counts as collected before the compute
+     * market pays it, so that it is not taken from the provider's cash as well.
+     */
+    public void onDeposit(long leaseId, long depositMicros) {
+        LeaseContract contract = books.get(LeaseContract.class, leaseId);
+        Optional<Receivable> sold = books.owned(Receivable.class, contract.accountId).stream()
+                .filter(each -> each.leaseId == leaseId && each.state == DealState.ACTIVE)
+                .findFirst();
+        if (contract.payout != null || sold.filter(each -> each.collecting).isPresent()) {
+            return;
+        }
+        contract.payout = new LeaseContract.Payout(0, 0);
+        sold.ifPresent(receivable -> {
+            updateEarned(receivable);
+            long micros = Math.min(depositMicros, receivable.earnedMicros - receivable.collectedMicros);
+            contract.payout = new LeaseContract.Payout(receivable.counterparty, micros);
+            receivable.collectedMicros += micros;
+            endIfSettled(receivable);
+        });
     }
 
     /** Passes a collection on to the investor. */

@@ -147,10 +147,14 @@ final class FirmDeal implements Actor {
         if (indexAtDefault == 0 && contract.has("defaulter")) {
             indexAtDefault = venue.index();
         }
+        // A defaulted provider's deposit waits for the finance service, which asks in real time.
         isOver = indexAtDefault != 0
-                && Stream.of(lab, provider.customer)
-                        .allMatch(party -> party.held().signum() == 0);
+                && lab.held().signum() == 0
+                && (isRise || provider.customer.held().signum() == 0);
         if (isOver) {
+            Poll.slowlyUntil(
+                    "the provider's deposit is paid out or returned",
+                    () -> provider.customer.held().signum() == 0);
             assertThat(contract.get("defaulter").asString()).isEqualTo(isRise ? "provider" : "buyer");
             assertThat(contract.get("damages").decimalValue()).isLessThan(shownSecurity);
             assertThat(contract.get("claimed").decimalValue()).isZero();
