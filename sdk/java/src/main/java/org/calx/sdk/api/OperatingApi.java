@@ -15,7 +15,11 @@ public final class OperatingApi {
 
     /** Signs an operator in on this WebSocket. */
     public static Request<Operator> signInOperator(String publicKey, long timestamp, String nonce, String signature) {
-        return Request.of("public/calx.sign_in_operator", Operator.class).with("public_key", publicKey).with("timestamp", timestamp).with("nonce", nonce).with("signature", signature);
+        return Request.of("public/calx.sign_in_operator", Operator.class)
+                .with("public_key", publicKey)
+                .with("timestamp", timestamp)
+                .with("nonce", nonce)
+                .with("signature", signature);
     }
 
     /** Lists all accounts' balances and positions, highest margin use first. Optional: count. */
@@ -54,8 +58,14 @@ public final class OperatingApi {
     }
 
     /** Takes a step of the checklist in the venue's folder, for its only operator. */
-    public static Request<SetupOutcome> setUp(String request, String publicKey, long timestamp, String nonce, String signature) {
-        return Request.of("public/calx.set_up", SetupOutcome.class).with("request", request).with("public_key", publicKey).with("timestamp", timestamp).with("nonce", nonce).with("signature", signature);
+    public static Request<SetupOutcome> setUp(
+            String request, String publicKey, long timestamp, String nonce, String signature) {
+        return Request.of("public/calx.set_up", SetupOutcome.class)
+                .with("request", request)
+                .with("public_key", publicKey)
+                .with("timestamp", timestamp)
+                .with("nonce", nonce)
+                .with("signature", signature);
     }
 
     /** Lists the venue's own balances in the currencies of its products. */

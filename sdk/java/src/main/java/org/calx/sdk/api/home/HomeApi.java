@@ -35,17 +35,23 @@ public final class HomeApi {
 
     /** Adds a webhook, or a mailbox, which gets a code to confirm. Optional: kinds, language. */
     public static Request<TargetView> addTarget(String channel, String address) {
-        return Request.of("private/home.add_target", TargetView.class).with("channel", channel).with("address", address);
+        return Request.of("private/home.add_target", TargetView.class)
+                .with("channel", channel)
+                .with("address", address);
     }
 
     /** Confirms a mailbox. */
     public static Request<TargetView> confirmTarget(long targetId, String code) {
-        return Request.of("private/home.confirm_target", TargetView.class).with("target_id", targetId).with("code", code);
+        return Request.of("private/home.confirm_target", TargetView.class)
+                .with("target_id", targetId)
+                .with("code", code);
     }
 
     /** Sets what a target gets. Optional: language. */
     public static Request<TargetView> setTarget(long targetId, List<String> kinds) {
-        return Request.of("private/home.set_target", TargetView.class).with("target_id", targetId).with("kinds", kinds);
+        return Request.of("private/home.set_target", TargetView.class)
+                .with("target_id", targetId)
+                .with("kinds", kinds);
     }
 
     /** Removes a target. */
