@@ -306,7 +306,9 @@
         <configuration>
           <fork>${compiler.fork}</fork>
           <showWarnings>true</showWarnings>
-          <compilerArgs><arg>-Xlint:all,-serial,-processing,-options,-classfile,-path</arg><arg>-Werror</arg></compilerArgs>
+          <compilerArgs><arg>-Xlint:all,-serial,-processing,-options,-classfile,-path</arg><arg>-Werror</arg>
+            <!-- A forked javac ends before the optimising compiler pays off. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg><arg>-J-XX:+UseSerialGC</arg></compilerArgs>
         </configuration>
       </plugin>
       <plugin>
