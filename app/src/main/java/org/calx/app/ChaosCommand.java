@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.agrona.IoUtil;
+import org.calx.app.operate.internal.OperateClient;
 import org.calx.lab.chaos.ChaosCluster;
 import org.calx.lab.chaos.ChaosPlan;
 import org.calx.lab.chaos.ChaosRun;
@@ -73,6 +74,21 @@ final class ChaosCommand implements Callable<Integer> {
                     + " there are findings).")
     private Path dir;
 
+    @Option(
+            names = "--hosts",
+            split = ",",
+            paramLabel = "FOLDER",
+            description = "Kill, pause and partition these three hosts of a trial venue that runs on this machine,"
+                    + " --kills times each, and check its services' money. It opens two accounts with invented cash.")
+    private List<Path> hosts;
+
+    @Option(
+            names = "--url",
+            split = ",",
+            paramLabel = "URL",
+            description = "With --hosts: where customers reach the gateways (default: their own addresses).")
+    private List<String> urls = List.of();
+
     @Spec
     private CommandSpec spec;
 
@@ -84,6 +100,12 @@ final class ChaosCommand implements Callable<Integer> {
         if (clients < 1 || clients > MOST_CLIENTS) {
             throw new ParameterException(spec.commandLine(), "--clients must be from 1 to " + MOST_CLIENTS);
         }
+        if (hosts != null) {
+            return runOnHosts();
+        }
+        if (!urls.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--url needs --hosts");
+        }
         Path folder = folder();
         ChaosRun.Outcome outcome;
         try (Progress progress = Progress.start("chaos")) {
@@ -92,17 +114,40 @@ final class ChaosCommand implements Callable<Integer> {
                     folder,
                     new ChaosPlan(kills, Duration.ofMinutes(minutes), faults(), pause, clients, seed),
                     ChaosTrader::new,
-                    what -> System.err.println("calx: chaos: " + what),
+                    ChaosCommand::notice,
                     () -> removeIfTemporary(folder));
         }
-        System.out.println(JSON.writeValueAsString(outcome));
-        outcome.findings().forEach(finding -> System.err.println("calx: chaos: " + finding));
-        if (!outcome.findings().isEmpty()) {
+        if (report(outcome) != ExitCode.OK) {
             System.err.println("calx: chaos: the cluster is kept in " + folder);
             return ExitCode.FAILED;
         }
         removeIfTemporary(folder);
         return ExitCode.OK;
+    }
+
+    private int runOnHosts() {
+        for (String option : List.of("--faults", "--pause", "--clients", "--dir")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new ParameterException(spec.commandLine(), option + " cannot be used with --hosts");
+            }
+        }
+        ChaosPlan plan = new ChaosPlan(kills, Duration.ofMinutes(minutes), List.of(), pause, clients, seed);
+        return report(ChaosCluster.runOnHosts(
+                hosts, urls, plan, Main.class.getName(), ChaosCommand::operate, ChaosCommand::notice));
+    }
+
+    private static int operate(String[] line) {
+        return OperateClient.run(line).orElseGet(() -> Main.execute(line));
+    }
+
+    private static int report(ChaosRun.Outcome outcome) {
+        System.out.println(JSON.writeValueAsString(outcome));
+        outcome.findings().forEach(ChaosCommand::notice);
+        return outcome.findings().isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private static void notice(String text) {
+        System.err.println("calx: chaos: " + text);
     }
 
     private void removeIfTemporary(Path folder) {

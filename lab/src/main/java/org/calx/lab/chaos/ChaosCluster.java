@@ -2,7 +2,9 @@ package org.calx.lab.chaos;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.calx.cluster.IdleMode;
 import org.calx.lab.LabException;
@@ -51,6 +53,26 @@ public final class ChaosCluster {
             teardown.checkSignal();
             throw e;
         }
+    }
+
+    /**
+     * Harms the three hosts of a venue that runs on this machine, and leaves them running. It opens two accounts with invented cash.
+     *
+     * @param folders of the hosts
+     * @param urls of the gateways; empty for their own addresses
+     * @param plan only its kills, length and seed count; each kill is followed by a pause and a partition
+     * @param mainClass of the {@code calx} command
+     * @param commands runs a command line of {@code calx} to its exit code
+     * @throws LabException if the folders are not those of such a venue, or it does not serve its customers for five minutes
+     */
+    public static ChaosRun.Outcome runOnHosts(
+            List<Path> folders,
+            List<String> urls,
+            ChaosPlan plan,
+            String mainClass,
+            ToIntFunction<String[]> commands,
+            Consumer<String> progress) {
+        return new HostChaos(folders, mainClass, commands, progress).run(plan, urls);
     }
 
     private static ChaosRun.Outcome run(

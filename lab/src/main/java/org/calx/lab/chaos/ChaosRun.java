@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
+import org.calx.api.event.EventReader;
 import org.calx.cluster.ClientDriver;
 import org.calx.cluster.IdleMode;
 import org.calx.cluster.NodeState;
@@ -104,7 +105,7 @@ public final class ChaosRun {
         cluster.market().ifPresent(LocalProcess::terminate);
         cluster.market().ifPresent(market -> market.awaitEnd(QUIET_PATIENCE.toSeconds()));
         judge();
-        return outcome();
+        return outcome(traders, events, nemesis.done(), checker);
     }
 
     private void strikeByChance() {
@@ -213,10 +214,10 @@ public final class ChaosRun {
     }
 
     /** Reads until nothing has come for a while: what is recorded comes in pieces, one soon after the other. */
-    private static void readOn(EventFeed feed, StreamRecord record) {
+    static void readOn(EventFeed feed, EventReader reader) {
         long lastNs = System.nanoTime();
         while (System.nanoTime() - lastNs < FEED_PAUSE_NS) {
-            if (feed.poll(record, EVENTS_AT_ONCE) > 0) {
+            if (feed.poll(reader, EVENTS_AT_ONCE) > 0) {
                 lastNs = System.nanoTime();
             } else {
                 Thread.yield();
@@ -224,11 +225,11 @@ public final class ChaosRun {
         }
     }
 
-    private Outcome outcome() {
+    static Outcome outcome(List<ChaosTrader> traders, long events, Map<Fault, Integer> faults, HistoryChecker checker) {
         List<OrderNote> notes =
                 traders.stream().flatMap(trader -> trader.notes().stream()).toList();
         long uncertain = notes.stream().filter(OrderNote::uncertain).count();
-        return new Outcome(notes.size(), uncertain, events, nemesis.done(), checker.findings());
+        return new Outcome(notes.size(), uncertain, events, faults, checker.findings());
     }
 
     private static void join(Thread thread) {

@@ -1,6 +1,7 @@
 package org.calx.lab.chaos;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 
 /** Runs a program of the operating system. */
 final class Shell {
@@ -8,14 +9,20 @@ final class Shell {
 
     /** Runs it to its end. @throws IllegalStateException if it is not here, or fails */
     static void run(String... command) {
+        output(command);
+    }
+
+    /** The same. @return its standard output, without white space around it */
+    static String output(String... command) {
         try {
             Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.waitFor() != 0) {
                 throw new IllegalStateException(String.join(" ", command) + " failed");
             }
+            return output.strip();
         } catch (IOException e) {
             throw new IllegalStateException(command[0] + " is not here", e);
         } catch (InterruptedException e) {
