@@ -52,15 +52,15 @@ it('the inbox approves a sweep, and then asks for its transfer', async () => {
   });
   const none = { get_proposals: [], get_provider_accounts: [], get_contested_leases: [] };
   const get_sweeps = [sweep(3, 'proposed'), sweep(2, 'approved'), sweep(1, 'paid')];
-  const call = show(InboxPage, { ...none, get_readiness: { checks: [], problems: [] }, get_sweeps }, ['operator'], {
-    records: true,
-  });
+  const answers = { ...none, get_readiness: { checks: [], problems: [] }, get_sweeps };
+  const call = show(InboxPage, answers, ['operator'], { records: true }, { senderId: 2, role: 'operator' });
   await screen.findByText(/Sweep 3 of 800.00 USD/);
   expect(screen.getByText(/^Transfer 800.00 USD/).textContent).toContain('CALXS000000002');
 
   fireEvent.click(screen.getByRole('button', { name: 'Approve' }));
   fireEvent.submit(screen.getByRole('form'));
-  await waitFor(() => expect(call).toHaveBeenCalledWith('private/records.approve_sweep', { sweep_id: 3 }));
+  const signature = 'signed: calx operator approves sweep 3 of 800 USD';
+  await waitFor(() => expect(call).toHaveBeenCalledWith('private/records.approve_sweep', { sweep_id: 3, signature }));
 });
 
 it('buying units, lending and borrowing leave the total on Home as it was', async () => {

@@ -11,14 +11,18 @@ export function show(
   answers: Record<string, object>,
   scopes = ['read', 'trade', 'manage'],
   services = {},
+  signer: object | null = null,
 ) {
   const call = vi.fn((method: string) => Promise.resolve(answers[method.split(/[./]/).at(-1)!] ?? {}));
   const exchange = {
     api: { call },
     session: { store: createStore(() => ({ scopes })) },
-    operator: { store: createStore(() => ({ operator: null })) },
+    operator: {
+      store: createStore(() => ({ operator: signer })),
+      signText: (text: string) => Promise.resolve(`signed: ${text}`),
+    },
     services: createStore(() => ({ available: { grid: true, finance: false, supervision: true, ...services } })),
-    overview: { withdrawals: () => Promise.resolve([]) },
+    overview: { withdrawals: () => Promise.resolve([]), proposals: () => Promise.resolve([]) },
     instruments: { store: createStore(() => ({ list: [] })) },
     link: createStore(() => ({ state: 'live' })),
     venue: { store: createStore(() => ({})) },

@@ -83,9 +83,9 @@ function useRentalSources(): Source[] {
 /** Each request makes the books look at the bank's statements. */
 const SWEEPS_PAUSE_MS = 15_000;
 
-function useSweepSource(): Source {
+function useSweepSource(signs: boolean): Source {
   const texts = useConsoleTexts();
-  const { api } = useExchange();
+  const { api, operator } = useExchange();
   const hasBooks = useVisitor().services?.records !== undefined;
   type Sweep = { sweep_id: number; amount: number; currency: string; state: string; reference: string };
   const answer = usePolled<Sweep[]>('private/records.get_sweeps', hasBooks ? {} : null, SWEEPS_PAUSE_MS);
@@ -95,8 +95,15 @@ function useSweepSource(): Source {
       const money = `${Number(amount).toFixed(2)} ${currency}`;
       if (state === 'approved') return [{ id, detail: texts.transfer(money, reference) }];
       if (state !== 'proposed') return [];
-      const approve = () => api.call('private/records.approve_sweep', { sweep_id: id });
-      const action = <Ask small label={texts.approve} description={texts.approveHint} onSubmit={approve} />;
+      const approve = async () => {
+        const signature = await operator.signText(`calx operator approves sweep ${id} of ${Number(amount)} ${currency}`);
+        return api.call('private/records.approve_sweep', { sweep_id: id, signature });
+      };
+      const action = signs ? (
+        <Ask small label={texts.approve} description={texts.approveHint} onSubmit={approve} />
+      ) : (
+        texts.approveHint
+      );
       return [{ id, detail: texts.sweep(id, money), action }];
     }),
   );
@@ -167,7 +174,7 @@ function useVenueSources(signs: boolean): Source[] {
 export default function InboxPage() {
   const texts = useConsoleTexts();
   const signs = useStore(useExchange().operator.store, (state) => state.operator !== null);
-  const sources = [...useRentalSources(), useSweepSource(), ...useVenueSources(signs)];
+  const sources = [...useRentalSources(), useSweepSource(signs), ...useVenueSources(signs)];
   const items = sources.flatMap((source) => source.items ?? []);
   const isKnown = items.length > 0 || sources.every((source) => source.items);
   return (

@@ -99,6 +99,11 @@ export function createOperatorService(rpc: RpcClient) {
     store,
     take,
     prove,
+    /** The signature of a text, in hexadecimal digits. */
+    signText: async (text: string) => {
+      if (!key) throw new Error('no operator has signed in');
+      return toHex(await sign(key, text));
+    },
     /** Takes the key of a file that the operator has chosen. */
     open: async (file: string): Promise<void> => take(await readOperatorKey(file)),
     forget: (): void => {

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -14,7 +15,10 @@ import org.calx.records.internal.books.BookExport;
 import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.records.internal.books.BookShapes.Sweep;
+import org.calx.records.internal.books.SweepOrder.Step;
+import org.calx.records.internal.books.SweepOrder;
 import org.calx.service.method.ApiJson;
+import org.calx.venue.ServiceClient;
 import org.calx.view.Detail;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -35,13 +39,26 @@ public final class BooksCommand {
         private VenueOptions given;
 
         JsonNode call(String method, Map<String, ?> params) {
+            return service("records")
+                    .orElseThrow(() -> new UserError(
+                            ExitCode.USAGE, "this needs --dir with a venue whose venue.conf has services.records"))
+                    .call(method, params);
+        }
+
+        Optional<ServiceClient> service(String name) {
             VenueOptions where = VenueOptions.orStandard(given);
             try (VenueConnection connection = VenueConnection.open(where.operator(), Detail.LISTINGS)) {
-                return where.service("records", connection.operator())
-                        .orElseThrow(() -> new UserError(
-                                ExitCode.USAGE, "this needs --dir with a venue whose venue.conf has services.records"))
-                        .call(method, params);
+                return where.service(name, connection.operator());
             }
+        }
+
+        /** The last sweeps, newest first. */
+        List<Sweep> sweeps() {
+            return List.of(ApiJson.MAPPER.treeToValue(call("get_sweeps", Map.of()), Sweep[].class));
+        }
+
+        String sign(SweepOrder order) {
+            return order.sign(VenueOptions.orStandard(given).operator().key());
         }
     }
 
@@ -157,16 +174,23 @@ public final class BooksCommand {
 
     @Command(name = "sweep", description = "Propose to move earnings to the house's own bank account.")
     void sweep(@Mixin Amount amount, @Mixin Report report) {
+        long id = report.venue.sweeps().stream().mapToLong(Sweep::sweepId).max().orElse(0) + 1;
+        String signature = report.venue.sign(new SweepOrder(Step.PROPOSE, id, amount.value, amount.currency.name()));
         report.show(
                 "propose_sweep",
-                Map.of("amount", amount.value, "currency", amount.currency.name()),
+                Map.of("amount", amount.value, "currency", amount.currency.name(), "signature", signature),
                 Sweep.class,
                 BooksText::print);
     }
 
     @Command(name = "approve", description = "Approve another operator's sweep.")
     void approve(@Parameters(paramLabel = "N", description = SWEEP) long id, @Mixin Report report) {
-        report.show("approve_sweep", Map.of("sweep_id", id), Sweep.class, BooksText::print);
+        Sweep sweep = report.venue.sweeps().stream()
+                .filter(listed -> listed.sweepId() == id)
+                .findFirst()
+                .orElseThrow(() -> new UserError(ExitCode.USAGE, "calx books sweeps lists no sweep " + id));
+        String signature = report.venue.sign(new SweepOrder(Step.APPROVE, id, sweep.amount(), sweep.currency()));
+        report.show("approve_sweep", Map.of("sweep_id", id, "signature", signature), Sweep.class, BooksText::print);
     }
 
     @Command(name = "cancel", description = "Cancel a sweep that is not paid.")

@@ -79,9 +79,10 @@ class MonthEndMistakesTest extends MonthEndTestBase {
     @Test
     void aSweepThatWasTransferredWithoutItsTextIsExplained() throws IOException {
         explainBoth();
-        call(1, "propose_sweep", Map.of("currency", "USD", "amount", 800));
+        registerKeys();
+        propose(1, 1, "800");
         assertThatThrownBy(() -> explain("sweep", 800, "out")).hasMessageContaining("approved sweep");
-        call(2, "approve_sweep", Map.of("sweep_id", 1));
+        approve(2, 1, "800");
         bank(LAST, "458985.00,458985.00,all else", "-800.00,458185.00,to the house");
         assertThat(clientMoney(LAST).suspense()).isEqualByComparingTo("-800");
 

@@ -103,16 +103,13 @@ class MonthEndTest extends MonthEndTestBase {
     @Test
     void aSweepNeedsTwoOperatorsAndLeavesClientMoney() throws IOException {
         explainBoth();
-        assertThatThrownBy(() -> call(1, "propose_sweep", Map.of("currency", "USD", "amount", 886.45)))
-                .hasMessageContaining("886.44");
-        call(1, "propose_sweep", Map.of("currency", "USD", "amount", 800));
-        call(1, "propose_sweep", Map.of("currency", "USD", "amount", 800));
-        assertThatThrownBy(() -> call(1, "approve_sweep", Map.of("sweep_id", 1)))
-                .hasMessageContaining("another operator");
-        String reference =
-                call(2, "approve_sweep", Map.of("sweep_id", 1)).get("reference").asString();
-        assertThatThrownBy(() -> call(2, "approve_sweep", Map.of("sweep_id", 2)))
-                .hasMessageContaining("86.44");
+        registerKeys();
+        assertThatThrownBy(() -> propose(1, 1, "886.45")).hasMessageContaining("886.44");
+        propose(1, 1, "800");
+        propose(1, 2, "800.00");
+        assertThatThrownBy(() -> approve(1, 1, "800")).hasMessageContaining("another operator");
+        String reference = approve(2, 1, "800").get("reference").asString();
+        assertThatThrownBy(() -> approve(2, 2, "800")).hasMessageContaining("86.44");
 
         goTo(NEXT);
         bank(NEXT, "-800.00,458185.00," + reference);
@@ -121,6 +118,32 @@ class MonthEndTest extends MonthEndTestBase {
         assertThat(clientMoney(NEXT).sweepable()).isEqualByComparingTo("86.44");
         assertThat(call(1, "get_sweeps", Map.of()).findValuesAsString("state")).containsExactly("proposed", "paid");
         passBankGate();
+    }
+
+    @Test
+    void eachStepOfASweepNeedsTheCallersOwnSignatureOfThatStep() {
+        explainBoth();
+        registerKeys();
+        String proposal = signature(1, "calx operator proposes sweep 1 of 80.5 USD");
+        Map<String, ?> request = Map.of("currency", "USD", "amount", new BigDecimal("80.50"), "signature", proposal);
+        assertThatThrownBy(() -> call(2, "propose_sweep", request)).hasMessageContaining("key of operator:2");
+        call(1, "propose_sweep", request);
+        assertThatThrownBy(() -> call(1, "propose_sweep", request)).as("a replay").hasMessageContaining("sweep 2");
+
+        for (String wrong : List.of(
+                "",
+                "not hex",
+                signature(1, "calx operator approves sweep 1 of 80.5 USD"),
+                signature(2, "calx operator proposes sweep 1 of 80.5 USD"),
+                signature(2, "calx operator approves sweep 2 of 80.5 USD"),
+                signature(2, "calx operator approves sweep 1 of 8 USD"))) {
+            assertThatThrownBy(() -> call(2, "approve_sweep", Map.of("sweep_id", 1, "signature", wrong)))
+                    .hasMessageContaining("key of operator:2");
+        }
+        assertThatThrownBy(() -> approve(RECORDS, 1, "80.5")).as("a service").hasMessageContaining("registered key");
+        assertThatThrownBy(() -> approve(99, 1, "80.5")).as("no sender").hasMessageContaining("registered key");
+
+        assertThat(approve(2, 1, "80.5").get("state").asString()).isEqualTo("approved");
     }
 
     @Test

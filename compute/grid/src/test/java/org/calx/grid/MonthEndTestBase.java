@@ -8,17 +8,24 @@ import static org.calx.grid.Market.SELLER;
 import static org.calx.grid.Market.h100;
 
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
+import org.calx.api.client.SigningKey;
 import org.calx.app.bank.BankGate;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.client.SimulatedCluster;
@@ -33,6 +40,8 @@ import org.calx.model.Side;
 import org.calx.records.RecordsProvider;
 import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
+import org.calx.records.internal.books.SweepOrder.Step;
+import org.calx.records.internal.books.SweepOrder;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.testkit.service.HostedService;
@@ -43,7 +52,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The month of docs/operating/books.md, with the real exchange, compute market and records. The bank's statements are written by hand. */
 abstract class MonthEndTestBase extends MarketTestBase {
-    private static final int RECORDS = 30;
+    static final int RECORDS = 30;
     private static final int FUTURE = 1;
     private static final long USD = Currency.MICROS;
     static final LocalDate FIRST = LocalDate.of(2027, 1, 15);
@@ -121,9 +130,9 @@ abstract class MonthEndTestBase extends MarketTestBase {
     }
 
     void goTo(LocalDate date) {
-        market.venue.done(operator.setMarketPhase(ClockedVenue.MARKET, (int) today.toEpochDay(), MarketPhase.CLOSED));
-        market.venue.done(operator.settleInstrument(FUTURE, (int) today.toEpochDay()));
-        market.venue.done(operator.setMarketPhase(ClockedVenue.MARKET, (int) date.toEpochDay(), MarketPhase.OPEN));
+        done(operator.setMarketPhase(ClockedVenue.MARKET, (int) today.toEpochDay(), MarketPhase.CLOSED));
+        done(operator.settleInstrument(FUTURE, (int) today.toEpochDay()));
+        done(operator.setMarketPhase(ClockedVenue.MARKET, (int) date.toEpochDay(), MarketPhase.OPEN));
         today = date;
     }
 
@@ -144,6 +153,46 @@ abstract class MonthEndTestBase extends MarketTestBase {
                 "private/records." + method,
                 Caller.operator(operatorId, "operator"),
                 ApiJson.MAPPER.valueToTree(params));
+    }
+
+    /** The key of a sender, once {@link #registerKeys} has run. */
+    static SigningKey key(int senderId) {
+        return SigningKey.ofSeed(ByteBuffer.allocate(32).putInt(senderId).array());
+    }
+
+    /** From here on, operators 1 and 2 and the services sign. */
+    void registerKeys() {
+        market.venue.done(operator.setOperatorKey(1, SenderRole.OPERATOR, key(1).publicKey()));
+        operator = market.venue.exchange.client(1, 2, key(1));
+        done(operator.setOperatorKey(RECORDS, SenderRole.SERVICE, key(RECORDS).publicKey()));
+        done(operator.setOperatorKey(Market.SENDER, SenderRole.SERVICE, key(Market.SENDER).publicKey()));
+        done(operator.setOperatorKey(2, SenderRole.OPERATOR, key(2).publicKey()));
+        records.signedWith(key(RECORDS)).restart();
+        market.grid.signedWith(key(Market.SENDER)).restart();
+    }
+
+    private void done(CompletableFuture<CommandOutcome> command) {
+        int work = 1;
+        while (work > 0) {
+            work = operator.poll();
+        }
+        market.venue.done(command);
+    }
+
+    static String signature(int senderId, String text) {
+        return HexFormat.of().formatHex(key(senderId).sign(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    void propose(int operatorId, long sweepId, String amount) {
+        BigDecimal usd = new BigDecimal(amount);
+        String signature = new SweepOrder(Step.PROPOSE, sweepId, usd, "USD").sign(key(operatorId));
+        call(operatorId, "propose_sweep", Map.of("currency", "USD", "amount", usd, "signature", signature));
+    }
+
+    /** Signs the text that the console signs. */
+    JsonNode approve(int operatorId, long sweepId, String amount) {
+        String signature = signature(operatorId, "calx operator approves sweep " + sweepId + " of " + amount + " USD");
+        return call(operatorId, "approve_sweep", Map.of("sweep_id", sweepId, "signature", signature));
     }
 
     MonthBooks books(String month) {

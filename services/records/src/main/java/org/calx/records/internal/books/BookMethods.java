@@ -19,10 +19,12 @@ import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.records.internal.books.BookShapes.NamedAmount;
 import org.calx.records.internal.books.BookShapes.Sweep;
+import org.calx.records.internal.books.BookShapes.SweepApproval;
 import org.calx.records.internal.books.BookShapes.SweepId;
 import org.calx.records.internal.books.BookShapes.SweepProposal;
 import org.calx.records.internal.books.Journal.Leg;
 import org.calx.records.internal.books.Journal.Source;
+import org.calx.records.internal.books.SweepOrder.Step;
 import org.calx.service.ServiceMethods;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiException;
@@ -34,6 +36,7 @@ import org.calx.support.Money;
 record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
     private static final int CENT_DIGITS = 2;
     private static final BigDecimal FEES = new BigDecimal("45.00");
+    private static final String SIGNATURE = "0".repeat(BookShapes.SIGNATURE_DIGITS);
     private static final LocalDate DATE = LocalDate.of(2027, 1, 29);
     private static final BookMonth MONTH = new BookMonth("2027-01");
     private static final BankItem ITEM = new BankItem("CHG-0129", "charge", DATE, "USD", new BigDecimal("25.00"));
@@ -101,30 +104,36 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
                         "propose_sweep",
                         Access.OPERATOR,
                         "Proposes to move earnings to the house's own bank account. It needs an operator's signing key.",
-                        new SweepProposal("USD", FEES),
+                        new SweepProposal("USD", FEES, SIGNATURE),
                         SWEEP),
-                (journal, caller, request) -> new Sweeps(journal)
-                        .propose(Currency.valueOf(request.currency()), micros(request.amount()), signer(caller)));
+                this::propose);
         methods.stored(
                 command(
                         "approve_sweep",
                         Access.OPERATOR,
                         "Approves another operator's sweep. It needs an operator's signing key.",
-                        new SweepId(1),
+                        new SweepApproval(1, SIGNATURE),
                         SWEEP),
-                (journal, caller, request) ->
-                        new Sweeps(journal).approve(request.sweepId(), signer(caller), keeper.today()));
+                this::approve);
         methods.stored(
                 command("cancel_sweep", Access.OPERATOR, "Cancels a sweep that is not paid.", new SweepId(1), SWEEP),
                 (journal, _, request) -> new Sweeps(journal).cancel(request.sweepId(), keeper.today()));
     }
 
-    /** One person can have a login beside a key, so only keys count as a pair of eyes. */
-    private static String signer(Caller caller) {
-        if (caller.operatorId() == 0) {
-            throw ApiException.invalid("sweep", "needs an operator's signing key");
-        }
-        return caller.name();
+    private Sweep propose(Journal journal, Caller caller, SweepProposal request) {
+        Sweeps sweeps = new Sweeps(journal);
+        long micros = micros(request.amount());
+        String operator = new SweepOrder(Step.PROPOSE, sweeps.nextId(), request.amount(), request.currency())
+                .signer(caller, request.signature(), keeper.senders());
+        return sweeps.propose(Currency.valueOf(request.currency()), micros, operator);
+    }
+
+    private Sweep approve(Journal journal, Caller caller, SweepApproval request) {
+        Sweeps sweeps = new Sweeps(journal);
+        Sweep sweep = sweeps.get(request.sweepId());
+        String operator = new SweepOrder(Step.APPROVE, sweep.sweepId(), sweep.amount(), sweep.currency())
+                .signer(caller, request.signature(), keeper.senders());
+        return sweeps.approve(sweep.sweepId(), operator, keeper.today());
     }
 
     private MonthBooks close(Journal journal, Caller caller, BookMonth request) {

@@ -8,6 +8,8 @@ import org.calx.service.method.Field;
 
 /** What operators send and see about the books. */
 public final class BookShapes {
+    static final int SIGNATURE_DIGITS = 128;
+
     private static final long MAX_AMOUNT = 1_000_000_000;
 
     private BookShapes() {}
@@ -111,7 +113,21 @@ public final class BookShapes {
             String currency,
 
             @Field(value = "In whole cents.", min = 0, max = MAX_AMOUNT)
-            BigDecimal amount) {}
+            BigDecimal amount,
+
+            @Field(
+                    value = "Hex Ed25519 signature of a text such as `calx operator proposes sweep 1 of 45.5 USD`, with the next number and no trailing zeros.",
+                    max = SIGNATURE_DIGITS)
+            String signature) {}
+
+    /** Approves a sweep. */
+    public record SweepApproval(
+            @Field(value = "The sweep's number.", min = 1) long sweepId,
+
+            @Field(
+                    value = "Hex Ed25519 signature of a text such as `calx operator approves sweep 1 of 45.5 USD`, with no trailing zeros.",
+                    max = SIGNATURE_DIGITS)
+            String signature) {}
 
     /** Names a sweep. */
     public record SweepId(

@@ -16,6 +16,7 @@ import org.calx.service.ServiceRuntime;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
+import org.calx.view.Senders;
 import org.calx.view.VenueMirror;
 
 /** Keeps the books in the records' store, on the service's thread. */
@@ -116,6 +117,10 @@ public final class Bookkeeper {
     /** Unexplained items, shortfalls and unreadable statements, as of the last look. */
     public List<Problem> problems() {
         return problems;
+    }
+
+    Senders senders() {
+        return venue.senders();
     }
 
     long today() {

@@ -23,7 +23,7 @@ record Sweeps(Journal journal) {
 
     Sweep propose(Currency currency, long micros, String operator) {
         checkCovered(currency, micros);
-        long id = journal.sql().number("SELECT MAX(id) FROM book_sweep") + 1;
+        long id = nextId();
         journal.sql()
                 .update(
                         "INSERT INTO book_sweep VALUES (?, ?, ?, ?, ?, NULL)",
@@ -33,6 +33,10 @@ record Sweeps(Journal journal) {
                         PROPOSED,
                         operator);
         return get(id);
+    }
+
+    long nextId() {
+        return journal.sql().number("SELECT MAX(id) FROM book_sweep") + 1;
     }
 
     Sweep approve(long id, String operator, long today) {
@@ -131,7 +135,7 @@ record Sweeps(Journal journal) {
         return Money.exact(sweep.amount()).micros();
     }
 
-    private Sweep get(long id) {
+    Sweep get(long id) {
         return select("id = ?", id).stream()
                 .findFirst()
                 .orElseThrow(() -> ApiException.invalid("sweep_id", "is not the number of a sweep"));
