@@ -1,11 +1,14 @@
 package org.calx.app.bank;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.operate.VenueConnection;
@@ -15,8 +18,10 @@ import org.calx.records.internal.books.BookExport;
 import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.records.internal.books.BookShapes.Sweep;
-import org.calx.records.internal.books.SweepOrder.Step;
 import org.calx.records.internal.books.SweepOrder;
+import org.calx.records.internal.books.SweepOrder.Step;
+import org.calx.service.internal.IssuedPapers;
+import org.calx.service.internal.IssuedPapers.IssuedPaper;
 import org.calx.service.method.ApiJson;
 import org.calx.venue.ServiceClient;
 import org.calx.view.Detail;
@@ -26,11 +31,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** {@code calx books}. */
 @Command(name = "books", description = "Report, close and export the venue's accounts, and sweep its earnings.")
 public final class BooksCommand {
     private static final String MONTH = "A month such as 2027-01.";
+    private static final String RECORDS = "records";
+    private static final String GRID = "grid";
     private static final String SWEEP = "The sweep's number.";
 
     /** The venue whose books are meant. With both options, the file gives the key and the folder gives the service. */
@@ -39,13 +47,30 @@ public final class BooksCommand {
         private VenueOptions given;
 
         JsonNode call(String method, Map<String, ?> params) {
-            return service("records")
-                    .orElseThrow(() -> new UserError(
-                            ExitCode.USAGE, "this needs --dir with a venue whose venue.conf has services.records"))
-                    .call(method, params);
+            return call(RECORDS, method, params);
         }
 
-        Optional<ServiceClient> service(String name) {
+        JsonNode call(String name, String method, Map<String, ?> params) {
+            return service(name).orElseThrow(() -> missing(name)).call(method, params);
+        }
+
+        /** The venue's services that issue papers; at least one. */
+        List<ServiceClient> issuers() {
+            List<ServiceClient> issuers = Stream.of(GRID, RECORDS)
+                    .flatMap(name -> service(name).stream())
+                    .toList();
+            if (issuers.isEmpty()) {
+                throw missing(RECORDS);
+            }
+            return issuers;
+        }
+
+        private static UserError missing(String service) {
+            return new UserError(
+                    ExitCode.USAGE, "this needs --dir with a venue whose venue.conf has services." + service);
+        }
+
+        private Optional<ServiceClient> service(String name) {
             VenueOptions where = VenueOptions.orStandard(given);
             try (VenueConnection connection = VenueConnection.open(where.operator(), Detail.LISTINGS)) {
                 return where.service(name, connection.operator());
@@ -72,7 +97,10 @@ public final class BooksCommand {
 
         /** Prints an answer, or each item of one that is a list. */
         <T> void show(String method, Map<String, ?> params, Class<T> type, Consumer<T> printer) {
-            JsonNode answer = venue.call(method, params);
+            print(venue.call(method, params), type, printer);
+        }
+
+        <T> void print(JsonNode answer, Class<T> type, Consumer<T> printer) {
             if (json) {
                 System.out.println(answer);
             } else if (answer.isEmpty()) {
@@ -196,6 +224,52 @@ public final class BooksCommand {
     @Command(name = "cancel", description = "Cancel a sweep that is not paid.")
     void cancel(@Parameters(paramLabel = "N", description = SWEEP) long id, @Mixin Report report) {
         report.show("cancel_sweep", Map.of("sweep_id", id), Sweep.class, BooksText::print);
+    }
+
+    @Command(name = "papers", description = "List the invoices, credit notes and payout statements issued for a month.")
+    void papers(@Parameters(paramLabel = "MONTH", description = MONTH) String month, @Mixin Report report) {
+        ArrayNode papers = ApiJson.MAPPER.createArrayNode();
+        for (ServiceClient service : report.venue.issuers()) {
+            int offset = 0;
+            JsonNode page;
+            do {
+                page = service.call("get_papers", Map.of("month", month, "offset", offset));
+                papers.addAll(page.values());
+                offset += page.size();
+            } while (page.size() == IssuedPapers.PAGE_SIZE);
+        }
+        report.print(papers, IssuedPaper.class, BooksText::print);
+    }
+
+    /** To whom a paper was issued. */
+    static final class Addressee {
+        @Option(names = "--to", required = true, paramLabel = "NAME", description = "The name on the paper.")
+        private String name;
+
+        @Option(names = "--address", paramLabel = "TEXT", description = "The address on the paper.")
+        private String address;
+
+        @Option(names = "--tax-id", paramLabel = "ID", description = "The tax number on the paper.")
+        private String taxId;
+    }
+
+    @Command(name = "reprint", description = "Print an issued paper as HTML. Without --to it names only the account.")
+    void reprint(
+            @Parameters(paramLabel = "NUMBER", description = "Such as RENT-000001.") String number,
+            @ArgGroup(exclusive = false) Addressee to,
+            @Option(names = "--zh", description = "Write the page in Chinese.") boolean isChinese,
+            @Mixin Venue venue) {
+        Map<String, Object> params = new HashMap<>(Map.of("number", number, "language", isChinese ? "zh" : "en"));
+        if (to != null) {
+            Map<String, String> buyer = new HashMap<>(Map.of("name", to.name));
+            buyer.compute("address", (_, _) -> to.address);
+            buyer.compute("tax_id", (_, _) -> to.taxId);
+            params.put("buyer", buyer);
+        }
+        JsonNode paper = venue.call(number.startsWith("FEES-") ? RECORDS : GRID, "get_paper", params);
+        // The page declares UTF-8, whatever the terminal uses.
+        System.out.writeBytes(paper.get("html").asString().getBytes(StandardCharsets.UTF_8));
+        System.out.flush();
     }
 
     @Command(name = "sweeps", description = "List the last 100 sweeps.")

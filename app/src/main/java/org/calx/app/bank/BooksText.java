@@ -7,6 +7,7 @@ import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.records.internal.books.BookShapes.NamedAmount;
 import org.calx.records.internal.books.BookShapes.Sweep;
+import org.calx.service.internal.IssuedPapers.IssuedPaper;
 
 /** Prints the books' reports for people. Amounts are exact, so they can have more than two decimals. */
 final class BooksText {
@@ -67,6 +68,11 @@ final class BooksText {
         System.out.println(report.statementDate()
                 .map(date -> "The last bank statement is of " + date + ".")
                 .orElse("No bank statement confirms this: the folder `bank` has none up to this date."));
+    }
+
+    static void print(IssuedPaper paper) {
+        System.out.println("%-30s %s  account %-8d %14s %s"
+                .formatted(paper.number(), paper.issued(), paper.accountId(), text(paper.total()), paper.currency()));
     }
 
     static void print(Sweep sweep) {

@@ -49,7 +49,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 calx: keys, users and bank accounts that were removed since the backup are back, and freezes since then are lifted.
                   To repeat those commands before customers can connect: calx up --no-gateway %1$s
                   If you do not know which keys were revoked: calx operate key revoke-all --everyone --dir %1$s
-                calx: closings, explained items and sweeps since the backup are lost, and invoice numbers since then will be used again.
+                calx: closings, explained items, sweeps and invoices since the backup are lost. Invoice numbers start a new series.
                 calx: it is a copy, cut off from banks, Kafka, chains and providers. If it replaces the original: calx go-live %1$s
                 """, VenueFolder.quoted(folder));
         BackupCommand.warnOfFilesLeftOut(folder);

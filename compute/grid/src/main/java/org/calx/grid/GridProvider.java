@@ -39,11 +39,13 @@ import org.calx.service.internal.ComputeFacts.Capacities;
 import org.calx.service.internal.ComputeFacts.Capacity;
 import org.calx.service.internal.CountryRegister;
 import org.calx.service.internal.FactClient;
+import org.calx.service.internal.Papers;
 import org.calx.service.internal.PartyRegister;
 import org.calx.service.internal.SharedFacts;
 import org.calx.service.internal.shares.FairShares;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Store;
+import org.calx.service.store.Transaction;
 import org.calx.service.store.Vault;
 import org.calx.support.internal.limits.Limits;
 import org.calx.support.internal.s3.BucketMark;
@@ -126,6 +128,11 @@ public final class GridProvider implements ServiceProvider {
     @Override
     public List<String> migrations() {
         return Schema.MIGRATIONS;
+    }
+
+    @Override
+    public void afterLoss(Transaction sql) {
+        Papers.startNewSeries(sql);
     }
 
     @Override

@@ -12,10 +12,12 @@ import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.calx.grid.internal.UsageMonths;
 import org.calx.grid.state.Grid;
 import org.calx.service.Invoice;
 import org.calx.service.ServiceMethods;
 import org.calx.service.Vat;
+import org.calx.service.internal.IssuedPapers;
 import org.calx.service.internal.Papers;
 import org.calx.service.internal.Papers.Paper;
 import org.calx.service.method.Access;
@@ -51,6 +53,7 @@ record PaperMethods(GridService service, ServiceMethods<Grid> methods) {
                         new PaperRequest(Invoice.EXAMPLE_REQUEST, Papers.Options.NONE),
                         Papers.EXAMPLE),
                 this::issue);
+        IssuedPapers.declare(methods, Grid::sql);
     }
 
     private List<Paper> issue(Grid grid, Caller caller, PaperRequest asked) {
@@ -67,12 +70,22 @@ record PaperMethods(GridService service, ServiceMethods<Grid> methods) {
             return issued;
         }
         // Earnings are kept by UTC month, whatever the tax zone.
-        List<Vat.Charged> payout = List.of(
-                line("Rent and fees, less refunds and cover", earnedMicros + commissionMicros),
-                line("Commission", -commissionMicros));
+        List<Vat.Charged> payout = new ArrayList<>();
+        List<Vat.Charged> commission = new ArrayList<>();
+        long restMicros = earnedMicros + commissionMicros;
+        long restCommissionMicros = commissionMicros;
+        for (UsageMonths.Part part : new UsageMonths(grid.sql(), accountId, request.yearMonth()).parts()) {
+            payout.add(line("Rent for usage: " + part.month(), part.micros()));
+            payout.add(line("Commission for usage: " + part.month(), -part.commissionMicros()));
+            commission.add(line("Commission for usage: " + part.month(), part.commissionMicros()));
+            restMicros -= part.micros();
+            restCommissionMicros -= part.commissionMicros();
+        }
+        payout.add(line("Rent and fees, less refunds and cover", restMicros));
+        payout.add(line("Commission", -restCommissionMicros));
+        commission.add(line("Commission on rentals and resales", restCommissionMicros));
         issued.addAll(papers.payout(new Vat(none.rate(), none.zone(), vat.seller())
                 .invoice("payout", accountId, request, grid.settings.currency(), payout, now)));
-        List<Vat.Charged> commission = List.of(line("Commission on rentals and resales", commissionMicros));
         issued.addAll(papers.invoices(
                 "COMMISSION",
                 vat.invoice("commission", accountId, request, grid.settings.currency(), commission, now)));

@@ -18,10 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.calx.model.PaymentReference;
+import org.calx.records.RecordsProvider;
 import org.calx.records.internal.books.BookExport;
 import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.Caller;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The reports, the closing, sweeps and the export. */
 class MonthEndTest extends MonthEndTestBase {
@@ -128,7 +132,9 @@ class MonthEndTest extends MonthEndTestBase {
         Map<String, ?> request = Map.of("currency", "USD", "amount", new BigDecimal("80.50"), "signature", proposal);
         assertThatThrownBy(() -> call(2, "propose_sweep", request)).hasMessageContaining("key of operator:2");
         call(1, "propose_sweep", request);
-        assertThatThrownBy(() -> call(1, "propose_sweep", request)).as("a replay").hasMessageContaining("sweep 2");
+        assertThatThrownBy(() -> call(1, "propose_sweep", request))
+                .as("a replay")
+                .hasMessageContaining("sweep 2");
 
         for (String wrong : List.of(
                 "",
@@ -144,6 +150,31 @@ class MonthEndTest extends MonthEndTestBase {
         assertThatThrownBy(() -> approve(99, 1, "80.5")).as("no sender").hasMessageContaining("registered key");
 
         assertThat(approve(2, 1, "80.5").get("state").asString()).isEqualTo("approved");
+    }
+
+    @Test
+    void restoredRecordsNumberFeeInvoicesInANewSeries() {
+        records.runtime.transact(sql -> {
+            new RecordsProvider().afterLoss(sql);
+            return null;
+        });
+        goTo(NEXT);
+        bookLate(7);
+        assertThat(call(1, "get_papers", Map.of("month", "2027-01"))).isEmpty();
+
+        JsonNode issued = records.call(
+                        "private/records.issue_papers",
+                        Caller.account(ALICE, "key"),
+                        ApiJson.MAPPER.valueToTree(
+                                Map.of("month", "2027-01", "currency", "USD", "buyer", Map.of("name", "A"))))
+                .get(0);
+
+        String number = issued.get("number").asString();
+        assertThat(number).matches("FEES-[0-9A-F]{8}-000001");
+        assertThat(call(1, "get_papers", Map.of("month", "2027-01")).findValuesAsString("number"))
+                .containsExactly(number);
+        assertThat(call(1, "get_paper", Map.of("number", number, "buyer", Map.of("name", "A"))))
+                .isEqualTo(issued);
     }
 
     @Test

@@ -40,8 +40,8 @@ import org.calx.model.Side;
 import org.calx.records.RecordsProvider;
 import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
-import org.calx.records.internal.books.SweepOrder.Step;
 import org.calx.records.internal.books.SweepOrder;
+import org.calx.records.internal.books.SweepOrder.Step;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.testkit.service.HostedService;
@@ -165,7 +165,8 @@ abstract class MonthEndTestBase extends MarketTestBase {
         market.venue.done(operator.setOperatorKey(1, SenderRole.OPERATOR, key(1).publicKey()));
         operator = market.venue.exchange.client(1, 2, key(1));
         done(operator.setOperatorKey(RECORDS, SenderRole.SERVICE, key(RECORDS).publicKey()));
-        done(operator.setOperatorKey(Market.SENDER, SenderRole.SERVICE, key(Market.SENDER).publicKey()));
+        done(operator.setOperatorKey(
+                Market.SENDER, SenderRole.SERVICE, key(Market.SENDER).publicKey()));
         done(operator.setOperatorKey(2, SenderRole.OPERATOR, key(2).publicKey()));
         records.signedWith(key(RECORDS)).restart();
         market.grid.signedWith(key(Market.SENDER)).restart();

@@ -20,6 +20,7 @@ import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Usage.Complete;
 import org.calx.grid.protocol.Usage.Interval;
 import org.calx.model.Currency;
+import org.calx.service.internal.IssuedPapers.IssuedPaper;
 import org.calx.service.internal.Papers.Paper;
 import org.calx.service.method.Caller;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 /** The commission, and a month's numbered papers. Eight GPUs at 2.50 cost 20 an hour. */
 class PapersTest extends MarketTestBase {
     private static final String NAME = "Quartz <AI> & Co";
+    private static final Caller OPERATOR = Caller.operator(1, "operator");
 
     private SimulatedCluster cluster;
 
@@ -82,6 +84,93 @@ class PapersTest extends MarketTestBase {
         assertThat(totals(BOB, "2027-01")).isEmpty();
         assertThat(totals(SELLER, "2027-02")).containsExactly("PAYOUT-000001 146.00", "COMMISSION-000001 4.00");
         assertThat(market.gain(SELLER)).isEqualByComparingTo("146.00");
+        List<Paper> sellers = papers(SELLER, "2027-02", NAME);
+        assertThat(sellers.getFirst().html())
+                .contains(
+                        row("Rent for usage: 2027-01", "100.00"),
+                        row("Commission for usage: 2027-01", "-2.50"),
+                        row("Rent and fees, less refunds and cover", "50.00"),
+                        row("Commission", "-1.50"));
+        assertThat(sellers.getLast().html())
+                .contains(
+                        row("Commission for usage: 2027-01", "2.50"), row("Commission on rentals and resales", "1.50"));
+    }
+
+    private static String row(String item, String amount) {
+        return "<td>" + item + "</td><td></td><td>" + amount + "</td>";
+    }
+
+    private void rentInJanuary(int... accounts) {
+        for (int account : accounts) {
+            market.rent(account, h100(8, 2, Tier.STANDARD));
+        }
+        market.settle();
+        passUntil("2027-02-01T00:00:00Z");
+    }
+
+    /** Puts the store back to when it had only Alice's papers, and does what a restore does. */
+    private void restore() {
+        market.grid.runtime.transact(sql -> {
+            sql.update("DELETE FROM calx_paper WHERE account <> ?", ALICE);
+            sql.update("DELETE FROM calx_paper_series");
+            new GridProvider().afterLoss(sql);
+            return null;
+        });
+        market.restart();
+    }
+
+    @Test
+    void noNumberIsUsedAgainAfterARestore() {
+        rentInJanuary(ALICE, BOB);
+        List<Paper> kept = papers(ALICE, "2027-01", NAME);
+        assertThat(totals(BOB, "2027-01")).containsExactly("RENT-000002 40.00");
+
+        restore();
+        Paper first = papers(BOB, "2027-01", NAME).getFirst();
+        restore();
+        Paper second = papers(BOB, "2027-01", NAME).getFirst();
+
+        assertThat(List.of(first.number(), second.number()))
+                .doesNotHaveDuplicates()
+                .allMatch(number -> number.matches("RENT-[0-9A-F]{8}-000001"));
+        assertThat(papers(BOB, "2027-01", NAME)).containsExactly(second);
+        assertThat(reprint(Map.of("number", second.number(), "buyer", Map.of("name", NAME))))
+                .isEqualTo(second);
+        assertThat(papers(ALICE, "2027-01", NAME)).isEqualTo(kept);
+        assertThat(corrected(ALICE, "B")).extracting(Paper::title).containsExactly("Credit note", "Invoice");
+    }
+
+    private Paper reprint(Map<String, ?> params) {
+        return market.as(OPERATOR).call("private/grid.get_paper", params, Paper.class);
+    }
+
+    private List<String> listed(Map<String, ?> params) {
+        return market.as(OPERATOR).list("private/grid.get_papers", params, IssuedPaper.class).stream()
+                .map(paper -> paper.number() + " " + paper.accountId() + " "
+                        + paper.total().setScale(2))
+                .toList();
+    }
+
+    @Test
+    void anOperatorListsAndReprintsPapers() {
+        rentInJanuary(ALICE);
+        Paper wrong = papers(ALICE, "2027-01", "Quarz").getFirst();
+        corrected(ALICE, NAME);
+
+        assertThat(listed(Map.of("month", "2027-01")))
+                .containsExactly("RENT-000001 1 40.00", "RENT-000002 1 40.00", "RENT-CN-000001 1 -40.00");
+        assertThat(listed(Map.of("month", "2027-01", "offset", 2))).containsExactly("RENT-CN-000001 1 -40.00");
+        assertThat(listed(Map.of("month", "2027-02"))).isEmpty();
+        assertThat(reprint(Map.of("number", "RENT-000001", "buyer", Map.of("name", "Quarz"))))
+                .isEqualTo(wrong);
+        for (Paper paper : papers(ALICE, "2027-01", NAME)) {
+            assertThat(reprint(Map.of("number", paper.number(), "buyer", Map.of("name", NAME))))
+                    .isEqualTo(paper);
+        }
+        assertThat(reprint(Map.of("number", "RENT-000002")).html()).contains("Account 1 (a copy", "40.00");
+        assertThatThrownBy(() -> reprint(Map.of("number", "RENT-000001", "buyer", Map.of("name", NAME))))
+                .hasMessageContaining("must be as it was");
+        assertThatThrownBy(() -> reprint(Map.of("number", "RENT-000003"))).hasMessageContaining("issued paper");
     }
 
     @Test

@@ -13,8 +13,10 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.calx.model.Currency;
 import org.calx.service.Invoice;
+import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
+import org.calx.service.internal.IssuedPapers;
 import org.calx.service.internal.Papers;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiError;
@@ -73,6 +75,7 @@ record FeeInvoices(ServiceRuntime runtime, Tiers tiers, Vat tax, LongSupplier st
                                         Papers.Options.NONE),
                                 List.of(Papers.EXAMPLE)),
                 this::issue);
+        IssuedPapers.declare(new ServiceMethods<Transaction>(runtime, api, runtime::transact), sql -> sql);
     }
 
     private List<Papers.Paper> issue(Caller caller, FeePaperRequest request) {

@@ -13,7 +13,9 @@ import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
+import org.calx.service.internal.Papers;
 import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
 import org.calx.support.internal.cold.ColdFiles;
 
 /** Registers the {@code records} service. */
@@ -63,6 +65,11 @@ public final class RecordsProvider implements ServiceProvider {
     @Override
     public List<String> migrations() {
         return Schema.MIGRATIONS;
+    }
+
+    @Override
+    public void afterLoss(Transaction sql) {
+        Papers.startNewSeries(sql);
     }
 
     @Override

@@ -98,7 +98,8 @@ public final class Schema {
             Tiers.MIGRATION,
             ColdStatements.MIGRATION,
             Bookkeeper.MIGRATION,
-            Papers.MIGRATION);
+            Papers.MIGRATION,
+            Papers.SERIES_MIGRATION);
 
     private Schema() {}
 }

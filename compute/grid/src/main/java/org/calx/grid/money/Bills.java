@@ -23,6 +23,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.Rentals;
+import org.calx.grid.internal.UsageMonths;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
@@ -122,6 +123,14 @@ public final class Bills {
                         accountId,
                         thisMonth().toString(),
                         micros);
+    }
+
+    /** Notes the bill's month in which a payment's usage ran. A correction that spans months belongs to none. */
+    void noteUsageMonth(int accountId, long fromS, long toS, long micros, long commissionMicros) {
+        if (toS <= monthEndS(fromS)) {
+            YearMonth month = YearMonth.from(Instant.ofEpochSecond(fromS).atZone(billZone()));
+            new UsageMonths(grid.sql(), accountId, thisMonth()).add(month, micros, commissionMicros);
+        }
     }
 
     /** A provider's earnings, of this month or of all time. */

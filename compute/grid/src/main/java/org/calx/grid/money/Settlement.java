@@ -244,6 +244,7 @@ public final class Settlement {
         Commission terms = takesFees && !isReturned ? Commission.of(grid.sql(), lease.contract()) : Commission.NONE;
         long commissionMicros = terms.shareMicros(micros);
         escrow.pay(payer, payee, micros - commissionMicros, cause);
+        bills.noteUsageMonth(payee, cause.fromS(), cause.toS(), micros, commissionMicros);
         if (commissionMicros > 0) {
             escrow.pay(
                     payer,

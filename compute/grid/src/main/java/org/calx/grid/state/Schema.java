@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.calx.grid.internal.CardCredit;
 import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.LinkedDebts;
+import org.calx.grid.internal.UsageMonths;
 import org.calx.service.Requests;
 import org.calx.service.internal.Papers;
 import org.calx.service.money.Payments;
@@ -143,7 +144,9 @@ public final class Schema {
         CREATE INDEX charge_billed ON charge (account, billed_s);
         """,
             Commission.MIGRATION,
-            Papers.MIGRATION);
+            Papers.MIGRATION,
+            UsageMonths.MIGRATION,
+            Papers.SERIES_MIGRATION);
 
     private Schema() {}
 }

@@ -13,6 +13,9 @@ import org.calx.service.Invoice;
 
 /** An invoice, credit note or payout statement as one HTML page for printing. */
 record PaperPage(boolean isChinese) {
+    /** Stands for the addressee of a reprint that was asked for without one. */
+    static final String ACCOUNT_COPY = "Account %s (a copy without the addressee)";
+
     private static final String PAGE = """
             <!doctype html>
             <html lang="%8$s"><meta charset="utf-8"><title>%1$s</title>
@@ -44,6 +47,7 @@ record PaperPage(boolean isChinese) {
             Map.entry(CANCELS, "本单冲销抬头有误的 %s。"),
             Map.entry(REPLACES, "本单替代 %s。"),
             Map.entry(SETTLED, "以上款项已通过您的账户结清，无需另行支付。"),
+            Map.entry(ACCOUNT_COPY, "账户 %s（副本，不含抬头）"),
             Map.entry("Invoice", "账单"),
             Map.entry("Credit note", "贷项通知单"),
             Map.entry("Payout statement", "收款结算单"),
@@ -68,6 +72,8 @@ record PaperPage(boolean isChinese) {
             Map.entry("delivery", "到期结算"),
             Map.entry("exercise", "行权"),
             Map.entry("Rent and fees, less refunds and cover", "租金及费用，已扣除退款和差价"),
+            Map.entry("Rent for usage", "租金，使用月份"),
+            Map.entry("Commission for usage", "佣金，使用月份"),
             Map.entry("Commission", "佣金"),
             Map.entry("Commission on rentals and resales", "租赁及转售佣金"));
 
@@ -114,7 +120,7 @@ record PaperPage(boolean isChinese) {
                 isChinese ? "zh" : "en");
     }
 
-    private String text(String english) {
+    String text(String english) {
         return isChinese ? CHINESE.getOrDefault(english, english) : english;
     }
 

@@ -2,8 +2,10 @@ package org.calx.service.internal;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,11 +33,22 @@ public record Papers(Transaction sql, int accountId, LocalDate today, Options op
             CREATE UNIQUE INDEX calx_paper_subject ON calx_paper (account, series, subject);
             """;
 
+    /** Follows {@link #MIGRATION}. {@link #startNewSeries} may have run it already. */
+    public static final String SERIES_MIGRATION =
+            "CREATE TABLE IF NOT EXISTS calx_paper_series (suffix TEXT PRIMARY KEY)";
+
     /** For the reference pages. */
     public static final Paper EXAMPLE = new Paper(
             "RENT-000001", "Invoice", LocalDate.of(2027, 2, 1), new BigDecimal("106.00"), "<!doctype html>...");
 
     private static final int MAX_CORRECTIONS = 5;
+    private static final String CREDIT_NOTES = "-CN";
+    private static final String PAYOUTS = "PAYOUT";
+
+    /** What {@link #startNewSeries} appends to a series' name, as a regular expression and for SQL's LIKE. */
+    private static final String SUFFIX = "-\\p{XDigit}{8}$";
+
+    private static final String ANY_SUFFIX = "-________";
 
     /** A numbered document. */
     public record Paper(
@@ -65,13 +78,63 @@ public record Papers(Transaction sql, int accountId, LocalDate today, Options op
         public static final Options NONE = new Options(Optional.empty(), Optional.empty());
     }
 
-    /** A sequence of numbers, and the title of its papers. */
-    private record Series(String name, String title) {}
-
-    private record Stored(Series series, long serial, LocalDate issued, String addressee, Invoice content) {
-        String number() {
-            return String.format(Locale.ROOT, "%s-%06d", series.name, serial);
+    /** A kind of paper. Its numbers begin with its name. */
+    record Series(String name) {
+        static Series of(String prefix) {
+            return new Series(prefix.replaceFirst(SUFFIX, ""));
         }
+
+        String title() {
+            if (PAYOUTS.equals(name)) {
+                return "Payout statement";
+            }
+            return name.endsWith(CREDIT_NOTES) ? "Credit note" : "Invoice";
+        }
+    }
+
+    /** @param prefix the series' name, with the suffix that was in force */
+    record Stored(
+            String prefix,
+            long serial,
+            int accountId,
+            String subject,
+            LocalDate issued,
+            String addressee,
+            Invoice content) {
+        static List<Stored> select(Transaction sql, String condition, Object... arguments) {
+            return sql.query(
+                    "SELECT series, serial, account, subject, issued, addressee, content FROM calx_paper WHERE "
+                            + condition,
+                    row -> new Stored(
+                            row.getString(1),
+                            row.getLong(2),
+                            row.getInt(3),
+                            row.getString(4),
+                            LocalDate.parse(row.getString(5)),
+                            row.getString(6),
+                            ApiJson.MAPPER.readValue(row.getString(7), Invoice.class)),
+                    arguments);
+        }
+
+        Series series() {
+            return Series.of(prefix);
+        }
+
+        String number() {
+            return String.format(Locale.ROOT, "%s-%06d", prefix, serial);
+        }
+    }
+
+    /**
+     * Makes later papers count from 1 under a new suffix, in a store that may lack papers that were issued. The suffix is random, because one
+     * backup may be restored twice. The store may be older than its first paper.
+     */
+    public static void startNewSeries(Transaction sql) {
+        sql.update(SERIES_MIGRATION);
+        sql.update("DELETE FROM calx_paper_series");
+        sql.update(
+                "INSERT INTO calx_paper_series VALUES (?)",
+                "-" + HexFormat.of().withUpperCase().toHexDigits(new SecureRandom().nextInt()));
     }
 
     /**
@@ -81,8 +144,8 @@ public record Papers(Transaction sql, int accountId, LocalDate today, Options op
      * @throws ApiException if the month is not complete, or its papers have another addressee and are not to be corrected
      */
     public List<Paper> invoices(String series, Invoice month) {
-        Series invoices = new Series(series, "Invoice");
-        Series creditNotes = new Series(series + "-CN", "Credit note");
+        Series invoices = new Series(series);
+        Series creditNotes = new Series(series + CREDIT_NOTES);
         List<Paper> papers = new ArrayList<>(issue(invoices, Optional.of(creditNotes), part(month, 1)));
         papers.addAll(issue(creditNotes, Optional.of(invoices), part(month, -1)));
         return papers;
@@ -95,7 +158,7 @@ public record Papers(Transaction sql, int accountId, LocalDate today, Options op
      * @throws ApiException as {@link #invoices} does
      */
     public List<Paper> payout(Invoice data) {
-        return issue(new Series("PAYOUT", "Payout statement"), Optional.empty(), data);
+        return issue(new Series(PAYOUTS), Optional.empty(), data);
     }
 
     private List<Paper> issue(Series series, Optional<Series> reversals, Invoice data) {
@@ -148,7 +211,7 @@ public record Papers(Transaction sql, int accountId, LocalDate today, Options op
                         wrong.content,
                         data.buyer(),
                         lines.stream().map(Papers::negate).toList())));
-        return add(wrong.series, subject(data, versions.size()), copy(wrong.content, data.buyer(), lines));
+        return add(wrong.series(), subject(data, versions.size()), copy(wrong.content, data.buyer(), lines));
     }
 
     private static Invoice.Line negate(Invoice.Line line) {
@@ -174,10 +237,13 @@ public record Papers(Transaction sql, int accountId, LocalDate today, Options op
 
     /** @param subject the month and version, or the number of the paper that this one cancels */
     private Stored add(Series series, String subject, Invoice data) {
+        String prefix = series.name
+                + sql.first("SELECT suffix FROM calx_paper_series", row -> row.getString(1))
+                        .orElse("");
         sql.update(
                 "INSERT INTO calx_paper VALUES (?, ?, ?, ?, ?, ?, ?)",
-                series.name,
-                sql.number("SELECT MAX(serial) FROM calx_paper WHERE series = ?", series.name) + 1,
+                prefix,
+                sql.number("SELECT MAX(serial) FROM calx_paper WHERE series = ?", prefix) + 1,
                 accountId,
                 subject,
                 today.toString(),
@@ -186,10 +252,43 @@ public record Papers(Transaction sql, int accountId, LocalDate today, Options op
         return find(series, subject).orElseThrow();
     }
 
+    /**
+     * Prints one of this account's papers again.
+     *
+     * @param buyer empty to name only the account
+     * @throws ApiException if the paper has another addressee
+     */
+    Paper reprint(Stored stored, Optional<Invoice.Party> buyer) {
+        if (buyer.filter(given -> !digest(given).equals(stored.addressee)).isPresent()) {
+            throw ApiException.invalid("buyer", "must be as it was when " + stored.number() + " was issued");
+        }
+        String account = new PaperPage(isChinese()).text(PaperPage.ACCOUNT_COPY).formatted(accountId);
+        Optional<String> none = Optional.empty();
+        return paper(stored, buyer.orElse(new Invoice.Party(account, none, none, none, none, none)), link(stored));
+    }
+
+    private PaperPage.Link link(Stored stored) {
+        String first = subject(stored.content, 0);
+        if (stored.subject.equals(first)) {
+            return PaperPage.Link.NONE;
+        }
+        if (!stored.subject.startsWith(first)) {
+            return new PaperPage.Link(stored.subject, true);
+        }
+        int version = Integer.parseInt(stored.subject.substring(first.length() + 1));
+        Stored wrong =
+                find(stored.series(), subject(stored.content, version - 1)).orElseThrow();
+        return new PaperPage.Link(wrong.number(), false);
+    }
+
+    private boolean isChinese() {
+        return options.language().filter("zh"::equals).isPresent();
+    }
+
     private Paper paper(Stored stored, Invoice.Party buyer, PaperPage.Link link) {
         Invoice content = copy(stored.content, buyer, stored.content.lines());
-        PaperPage page = new PaperPage(options.language().filter("zh"::equals).isPresent());
-        String title = stored.series.title;
+        PaperPage page = new PaperPage(isChinese());
+        String title = stored.series().title();
         return new Paper(
                 stored.number(),
                 title,
@@ -199,17 +298,15 @@ public record Papers(Transaction sql, int accountId, LocalDate today, Options op
     }
 
     private Optional<Stored> find(Series series, String subject) {
-        return sql.first(
-                "SELECT serial, issued, addressee, content FROM calx_paper WHERE account = ? AND series = ? AND subject = ?",
-                row -> new Stored(
-                        series,
-                        row.getLong(1),
-                        LocalDate.parse(row.getString(2)),
-                        row.getString(3),
-                        ApiJson.MAPPER.readValue(row.getString(4), Invoice.class)),
-                accountId,
-                series.name,
-                subject);
+        return Stored.select(
+                        sql,
+                        "account = ? AND subject = ? AND (series = ? OR series LIKE ?)",
+                        accountId,
+                        subject,
+                        series.name,
+                        series.name + ANY_SUFFIX)
+                .stream()
+                .findFirst();
     }
 
     private static Invoice part(Invoice month, int sign) {

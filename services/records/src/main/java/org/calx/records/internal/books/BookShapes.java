@@ -116,7 +116,8 @@ public final class BookShapes {
             BigDecimal amount,
 
             @Field(
-                    value = "Hex Ed25519 signature of a text such as `calx operator proposes sweep 1 of 45.5 USD`, with the next number and no trailing zeros.",
+                    value =
+                            "Hex Ed25519 signature of a text such as `calx operator proposes sweep 1 of 45.5 USD`, with the next number and no trailing zeros.",
                     max = SIGNATURE_DIGITS)
             String signature) {}
 
@@ -125,7 +126,8 @@ public final class BookShapes {
             @Field(value = "The sweep's number.", min = 1) long sweepId,
 
             @Field(
-                    value = "Hex Ed25519 signature of a text such as `calx operator approves sweep 1 of 45.5 USD`, with no trailing zeros.",
+                    value =
+                            "Hex Ed25519 signature of a text such as `calx operator approves sweep 1 of 45.5 USD`, with no trailing zeros.",
                     max = SIGNATURE_DIGITS)
             String signature) {}
 

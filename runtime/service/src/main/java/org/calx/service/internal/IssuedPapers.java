@@ -1,0 +1,123 @@
+package org.calx.service.internal;
+
+import static org.calx.service.ServiceMethods.list;
+import static org.calx.service.ServiceMethods.query;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.calx.service.Invoice;
+import org.calx.service.ServiceMethods;
+import org.calx.service.internal.Papers.Paper;
+import org.calx.service.internal.Papers.Stored;
+import org.calx.service.method.Access;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Field;
+import org.calx.service.store.Transaction;
+
+/** Lets operators list and reprint the {@link Papers} that a service has issued. */
+public final class IssuedPapers {
+    /** The max length of a list. */
+    public static final int PAGE_SIZE = 1_000;
+
+    private static final Pattern NUMBER = Pattern.compile("([A-Z0-9-]+)-(\\d{6,18})");
+
+    /** Asks for a page of a month's papers. */
+    public record PaperQuery(
+            @Field("The month that they are for, such as 2027-01.")
+            String month,
+
+            @Field(value = "How many to skip.", min = 0, byDefault = "0")
+            int offset) {}
+
+    /** A paper in a list. */
+    public record IssuedPaper(
+            @Field("Its series and its place in it.") String number,
+            @Field("What it is.") String title,
+            @Field("To whom it was issued.") int accountId,
+            @Field("When it was first asked for.") LocalDate issued,
+            @Field("Of both amounts.") String currency,
+            @Field("The VAT.") BigDecimal tax,
+            @Field("With VAT; negative in a credit note.") BigDecimal total) {}
+
+    /** Asks for a paper again. */
+    public record PaperReprint(
+            @Field(value = "Such as RENT-000001.", max = 64) String number,
+
+            @Field("The addressee as it was issued. Without it the page names only the account.")
+            Optional<Invoice.Party> buyer,
+
+            @Field(
+                    value = "The language of the page; English by default.",
+                    values = {"en", "zh"})
+            Optional<String> language) {}
+
+    private IssuedPapers() {}
+
+    /** Adds the methods to a service. */
+    public static <S> void declare(ServiceMethods<S> methods, Function<S, Transaction> sql) {
+        Paper paper = Papers.EXAMPLE;
+        methods.stored(
+                list(
+                        "get_papers",
+                        Access.OPERATOR,
+                        "Lists up to " + PAGE_SIZE + " of the papers that were issued for a month, by number.",
+                        new PaperQuery("2027-01", 0),
+                        new IssuedPaper(
+                                paper.number(),
+                                paper.title(),
+                                1,
+                                paper.issued(),
+                                "USD",
+                                BigDecimal.ZERO,
+                                paper.total())),
+                (store, _, request) -> page(sql.apply(store), request));
+        methods.stored(
+                query(
+                        "get_paper",
+                        Access.OPERATOR,
+                        "Returns an issued paper as a page to print.",
+                        new PaperReprint(paper.number(), Optional.empty(), Optional.empty()),
+                        paper),
+                (store, _, request) -> reprint(sql.apply(store), request));
+    }
+
+    private static List<IssuedPaper> page(Transaction sql, PaperQuery query) {
+        YearMonth month = new Invoice.Request(query.month(), Invoice.EXAMPLE_REQUEST.buyer()).yearMonth();
+        // A cancellation's subject has no month.
+        return Stored.select(
+                        sql,
+                        "content LIKE ? ORDER BY series, serial LIMIT ? OFFSET ?",
+                        "%\"month\":\"" + month + "\"%",
+                        PAGE_SIZE,
+                        query.offset())
+                .stream()
+                .map(paper -> new IssuedPaper(
+                        paper.number(),
+                        paper.series().title(),
+                        paper.accountId(),
+                        paper.issued(),
+                        paper.content().currency(),
+                        paper.content().tax(),
+                        paper.content().gross()))
+                .toList();
+    }
+
+    private static Paper reprint(Transaction sql, PaperReprint request) {
+        Matcher number = NUMBER.matcher(request.number());
+        List<Stored> found = number.matches()
+                ? Stored.select(sql, "series = ? AND serial = ?", number.group(1), Long.parseLong(number.group(2)))
+                : List.of();
+        if (found.isEmpty()) {
+            throw ApiException.invalid("number", "is not that of an issued paper");
+        }
+        Stored paper = found.getFirst();
+        Papers.Options options = new Papers.Options(Optional.empty(), request.language());
+        return new Papers(sql, paper.accountId(), paper.issued(), options).reprint(paper, request.buyer());
+    }
+}
