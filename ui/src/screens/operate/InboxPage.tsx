@@ -96,7 +96,9 @@ function useSweepSource(signs: boolean): Source {
       if (state === 'approved') return [{ id, detail: texts.transfer(money, reference) }];
       if (state !== 'proposed') return [];
       const approve = async () => {
-        const signature = await operator.signText(`calx operator approves sweep ${id} of ${Number(amount)} ${currency}`);
+        const signature = await operator.signText(
+          `calx operator approves sweep ${id} of ${Number(amount)} ${currency}`,
+        );
         return api.call('private/records.approve_sweep', { sweep_id: id, signature });
       };
       const action = signs ? (

@@ -82,7 +82,7 @@ class MonthEndMistakesTest extends MonthEndTestBase {
         registerKeys();
         propose(1, 1, "800");
         assertThatThrownBy(() -> explain("sweep", 800, "out")).hasMessageContaining("approved sweep");
-        approve(2, 1, "800");
+        approve(CAROL, 1, "800");
         bank(LAST, "458985.00,458985.00,all else", "-800.00,458185.00,to the house");
         assertThat(clientMoney(LAST).suspense()).isEqualByComparingTo("-800");
 

@@ -112,8 +112,8 @@ class MonthEndTest extends MonthEndTestBase {
         propose(1, 1, "800");
         propose(1, 2, "800.00");
         assertThatThrownBy(() -> approve(1, 1, "800")).hasMessageContaining("another operator");
-        String reference = approve(2, 1, "800").get("reference").asString();
-        assertThatThrownBy(() -> approve(2, 2, "800")).hasMessageContaining("86.44");
+        String reference = approve(CAROL, 1, "800").get("reference").asString();
+        assertThatThrownBy(() -> approve(CAROL, 2, "800")).hasMessageContaining("86.44");
 
         goTo(NEXT);
         bank(NEXT, "-800.00,458185.00," + reference);
@@ -130,7 +130,8 @@ class MonthEndTest extends MonthEndTestBase {
         registerKeys();
         String proposal = signature(1, "calx operator proposes sweep 1 of 80.5 USD");
         Map<String, ?> request = Map.of("currency", "USD", "amount", new BigDecimal("80.50"), "signature", proposal);
-        assertThatThrownBy(() -> call(2, "propose_sweep", request)).hasMessageContaining("key of operator:2");
+        assertThatThrownBy(() -> call(CAROL, "propose_sweep", request))
+                .hasMessageContaining("key of operator:" + CAROL);
         call(1, "propose_sweep", request);
         assertThatThrownBy(() -> call(1, "propose_sweep", request))
                 .as("a replay")
@@ -140,16 +141,16 @@ class MonthEndTest extends MonthEndTestBase {
                 "",
                 "not hex",
                 signature(1, "calx operator approves sweep 1 of 80.5 USD"),
-                signature(2, "calx operator proposes sweep 1 of 80.5 USD"),
-                signature(2, "calx operator approves sweep 2 of 80.5 USD"),
-                signature(2, "calx operator approves sweep 1 of 8 USD"))) {
-            assertThatThrownBy(() -> call(2, "approve_sweep", Map.of("sweep_id", 1, "signature", wrong)))
-                    .hasMessageContaining("key of operator:2");
+                signature(CAROL, "calx operator proposes sweep 1 of 80.5 USD"),
+                signature(CAROL, "calx operator approves sweep 2 of 80.5 USD"),
+                signature(CAROL, "calx operator approves sweep 1 of 8 USD"))) {
+            assertThatThrownBy(() -> call(CAROL, "approve_sweep", Map.of("sweep_id", 1, "signature", wrong)))
+                    .hasMessageContaining("key of operator:" + CAROL);
         }
         assertThatThrownBy(() -> approve(RECORDS, 1, "80.5")).as("a service").hasMessageContaining("registered key");
         assertThatThrownBy(() -> approve(99, 1, "80.5")).as("no sender").hasMessageContaining("registered key");
 
-        assertThat(approve(2, 1, "80.5").get("state").asString()).isEqualTo("approved");
+        assertThat(approve(CAROL, 1, "80.5").get("state").asString()).isEqualTo("approved");
     }
 
     @Test

@@ -53,6 +53,7 @@ import tools.jackson.databind.JsonNode;
 /** The month of docs/operating/books.md, with the real exchange, compute market and records. The bank's statements are written by hand. */
 abstract class MonthEndTestBase extends MarketTestBase {
     static final int RECORDS = 30;
+    static final int CAROL = 40;
     private static final int FUTURE = 1;
     private static final long USD = Currency.MICROS;
     static final LocalDate FIRST = LocalDate.of(2027, 1, 15);
@@ -160,14 +161,14 @@ abstract class MonthEndTestBase extends MarketTestBase {
         return SigningKey.ofSeed(ByteBuffer.allocate(32).putInt(senderId).array());
     }
 
-    /** From here on, operators 1 and 2 and the services sign. */
+    /** From here on, both operators and the services sign. */
     void registerKeys() {
         market.venue.done(operator.setOperatorKey(1, SenderRole.OPERATOR, key(1).publicKey()));
         operator = market.venue.exchange.client(1, 2, key(1));
         done(operator.setOperatorKey(RECORDS, SenderRole.SERVICE, key(RECORDS).publicKey()));
         done(operator.setOperatorKey(
                 Market.SENDER, SenderRole.SERVICE, key(Market.SENDER).publicKey()));
-        done(operator.setOperatorKey(2, SenderRole.OPERATOR, key(2).publicKey()));
+        done(operator.setOperatorKey(CAROL, SenderRole.OPERATOR, key(CAROL).publicKey()));
         records.signedWith(key(RECORDS)).restart();
         market.grid.signedWith(key(Market.SENDER)).restart();
     }

@@ -23,6 +23,7 @@ import org.calx.model.Currency;
 import org.calx.service.internal.IssuedPapers.IssuedPaper;
 import org.calx.service.internal.Papers.Paper;
 import org.calx.service.method.Caller;
+import org.calx.service.store.Store;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -138,6 +139,22 @@ class PapersTest extends MarketTestBase {
                 .isEqualTo(second);
         assertThat(papers(ALICE, "2027-01", NAME)).isEqualTo(kept);
         assertThat(corrected(ALICE, "B")).extracting(Paper::title).containsExactly("Credit note", "Invoice");
+    }
+
+    @Test
+    void aBackupFromBeforeTheFirstPaperStartsANewSeriesToo() {
+        GridProvider provider = new GridProvider();
+        try (Store store = Store.sqlite(folder.resolve("old.db"))) {
+            store.migrate("grid", provider.migrations().subList(0, 1));
+            store.transact(sql -> {
+                provider.afterLoss(sql);
+                return null;
+            });
+            store.migrate("grid", provider.migrations());
+
+            long suffixes = store.transact(sql -> sql.number("SELECT COUNT(*) FROM calx_paper_series"));
+            assertThat(suffixes).isOne();
+        }
     }
 
     private Paper reprint(Map<String, ?> params) {
