@@ -61,6 +61,7 @@ export type InstanceQuote = { provider: string; region: string; simulated: boole
 export type InstanceView = { name: string; state: "waiting" | "starting" | "running" | "stopped" | "failed" | "expired" | "deleted"; message?: string; image: string; model: string; gpus: number; files_only: boolean; provider: string; region: string; simulated: boolean; lease_id?: number; job_id?: number; ports: Array<number>; price: Decimal; budget: Decimal; idle_minutes: number; disk_lease_id: number; disk_gb: number; disk_per_day: Decimal; keep_days: number; kept_until_s: number; cost: Decimal };
 export type Interval = { lease_id: number; node: string; from_s: number; to_s: number; units: number; energy_j?: number };
 export type Invoice = { reference: string; month: string; complete: boolean; seller: Party; buyer: Party; currency: string; rate: Decimal; lines: Array<Line>; net: Decimal; tax: Decimal; gross: Decimal };
+export type IssuedPaper = { number: string; title: string; account_id: number; issued: string; currency: string; tax: Decimal; total: Decimal };
 export type JobAck = { log_offset: number };
 export type JobId = { job_id: number };
 export type JobOrder = { job_id: number; attempt: number; lease_id: number; name: string; setup: string; command: string; env: Record<string, string>; folder_bytes: number; folder_sha256: string; time_limit_s: number };
@@ -186,6 +187,8 @@ export type Methods = {
   /** Returns the data of a month's invoice for rented machines. */ 'private/grid.get_invoice': { params: { month: string; buyer: Party }; result: Invoice };
   /** Returns the commission on new rentals and resales. */ 'public/grid.get_commission': { params: Record<string, never>; result: CommissionRate };
   /** Numbers a finished month's invoices, credit note and payout statement. */ 'private/grid.issue_papers': { params: { month: string; buyer: Party; correct?: boolean; language?: "en" | "zh" }; result: Array<Paper> };
+  /** Lists up to 1000 of the papers that were issued for a month, by number. */ 'private/grid.get_papers': { params: { month: string; offset?: number }; result: Array<IssuedPaper> };
+  /** Returns an issued paper as a page to print. */ 'private/grid.get_paper': { params: { number: string; buyer?: Party; language?: "en" | "zh" }; result: Paper };
   /** Checks a job file, and returns what to upload and the quote of its machines. */ 'private/grid.plan_job': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string> }; result: TaskPlan };
   /** Runs a job file on a lease, or on machines that are rented for it. */ 'private/grid.run_job': { params: { request_id: string; file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; max_price?: Decimal | number; archive?: string; folder_sha256?: string }; result: JobView };
   /** Returns a ticket for uploading jobs' folders. */ 'private/grid.get_upload_ticket': { params: Record<string, never>; result: Ticket };

@@ -8,6 +8,7 @@ export type BookLine = { date: string; currency: string; kind: string; account: 
 export type ClientMoney = { date: string; currency: string; parts: Array<NamedAmount>; owed: Decimal; bank: Decimal; statement_date?: string; suspense: Decimal; excess: Decimal; sweepable: Decimal };
 export type HistoryPage = { rows: Array<unknown>; continuation?: string; total?: number; complete_from?: number };
 export type Invoice = { reference: string; month: string; complete: boolean; seller: Party; buyer: Party; currency: string; rate: Decimal; lines: Array<Line>; net: Decimal; tax: Decimal; gross: Decimal };
+export type IssuedPaper = { number: string; title: string; account_id: number; issued: string; currency: string; tax: Decimal; total: Decimal };
 export type Line = { item: string; quantity?: Decimal; unit?: string; unit_price?: Decimal; net: Decimal; tax: Decimal; gross: Decimal };
 export type MonthBooks = { month: string; closed: boolean; balances: Array<BookBalance>; income: Array<NamedAmount>; journal: Array<BookLine> };
 export type NamedAmount = { currency: string; account: string; amount: Decimal };
@@ -25,8 +26,8 @@ export type Methods = {
   /** Closes a month and all before it, for good. */ 'private/records.close_books': { params: { month: string }; result: MonthBooks };
   /** Moves a bank charge, interest or a sweep's transfer out of suspense. */ 'private/records.explain_bank_item': { params: { reference: string; kind: "charge" | "interest" | "sweep"; date: string; currency: "USD" | "EUR" | "CNY"; amount: Decimal | number }; result: BankItem };
   /** Lists the last 100 sweeps, newest first. */ 'private/records.get_sweeps': { params: Record<string, never>; result: Array<Sweep> };
-  /** Proposes to move earnings to the house's own bank account. */ 'private/records.propose_sweep': { params: { currency: "USD" | "EUR" | "CNY"; amount: Decimal | number }; result: Sweep };
-  /** Approves another operator's sweep. */ 'private/records.approve_sweep': { params: { sweep_id: number }; result: Sweep };
+  /** Proposes to move earnings to the house's own bank account. */ 'private/records.propose_sweep': { params: { currency: "USD" | "EUR" | "CNY"; amount: Decimal | number; signature: string }; result: Sweep };
+  /** Approves another operator's sweep. */ 'private/records.approve_sweep': { params: { sweep_id: number; signature: string }; result: Sweep };
   /** Cancels a sweep that is not paid. */ 'private/records.cancel_sweep': { params: { sweep_id: number }; result: Sweep };
   /** Pages through the market's history, of expired instruments too. */ 'public/records.get_history': { params: { subject: "trades" | "settlements" | "candles" | "fixings" | "instruments" | "orders" | "rejects" | "transactions" | "deposits" | "withdrawals" | "transfers"; instrument_name?: string; currency?: string; kind?: string; query?: string; order_id?: number; include_unfilled?: boolean; start_timestamp?: number; end_timestamp?: number; start_seq?: number; end_seq?: number; start_id?: number; end_id?: number; resolution?: number; oldest_first?: boolean; count?: number; offset?: number; continuation?: string; after_event?: number }; result: HistoryPage };
   /** Pages through the account's history, with its rejected orders. */ 'private/records.get_history': { params: { subject: "trades" | "settlements" | "candles" | "fixings" | "instruments" | "orders" | "rejects" | "transactions" | "deposits" | "withdrawals" | "transfers"; instrument_name?: string; currency?: string; kind?: string; query?: string; order_id?: number; include_unfilled?: boolean; start_timestamp?: number; end_timestamp?: number; start_seq?: number; end_seq?: number; start_id?: number; end_id?: number; resolution?: number; oldest_first?: boolean; count?: number; offset?: number; continuation?: string; after_event?: number }; result: HistoryPage };
@@ -36,5 +37,7 @@ export type Methods = {
   /** Returns whether a daily statement is confirmed. */ 'private/records.get_statement_confirmation': { params: { date: string }; result: StatementConfirmation };
   /** Returns the data of a month's invoice for exchange fees. */ 'private/records.get_invoice': { params: { month: string; currency: "USD" | "EUR" | "CNY"; buyer: Party }; result: Invoice };
   /** Numbers a finished month's invoice and credit note for exchange fees. */ 'private/records.issue_papers': { params: { month: string; currency: "USD" | "EUR" | "CNY"; buyer: Party; correct?: boolean; language?: "en" | "zh" }; result: Array<Paper> };
+  /** Lists up to 1000 of the papers that were issued for a month, by number. */ 'private/records.get_papers': { params: { month: string; offset?: number }; result: Array<IssuedPaper> };
+  /** Returns an issued paper as a page to print. */ 'private/records.get_paper': { params: { number: string; buyer?: Party; language?: "en" | "zh" }; result: Paper };
 };
 export type Channels = never;

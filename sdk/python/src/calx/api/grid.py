@@ -71,6 +71,7 @@ InstanceQuote = TypedDict("InstanceQuote", {"provider": "str", "region": "str", 
 InstanceView = TypedDict("InstanceView", {"name": "str", "state": "str", "message": NotRequired["str"], "image": "str", "model": "str", "gpus": "int", "files_only": "bool", "provider": "str", "region": "str", "simulated": "bool", "lease_id": NotRequired["int"], "job_id": NotRequired["int"], "ports": "list[int]", "price": "Decimal", "budget": "Decimal", "idle_minutes": "int", "disk_lease_id": "int", "disk_gb": "int", "disk_per_day": "Decimal", "keep_days": "int", "kept_until_s": "int", "cost": "Decimal"})
 Interval = TypedDict("Interval", {"lease_id": "int", "node": "str", "from_s": "int", "to_s": "int", "units": "int", "energy_j": NotRequired["int"]})
 Invoice = TypedDict("Invoice", {"reference": "str", "month": "str", "complete": "bool", "seller": "Party", "buyer": "Party", "currency": "str", "rate": "Decimal", "lines": "list[Line]", "net": "Decimal", "tax": "Decimal", "gross": "Decimal"})
+IssuedPaper = TypedDict("IssuedPaper", {"number": "str", "title": "str", "account_id": "int", "issued": "str", "currency": "str", "tax": "Decimal", "total": "Decimal"})
 JobAck = TypedDict("JobAck", {"log_offset": "int"})
 JobId = TypedDict("JobId", {"job_id": "int"})
 JobOrder = TypedDict("JobOrder", {"job_id": "int", "attempt": "int", "lease_id": "int", "name": "str", "setup": "str", "command": "str", "env": "dict[str, str]", "folder_bytes": "int", "folder_sha256": "str", "time_limit_s": "int"})

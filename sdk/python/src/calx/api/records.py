@@ -18,6 +18,7 @@ BookLine = TypedDict("BookLine", {"date": "str", "currency": "str", "kind": "str
 ClientMoney = TypedDict("ClientMoney", {"date": "str", "currency": "str", "parts": "list[NamedAmount]", "owed": "Decimal", "bank": "Decimal", "statement_date": NotRequired["str"], "suspense": "Decimal", "excess": "Decimal", "sweepable": "Decimal"})
 HistoryPage = TypedDict("HistoryPage", {"rows": "list[Any]", "continuation": NotRequired["str"], "total": NotRequired["int"], "complete_from": NotRequired["int"]})
 Invoice = TypedDict("Invoice", {"reference": "str", "month": "str", "complete": "bool", "seller": "Party", "buyer": "Party", "currency": "str", "rate": "Decimal", "lines": "list[Line]", "net": "Decimal", "tax": "Decimal", "gross": "Decimal"})
+IssuedPaper = TypedDict("IssuedPaper", {"number": "str", "title": "str", "account_id": "int", "issued": "str", "currency": "str", "tax": "Decimal", "total": "Decimal"})
 Line = TypedDict("Line", {"item": "str", "quantity": NotRequired["Decimal"], "unit": NotRequired["str"], "unit_price": NotRequired["Decimal"], "net": "Decimal", "tax": "Decimal", "gross": "Decimal"})
 MonthBooks = TypedDict("MonthBooks", {"month": "str", "closed": "bool", "balances": "list[BookBalance]", "income": "list[NamedAmount]", "journal": "list[BookLine]"})
 NamedAmount = TypedDict("NamedAmount", {"currency": "str", "account": "str", "amount": "Decimal"})

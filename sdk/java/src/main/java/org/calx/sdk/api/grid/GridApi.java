@@ -254,6 +254,17 @@ public final class GridApi {
                 .with("buyer", buyer);
     }
 
+    /** Lists up to 1000 of the papers that were issued for a month, by number. Optional: offset. */
+    public static Request<List<IssuedPaper>> getPapers(String month) {
+        return Request.of("private/grid.get_papers", new TypeReference<List<IssuedPaper>>() {})
+                .with("month", month);
+    }
+
+    /** Returns an issued paper as a page to print. Optional: buyer, language. */
+    public static Request<Paper> getPaper(String number) {
+        return Request.of("private/grid.get_paper", Paper.class).with("number", number);
+    }
+
     /** Says why an attempt's outputs or volumes wait at the provider, and asks whether to keep them. Optional: archive, note. */
     public static Request<Deferral> agentDeferOutputs(String secret, long jobId, long attempt) {
         return Request.of("public/grid.agent_defer_outputs", Deferral.class)

@@ -46,15 +46,18 @@ public final class RecordsApi {
     }
 
     /** Proposes to move earnings to the house's own bank account. */
-    public static Request<Sweep> proposeSweep(String currency, BigDecimal amount) {
+    public static Request<Sweep> proposeSweep(String currency, BigDecimal amount, String signature) {
         return Request.of("private/records.propose_sweep", Sweep.class)
                 .with("currency", currency)
-                .with("amount", amount);
+                .with("amount", amount)
+                .with("signature", signature);
     }
 
     /** Approves another operator's sweep. */
-    public static Request<Sweep> approveSweep(long sweepId) {
-        return Request.of("private/records.approve_sweep", Sweep.class).with("sweep_id", sweepId);
+    public static Request<Sweep> approveSweep(long sweepId, String signature) {
+        return Request.of("private/records.approve_sweep", Sweep.class)
+                .with("sweep_id", sweepId)
+                .with("signature", signature);
     }
 
     /** Cancels a sweep that is not paid. */
@@ -108,5 +111,16 @@ public final class RecordsApi {
                 .with("month", month)
                 .with("currency", currency)
                 .with("buyer", buyer);
+    }
+
+    /** Lists up to 1000 of the papers that were issued for a month, by number. Optional: offset. */
+    public static Request<List<IssuedPaper>> getPapers(String month) {
+        return Request.of("private/records.get_papers", new TypeReference<List<IssuedPaper>>() {})
+                .with("month", month);
+    }
+
+    /** Returns an issued paper as a page to print. Optional: buyer, language. */
+    public static Request<Paper> getPaper(String number) {
+        return Request.of("private/records.get_paper", Paper.class).with("number", number);
     }
 }
