@@ -19,6 +19,9 @@ final class Client implements AutoCloseable {
 
     private final HttpRpc rpc;
 
+    /** The gateway reads a new key from the log, which may be a moment after the operator's command has ended. */
+    private boolean isKeyKnown;
+
     Client(Operator operator, String url, int accountId, String scopes) {
         JsonNode key = ApiJson.MAPPER.readTree(
                 operator.run("key", "create", "--json", "--account", accountId, "--scopes", scopes));
@@ -49,8 +52,12 @@ final class Client implements AutoCloseable {
         Poll.slowlyUntil(method + " " + params + " answers as expected", () -> {
             try {
                 last.set(rpc.call(method, params));
+                isKeyKnown = true;
                 return isExpected.test(last.get());
             } catch (RpcException e) {
+                if (!isKeyKnown && "invalid_credentials".equals(e.error())) {
+                    return false;
+                }
                 if (e.isTransient() || method.startsWith(RISK_METHODS) && LAG_ERRORS.contains(e.error())) {
                     return false;
                 }
