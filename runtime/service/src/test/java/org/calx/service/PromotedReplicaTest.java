@@ -131,7 +131,7 @@ class PromotedReplicaTest {
         assertThatThrownBy(() -> service.pay(1)).isInstanceOf(StoreException.class);
         store.close();
         Poll.slowlyUntil("the service has started again", this::restarts);
-        assertThat(service.losses).as("the service is told of the promotion").isOne();
+        assertThat(service.losses).as("the service learns of the promotion").isOne();
     }
 
     /** The driver remembers for some seconds that a server was a standby. */

@@ -175,7 +175,7 @@ final class OperatorTypes {
 
     record SetupOutcome(
             @Field(
-                    value = "After `unsigned`, submit the commands and request the step anew.",
+                    value = "After `unsigned`, submit the commands and request the step again.",
                     values = {"running", "unsigned", "done", "failed"})
             String state,
 
