@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Opens text whatever it was saved as: UTF-8, UTF-16 or GB18030, with a byte-order mark or without, compressed with gzip or not, or an xlsx workbook. What is no
+ * Opens text whatever it was saved as: UTF-8, UTF-16 or GB18030, with a byte-order mark or without, compressed with gzip or ZIP or not, or an xlsx workbook. What is no
  * text is refused by what it is.
  */
 public final class TextFile {
@@ -51,6 +51,9 @@ public final class TextFile {
             byte[] first = peek(plain);
             if (starts(first, 0x1f, 0x8b)) {
                 plain = new BufferedInputStream(new GZIPInputStream(plain, BUFFER), BUFFER);
+                first = peek(plain);
+            } else if (ZippedText.isOne(first)) {
+                plain = new BufferedInputStream(new ZippedText(name, plain), BUFFER);
                 first = peek(plain);
             }
             String sheet = starts(first, 'P', 'K', 3, 4) ? Workbook.text(name, plain) : null;
