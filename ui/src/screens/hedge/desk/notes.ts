@@ -6,6 +6,11 @@ const CHINESE: [string, string][] = [
     'Left out: * prepaid for *, which counts only where the export amortises it.',
     '未计入：$2 的预付款 $1，账单摊销后才计入。',
   ],
+  [
+    'Left out: * for Capacity Blocks of *, which AWS does not amortise.',
+    '未计入：$2 容量块的费用 $1，AWS 不对其摊销。',
+  ],
+  ['Check * and *: they seem to overlap, and both are counted.', '请核对 $1 和 $2：两份账单似有重叠，目前均已计入。'],
   ['Left out: * for * in units that are no time.', '未计入：$2 的 $1，其计量单位不是时间。'],
   ['Left out: * for other such charges.', '未计入：其他同类费用 $1。'],
   [
@@ -13,8 +18,8 @@ const CHINESE: [string, string][] = [
     '部分卡时的费用为零，拉低了价格。如属预付，请导出摊销成本。',
   ],
   [
-    "Google bills most machines' cores and memory apart. These prices are for the GPUs alone.",
-    'Google 对多数机型的 CPU 和内存单独计费，这里仅为 GPU 的价格。',
+    "The prices of Google's A100 and older GPUs are without their machines' cores and memory.",
+    'Google 的 A100 及更早型号的价格不含所在机器的 CPU 和内存。',
   ],
   ['The file has no currency code, so * is assumed.', '文件中没有币种，按 $1 计。'],
   [

@@ -16,16 +16,18 @@ enum BillFormat {
     FOCUS("""
         START ChargePeriodStart
         END ChargePeriodEnd
-        TEXT ChargeDescription x_UsageType x_SkuMeterName SkuMeter
+        TEXT x_UsageType x_SkuMeterName SkuMeter ChargeDescription x_SkuOrderName
         QUANTITY ConsumedQuantity UsageQuantity PricingQuantity
         UNIT ConsumedUnit UsageUnit PricingUnit
         COST EffectiveCost BilledCost
         CURRENCY BillingCurrency
         KIND ChargeCategory ChargeType
-        STATUS CommitmentDiscountStatus
+        STATUS CommitmentDiscountStatus CapacityReservationStatus
         CLASS ChargeClass
         INVOICED BillingPeriodStart
-        SERVICE x_SkuMeterCategory"""),
+        SERVICE x_SkuMeterCategory
+        OWNER SubAccountId RegionId CommitmentDiscountId x_Operation x_SkuDetails x_ExportTime Tags
+        RESOURCE ResourceId"""),
     AWS("""
         START lineItem/UsageStartDate
         END lineItem/UsageEndDate
@@ -36,6 +38,9 @@ enum BillFormat {
         CURRENCY lineItem/CurrencyCode
         KIND lineItem/LineItemType
         INVOICED bill/BillingPeriodStartDate
+        OWNER lineItem/UsageAccountId lineItem/AvailabilityZone lineItem/Operation reservation/ReservationARN savingsPlan/SavingsPlanARN
+        RESOURCE lineItem/ResourceId
+        LINE identity/LineItemId
         NET_COST lineItem/NetUnblendedCost
         RESERVED_COST reservation/NetEffectiveCost reservation/EffectiveCost
         SAVINGS_COST savingsPlan/NetSavingsPlanEffectiveCost savingsPlan/SavingsPlanEffectiveCost
@@ -43,13 +48,15 @@ enum BillFormat {
         UNUSED_UPFRONT reservation/NetUnusedAmortizedUpfrontFeeForBillingPeriod reservation/UnusedAmortizedUpfrontFeeForBillingPeriod"""),
     AZURE("""
         START Date UsageDate UsageDateTime
-        TEXT MeterName ProductName Product
+        TEXT MeterName ProductName Product ProductOrderName
         QUANTITY Quantity ConsumedQuantity UsageQuantity
         UNIT UnitOfMeasure
         COST CostInBillingCurrency Cost PreTaxCost ExtendedCost
         CURRENCY BillingCurrencyCode BillingCurrency Currency
         KIND ChargeType
-        SERVICE MeterCategory"""),
+        SERVICE MeterCategory
+        OWNER SubscriptionId SubscriptionGuid ReservationId BenefitId AdditionalInfo Tags
+        RESOURCE ResourceId InstanceId"""),
     GOOGLE("""
         START usage_start_time usage_start_date
         END usage_end_time usage_end_date
@@ -61,7 +68,9 @@ enum BillFormat {
         KIND cost_type
         INVOICED invoice.month
         CREDITS credits.amount credits
-        STATUS credit_type"""),
+        STATUS credit_type
+        OWNER billing_account_id project.id export_time
+        RESOURCE resource.global_name resource.name"""),
     /** Any other provider's invoices, typed into a table. */
     TABLE("""
         START month date
@@ -87,6 +96,11 @@ enum BillFormat {
         CLASS,
         INVOICED,
         SERVICE,
+        /** Who used it and how, which distinguishes equal charges. */
+        OWNER,
+        RESOURCE,
+        /** The row's own number. */
+        LINE,
         CREDITS,
         NET_COST,
         RESERVED_COST,
@@ -148,6 +162,16 @@ enum BillFormat {
                 .mapToInt(name -> keys.indexOf(key(name)))
                 .filter(place -> place >= 0)
                 .toArray();
+    }
+
+    /** The column with the unit of a column of quantities, or -1. FOCUS and Google have several of each, which must not be mixed. */
+    int unitPlace(String quantityColumn, List<String> header) {
+        List<String> units = names.getOrDefault(Role.UNIT, List.of());
+        int pair =
+                names.get(Role.QUANTITY).stream().map(BillFormat::key).toList().indexOf(key(quantityColumn));
+        return units.isEmpty()
+                ? -1
+                : header.stream().map(BillFormat::key).toList().indexOf(key(units.get(units.size() == 1 ? 0 : pair)));
     }
 
     private static String key(String name) {

@@ -15,11 +15,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.analytics.internal.bill.BillFormat.Role;
 import org.calx.analytics.internal.bill.CloudBill.GpuUsage;
+import org.calx.analytics.internal.bill.GpuNames.Item;
 import org.calx.analytics.internal.bill.GpuNames.Named;
 import org.calx.index.input.UserTable;
 import org.calx.table.TableTime;
@@ -42,6 +44,7 @@ public final class BillReader {
     private final UserTable table;
     private final BillRow row;
     private final GpuNames names = new GpuNames();
+    private final Fingerprints fingerprints = new Fingerprints();
     private final String defaultCurrency;
     private final boolean isDefaultCertain;
 
@@ -75,7 +78,7 @@ public final class BillReader {
     }
 
     /**
-     * Reads CSV, which may be gzipped, or Parquet.
+     * Reads CSV, which may be gzipped or zipped, or Parquet.
      *
      * @throws org.calx.index.input.InputException with the file, row and cause
      */
@@ -87,13 +90,14 @@ public final class BillReader {
                 bill.firstDay(),
                 bill.lastDay(),
                 bill.usage(),
-                Stream.concat(bill.notes().stream(), notices.stream()).toList());
+                Stream.concat(bill.notes().stream(), notices.stream()).toList(),
+                bill.fingerprints());
     }
 
     /**
      * Adds up the parts of an export.
      *
-     * @throws IOException if a part is given twice, also as a copy
+     * @throws IOException if a part is given twice, also as a copy, or if two exports overlap
      */
     public static CloudBill read(List<Path> files) throws IOException {
         List<CloudBill> parts = files.stream().map(BillReader::read).toList();
@@ -107,7 +111,11 @@ public final class BillReader {
                 }
             }
         }
-        return CloudBill.sum(parts);
+        try {
+            return CloudBill.sum(parts, at -> files.get(at).toString());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     private CloudBill read() throws IOException {
@@ -137,14 +145,19 @@ public final class BillReader {
             if (model.isEmpty()) {
                 throw table.fault("the model is missing");
             }
-            return new Named(model, 1, false, false);
+            return new Named(model, 1, Item.INSTANCE);
         }
         Named found = null;
         for (int place : row.places(Role.TEXT)) {
             Named named = names.of(cells[place]);
-            if (!named.model().isEmpty()
-                    && (found == null || found.gpus() == 0 && named.gpus() > 0 || named.isSurcharge())) {
+            if (named.model().isEmpty()) {
+                continue;
+            }
+            // The first column has the instance that ran. A later one may name a reservation of another size.
+            if (found == null || found.gpus() == 0 && named.gpus() > 0) {
                 found = named;
+            } else if (found.hasHours() && !named.hasHours()) {
+                found = new Named(found.model(), found.gpus(), named.item());
             }
         }
         return found;
@@ -165,23 +178,28 @@ public final class BillReader {
             leaveOut(currency + " for " + named.model() + ", whose GPUs are unknown", cost);
             return;
         }
+        if (named.item() == Item.BLOCK) {
+            leaveOut(currency + " for Capacity Blocks of " + named.model() + ", which AWS does not amortise", cost);
+            return;
+        }
         if (kind == BillRow.Kind.PREPAYMENT) {
             leaveOut(
                     currency + " prepaid for " + named.model() + ", which counts only where the export amortises it",
                     cost);
             return;
         }
-        BigDecimal seconds = kind == BillRow.Kind.USAGE && !named.isSurcharge() ? row.seconds() : BigDecimal.ZERO;
+        BigDecimal seconds =
+                kind == BillRow.Kind.USAGE && named.hasHours() ? row.gpuSeconds(named.gpus()) : BigDecimal.ZERO;
         if (seconds == null) {
             leaveOut(currency + " for " + named.model() + " in units that are no time", cost);
             return;
         }
-        sums.merge(
-                new Group(day, named.model(), currency),
-                new Sum(seconds.multiply(BigDecimal.valueOf(named.gpus())), cost),
-                Sum::plus);
-        hasGpuOnly |= named.isGpuOnly();
-        hasFreeHours |= seconds.signum() > 0 && cost.signum() == 0 && !named.isGpuOnly();
+        sums.merge(new Group(day, named.model(), currency), new Sum(seconds, cost), Sum::plus);
+        if (seconds.signum() > 0) {
+            fingerprints.add(day, row);
+            hasGpuOnly = hasGpuOnly || named.lacksHost();
+            hasFreeHours |= cost.signum() == 0 && named.item() == Item.INSTANCE;
+        }
         String end = row.text(Role.END);
         if (seconds.signum() > 0 && !end.isEmpty()) {
             if (ends.add(day(end))) {
@@ -267,7 +285,12 @@ public final class BillReader {
                         inSeconds.hours().divide(HOUR_SECONDS, CloudBill.PRICE_DIGITS, RoundingMode.HALF_EVEN),
                         inSeconds.cost().setScale(CloudBill.PRICE_DIGITS, RoundingMode.HALF_EVEN)))
                 .toList();
-        return new CloudBill(isMonthly ? days.getFirst().withDayOfMonth(1) : days.getFirst(), last, usage, notes());
+        return new CloudBill(
+                isMonthly ? days.getFirst().withDayOfMonth(1) : days.getFirst(),
+                last,
+                usage,
+                notes(),
+                Optional.of(fingerprints.list()));
     }
 
     private LocalDate date(TimeForm form, String text) {
@@ -286,7 +309,7 @@ public final class BillReader {
                     "Some GPU-hours cost nothing, which lowers the price. If they were prepaid, export amortised costs.");
         }
         if (hasGpuOnly) {
-            notes.add("Google bills most machines' cores and memory apart. These prices are for the GPUs alone.");
+            notes.add("The prices of Google's A100 and older GPUs are without their machines' cores and memory.");
         }
         if (isCurrencyAssumed) {
             notes.add("The file has no currency code, so " + defaultCurrency + " is assumed.");

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.analytics.internal.bill.BillFormat.Role;
@@ -22,8 +23,6 @@ final class BillRow {
     private static final int MAX_DIGITS = 40;
     private static final int MAX_REMEMBERED = 20_000;
     private static final char NO_BREAK_SPACE = 0xa0;
-    private static final long SECONDS_PER_HOUR = 3_600;
-    private static final long SECONDS_PER_MINUTE = 60;
     private static final int ISO_DAY_LENGTH = "2026-10-01".length();
     private static final DateTimeFormatter INVOICE_MONTH = DateTimeFormatter.ofPattern("uuuuMM");
     private static final Pattern CREDIT = Pattern.compile("\"amount\"\\s*:\\s*\"?(-?[\\d.]+(?:[eE][-+]?\\d+)?)");
@@ -48,6 +47,10 @@ final class BillRow {
     /** By start, end and invoice, which few rows differ in. */
     private final Map<List<String>, String> googleTimes = new HashMap<>();
 
+    /** By the place of the quantity. */
+    private final Map<Integer, Integer> unitPlaces = new HashMap<>();
+
+    private final Map<String, Optional<UsageUnit>> units = new HashMap<>();
     private String[] cells;
 
     BillRow(UserTable table) {
@@ -55,6 +58,9 @@ final class BillRow {
         format = BillFormat.of(table.header());
         for (Role role : Role.values()) {
             places.put(role, format.places(role, table.header()));
+        }
+        for (int place : places(Role.QUANTITY)) {
+            unitPlaces.put(place, format.unitPlace(table.header().get(place), table.header()));
         }
     }
 
@@ -64,6 +70,11 @@ final class BillRow {
 
     int[] places(Role role) {
         return places.get(role);
+    }
+
+    /** Empty if it has no value. */
+    String cell(int place) {
+        return UserTable.isAbsent(cells[place]) ? "" : cells[place];
     }
 
     /** The first cell of a role that has a value; empty if none has. */
@@ -127,19 +138,31 @@ final class BillRow {
     Kind kind() {
         String kind = text(Role.KIND).toLowerCase(Locale.ROOT);
         String service = text(Role.SERVICE).replace(NO_BREAK_SPACE, ' ');
-        String status = text(Role.STATUS);
         return switch (kind) {
             case "tax", "savingsplannegation", "savingsplanrecurringfee", "savingsplanupfrontfee" -> Kind.NONE;
             case "purchase", "fee" -> Kind.PREPAYMENT;
+            // Azure refunds only purchases, such as a reservation that was returned.
+            case "refund" -> format == BillFormat.AZURE ? Kind.PREPAYMENT : Kind.COST;
             case "", "usage", "regular", "discountedusage", "savingsplancoveredusage" -> {
-                boolean isCredit = format == BillFormat.GOOGLE && !status.isEmpty();
+                boolean isCredit = format == BillFormat.GOOGLE && place(Role.STATUS) >= 0;
                 boolean isOtherService = !service.isEmpty() && !"Virtual Machines".equalsIgnoreCase(service);
-                boolean hasNoHours = "unused".equalsIgnoreCase(status) || isCorrection() && place(Role.QUANTITY) < 0;
+                // A correction of the price alone has no consumed quantity, but may repeat the pricing quantity.
+                boolean hasNoHours = isUnused()
+                        || isCorrection() && cell(places(Role.QUANTITY)[0]).isEmpty();
                 yield isCredit || isOtherService || hasNoHours ? Kind.COST : Kind.USAGE;
             }
             // AWS's net costs already have its discount rows in them.
             default -> kind.endsWith("discount") && places(Role.NET_COST).length > 0 ? Kind.NONE : Kind.COST;
         };
+    }
+
+    private boolean isUnused() {
+        for (int place : places(Role.STATUS)) {
+            if ("unused".equalsIgnoreCase(cells[place])) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The amortised cost. */
@@ -164,22 +187,27 @@ final class BillRow {
         return sum;
     }
 
-    /** The time used; null if the unit is no time. Azure's "10 Hours" is the unit of its price list, and its quantity is in hours. */
-    BigDecimal seconds() {
-        String unit = text(Role.UNIT).toLowerCase(Locale.ROOT);
-        long unitSeconds;
-        if (unit.contains("gb") || unit.contains("byte") || unit.contains("cpu")) {
-            return null;
-        } else if (unit.isEmpty() || unit.contains("hour") || unit.startsWith("hr") || "h".equals(unit)) {
-            unitSeconds = SECONDS_PER_HOUR;
-        } else if (unit.contains("minute")) {
-            unitSeconds = SECONDS_PER_MINUTE;
-        } else if (unit.contains("second") || "s".equals(unit)) {
-            unitSeconds = 1;
-        } else {
-            return null;
+    /** The time used by all GPUs of an instance; null if the unit is no time. */
+    BigDecimal gpuSeconds(int gpus) {
+        BigDecimal quantity = required(Role.QUANTITY, "the quantity");
+        int unitPlace = unitPlaces.get(place(Role.QUANTITY));
+        String unit = unitPlace < 0 ? "" : cell(unitPlace);
+        if (unit.isEmpty() && format == BillFormat.GOOGLE && isInSeconds(place(Role.QUANTITY))) {
+            throw table.fault("usage.amount needs the column usage.unit; or export usage.amount_in_pricing_units");
         }
-        return required(Role.QUANTITY, "the quantity").multiply(BigDecimal.valueOf(unitSeconds));
+        if (units.size() > MAX_REMEMBERED) {
+            units.clear();
+        }
+        // Azure's "10 Hours" is the unit of its price list, and its quantity is in hours.
+        return units.computeIfAbsent(unit, _ -> UsageUnit.of(unit, format != BillFormat.AZURE))
+                .map(known -> quantity.multiply(BigDecimal.valueOf(known.seconds() * (known.isPerGpu() ? 1 : gpus))))
+                .orElse(null);
+    }
+
+    /** BigQuery's plain amount may be in seconds. The cost table, which has days and no times, gives it in hours. */
+    private boolean isInSeconds(int quantityPlace) {
+        return text(Role.START).contains(":")
+                && !table.header().get(quantityPlace).toLowerCase(Locale.ROOT).contains("pricing");
     }
 
     private BigDecimal required(Role role, String name) {

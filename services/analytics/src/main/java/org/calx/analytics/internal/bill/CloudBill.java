@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.calx.analytics.internal.bill.Fingerprints.Overlap;
 import org.calx.service.method.Field;
 
 /** The GPUs in one or more billing exports. */
@@ -20,7 +22,10 @@ public record CloudBill(
         List<GpuUsage> usage,
 
         @Field(value = "What was left out or assumed.", max = MAX_USAGE)
-        List<String> notes) {
+        List<String> notes,
+
+        @Field(value = "Hashes of some charges, which show whether two exports overlap.", max = MAX_USAGE)
+        Optional<List<String>> fingerprints) {
     /** The max rows of usage that the API takes or a book keeps. */
     public static final int MAX_USAGE = 500;
 
@@ -63,8 +68,22 @@ public record CloudBill(
         }
     }
 
-    /** Adds up the parts of an export, or the exports of several clouds. There is at least one. */
-    public static CloudBill sum(List<CloudBill> parts) {
+    /**
+     * Adds up the parts of an export, or the exports of several clouds.
+     *
+     * @param parts at least one
+     * @param names each part's name in messages, by its place
+     * @throws IllegalArgumentException if two parts have the same charge
+     */
+    public static CloudBill sum(List<CloudBill> parts, IntFunction<String> names) {
+        Optional<Overlap> overlap = Fingerprints.find(parts);
+        Optional<String> pair = overlap.map(two -> names.apply(two.earlier()) + " and " + names.apply(two.later()));
+        if (overlap.filter(Overlap::isCertain).isPresent()) {
+            throw new IllegalArgumentException(pair.orElseThrow()
+                    + " have the same charges, which would count twice; give only each month's latest export");
+        }
+        Stream<String> warning =
+                pair.map(both -> "Check " + both + ": they seem to overlap, and both are counted.").stream();
         return new CloudBill(
                 parts.stream()
                         .map(CloudBill::firstDay)
@@ -75,7 +94,10 @@ public record CloudBill(
                         .max(Comparator.naturalOrder())
                         .orElseThrow(),
                 merge(parts.stream().flatMap(part -> part.usage.stream())),
-                parts.stream().flatMap(part -> part.notes.stream()).distinct().toList());
+                Stream.concat(warning, parts.stream().flatMap(part -> part.notes.stream()))
+                        .distinct()
+                        .toList(),
+                Optional.empty());
     }
 
     static List<GpuUsage> merge(Stream<GpuUsage> rows) {

@@ -18,9 +18,21 @@ final class GpuNames {
     private static final Pattern GOOGLE =
             Pattern.compile("\\b(g?[abh]\\d00|[ltp]4|[pv]100|rtx pro \\d+)\\b.{0,40}\\bgpu");
 
-    /** Charges beside an instance's own, which repeat its hours. */
+    /** Google's SKU of this model lacks the word GPU. */
+    private static final String GOOGLE_RTX = "rtx 6000 96gb";
+
+    private static final String RTX_MODEL = "RTXPRO6000";
+
+    /** The cores and memory of Google's machine series that always have GPUs. */
+    private static final Pattern GOOGLE_HOST =
+            Pattern.compile("\\b(a2|a3(?: ?(?:plus|mega|ultra))?|g2|g4)(?: custom)?(?: instance)? (?:core|cpu|ram)\\b");
+
+    /** A2 is missing, because its SKUs serve both sizes of the A100. */
+    private static final Map<String, String> MODEL_BY_SERIES =
+            Map.of("a3", "H100", "a3plus", "H100", "a3mega", "H100", "a3ultra", "H200", "g2", "L4", "g4", RTX_MODEL);
+
     private static final Pattern SURCHARGE = Pattern.compile("ebsoptimized|mbps per|unused|reservation:|per reservation"
-            + "|dedicatedres|software ?usage|licens|^commitment|management|\\bemr\\b");
+            + "|dedicatedres|software ?usage|licens|^commitment|management|\\bemr\\b|premium");
 
     /** GPUs without a name that is known here, as in a dedicated host or another cloud's service. */
     private static final Pattern OTHER = Pattern.compile("gpu|nvidia|hostusage:[pg]\\d|^n[cdv]\\d");
@@ -30,15 +42,34 @@ final class GpuNames {
 
     private final Map<String, Named> remembered = new HashMap<>();
 
+    /** What a charge pays for. */
+    enum Item {
+        /** The hours of a whole instance. */
+        INSTANCE,
+        /** The hours of one GPU, without cores and memory. */
+        GPU,
+        /** Something beside the hours, which another row has. */
+        SURCHARGE,
+        /** A Capacity Block, whose hours are in other rows and perhaps in other months. */
+        BLOCK
+    }
+
     /**
      * What a text names.
      *
      * @param model the GPU model, or the instance if its GPUs are unknown; empty for no GPU
      * @param gpus in one unit of the charge; 0 if unknown
-     * @param isSurcharge whether another row has the hours
-     * @param isGpuOnly whether the machine's cores and memory are billed apart
      */
-    record Named(String model, int gpus, boolean isSurcharge, boolean isGpuOnly) {}
+    record Named(String model, int gpus, Item item) {
+        boolean hasHours() {
+            return item == Item.INSTANCE || item == Item.GPU;
+        }
+
+        /** Whether the bill does not show which cores and memory belong to it. */
+        boolean lacksHost() {
+            return item == Item.GPU && model.matches("A100.*|[TP]4|[PV]100");
+        }
+    }
 
     Named of(String text) {
         if (remembered.size() > MAX_REMEMBERED) {
@@ -53,18 +84,35 @@ final class GpuNames {
         if (instance.find() || instance.usePattern(AZURE).reset().find()) {
             GpuInstance known = INSTANCES.get(key(instance.group()));
             return known == null
-                    ? new Named(instance.group(), 0, false, false)
-                    : new Named(
-                            known.model(), known.gpus(), SURCHARGE.matcher(text).find(), false);
+                    ? unknown(instance.group())
+                    : new Named(known.model(), known.gpus(), item(text, Item.INSTANCE));
+        }
+        Matcher host = GOOGLE_HOST.matcher(text);
+        if (host.find()) {
+            String model = MODEL_BY_SERIES.get(key(host.group(1)));
+            return model == null ? unknown("A2 cores and memory") : new Named(model, 1, Item.SURCHARGE);
+        }
+        if (text.contains(GOOGLE_RTX)) {
+            return new Named(RTX_MODEL, 1, item(text, Item.GPU));
         }
         Matcher gpu = GOOGLE.matcher(text);
         if (!text.contains("gpu") || !gpu.find()) {
-            return new Named(OTHER.matcher(text).find() ? "other machines" : "", 0, false, false);
+            return unknown(OTHER.matcher(text).find() ? "other machines" : "");
         }
         String model = key(gpu.group(1)).toUpperCase(Locale.ROOT);
         boolean isSmallA100 = "A100".equals(model) && !text.contains("80gb");
-        return new Named(
-                isSmallA100 ? "A100SXM40" : model, 1, SURCHARGE.matcher(text).find(), true);
+        return new Named(isSmallA100 ? "A100SXM40" : model, 1, item(text, Item.GPU));
+    }
+
+    private static Named unknown(String what) {
+        return new Named(what, 0, Item.INSTANCE);
+    }
+
+    private static Item item(String text, Item otherwise) {
+        if (text.contains("capacityblockfee")) {
+            return Item.BLOCK;
+        }
+        return SURCHARGE.matcher(text).find() ? Item.SURCHARGE : otherwise;
     }
 
     private static String key(String name) {

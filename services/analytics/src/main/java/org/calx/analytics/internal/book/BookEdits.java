@@ -213,7 +213,11 @@ final class BookEdits {
                         "bills", "must have months within their days, and at most " + MAX_DECIMALS + " decimals");
             }
         }
-        return CloudBill.sum(bills);
+        try {
+            return CloudBill.sum(bills, at -> "#" + (at + 1));
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid("bills", e.getMessage());
+        }
     }
 
     static YearMonth month(String parameter, String text) {

@@ -79,7 +79,8 @@ public final class Desk {
                 YearMonth.from(day).atEndOfMonth(),
                 List.of(new CloudBill.GpuUsage(
                         "H100", "2026-10", "USD", new BigDecimal("5952"), new BigDecimal("40949.76"))),
-                List.of()));
+                List.of(),
+                Optional.empty()));
         declareQueries(api, methods, bills);
         declareCommands(methods, new BookEdits(runtime, api), bills);
     }

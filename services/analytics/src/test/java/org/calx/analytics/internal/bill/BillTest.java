@@ -39,7 +39,7 @@ class BillTest {
         return BillReader.read(Files.writeString(folder.resolve("bill.csv"), text));
     }
 
-    private static List<String> rows(CloudBill bill) {
+    static List<String> rows(CloudBill bill) {
         return bill.usage().stream()
                 .map(row -> row.key() + " " + plain(row.hours()) + " " + plain(row.cost()))
                 .toList();
@@ -84,7 +84,8 @@ class BillTest {
             2026-10-03T00:00:00Z,Usage,BoxUsage:p9.48xlarge,1,99,USD,,,
             """);
         assertThat(rows(bill)).containsExactly("H100 USD 2026-10 24 150");
-        assertThat(String.join("\n", bill.notes())).contains("996.67 USD prepaid", "99.00 USD for p9.48xlarge");
+        assertThat(String.join("\n", bill.notes()))
+                .contains("996.67 USD for Capacity Blocks", "99.00 USD for p9.48xlarge");
     }
 
     @Test
