@@ -26,6 +26,7 @@ public enum ContractTemplate {
     /** The fees are those of non-members, and tier 1 has those of members. */
     private static final String CME_LINES = """
             limits.no-bust-range = 0.20
+            # Unlike at CME, blocks pay the taker fee, members pay the full settlement fee, and spreads have no half tick.
             blocks.time = 15m
             fees { maker = 5.50, taker = 5.50, settlement = 1.35, tiers.1 { maker = 3.65, taker = 3.65 } }
         """;
@@ -58,7 +59,7 @@ public enum ContractTemplate {
 
     /** The key {@code spreads} of a model's months, after a comma; empty for none. */
     String spreads(String model, List<String> models) {
-        if (this != LONG) {
+        if (this != LONG && this != CME) {
             return "";
         }
         int place = models.indexOf(model);

@@ -78,6 +78,7 @@ class ContractTemplateTest {
         assertThat(product.parameters().settlementFeeMicrosPerLot()).isEqualTo(1_350_000);
         assertThat(product.feeTiers().get(1).makerFeeMicrosPerLot()).isEqualTo(3_650_000);
         assertThat(Duration.ofNanos(product.blockRules().confirmNs())).hasMinutes(15);
+        assertThat(months("B200").spreads().against()).containsExactly("H100");
         assertThat(VenueFile.read(venue.folder).products().getFirst().noBustRangeMicros())
                 .isEqualTo(200_000);
     }

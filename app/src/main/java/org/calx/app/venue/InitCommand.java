@@ -84,7 +84,7 @@ public final class InitCommand implements Callable<Integer> {
             names = "--contracts",
             paramLabel = "short|long|cme|ice",
             description =
-                    "The GPU futures: 6 months; 36 with quarters, years, spreads, blocks, spot-month limits and margin credits; or the terms of CME or ICE (default: long; short with --preset).")
+                    "The GPU futures: 6 months; 36 with quarters, years, spreads, blocks, spot-month limits and margin credits; or the terms of CME or ICE (default: long).")
     private String contracts;
 
     @Mixin
@@ -177,7 +177,7 @@ public final class InitCommand implements Callable<Integer> {
 
     private ContractTemplate contracts() {
         if (contracts == null) {
-            return presetName == null ? ContractTemplate.LONG : ContractTemplate.SHORT;
+            return ContractTemplate.LONG;
         }
         ContractTemplate chosen = Stream.of(ContractTemplate.values())
                 .filter(each -> each.name().equalsIgnoreCase(contracts))

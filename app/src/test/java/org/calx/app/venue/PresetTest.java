@@ -122,7 +122,8 @@ class PresetTest {
                 "--prices",
                 quotes("上海,H800,1,CNY,gpu-hour,8"));
         assertThat(Files.readString(folder.resolve("venue.conf")))
-                .contains("H800 { count = 6, units = 730, reference-price = 8.00 }")
+                .contains("H800 { count = 37, units = 730, quarters = 12, years = 3")
+                .containsPattern("H800 \\{.*, reference-price = 8.00 }")
                 .contains("SDBASE { count = 3, units = hours, reference-price = 400.00 }")
                 .doesNotContain("USD", "EUR");
         assertThat(VenueFile.read(VenueFolder.of(folder))
