@@ -45,7 +45,10 @@ final class OrderCommands {
                 description = "Length of the window, in whole hours.")
         private int hours;
 
-        @Option(names = "--expires", paramLabel = "TIME", description = "When the order expires (default: the start).")
+        @Option(
+                names = "--expires",
+                paramLabel = "TIME",
+                description = "When the order expires (default: the start; a provider's offer can run to its end).")
         private String expires;
 
         @Option(names = "--all-or-nothing", description = "Fill only in full.")

@@ -29,7 +29,9 @@ class ConfirmationTest extends ContractTestBase {
     }
 
     private static List<List<String>> numbersByLine(String text) {
+        // The first line has dates, whose order differs.
         return text.lines()
+                .skip(1)
                 .map(line ->
                         NUMBER.matcher(line).results().map(MatchResult::group).toList())
                 .toList();
@@ -42,11 +44,16 @@ class ConfirmationTest extends ContractTestBase {
         AcceptAnswer answer = new AcceptAnswer(tenderId, answer(SELLER, tenderId, "2.50"));
         String offered = text(ALICE, null, answer, ZH);
         assertThat(offered)
-                .contains("8 张 H100", "合计 350,880.00 USD", "分 24 期")
+                .contains("8 张 H100", "自 2027年1月16日 00:00 UTC 至 2029年1月16日 00:00 UTC", "合计 350,880.00 USD", "分 24 期")
                 .isEqualTo(text(SELLER, null, answer, ZH));
         assertThatThrownBy(() -> text(BOB, null, answer, ZH)).hasMessageContaining("no such answer");
 
         String english = accept(tenderId, answer.answerId()).confirmation();
+        assertThat(english)
+                .contains(
+                        "8 H100",
+                        "from 16 January 2027 00:00 UTC to 16 January 2029 00:00 UTC",
+                        "which is the curve. ");
         assertThat(text(ALICE, contractId, null, ZH)).isEqualTo(offered);
         assertThat(text(SELLER, contractId, null, EN)).isEqualTo(english);
         assertThat(numbersByLine(offered)).isEqualTo(numbersByLine(english));
@@ -63,7 +70,8 @@ class ConfirmationTest extends ContractTestBase {
         fix("2.50");
         String english = sign(3, ContractPricing.INDEX, "-0.15").confirmation();
         String chinese = text(ALICE, contractId, null, ZH);
-        assertThat(chinese).contains("远期曲线价格加 -0.15", "合计约");
+        assertThat(english).contains("each month less 0.15", "the curve less 0.15");
+        assertThat(chinese).contains("远期曲线价格减 0.15", "合计约");
         assertThat(numbersByLine(chinese)).isEqualTo(numbersByLine(english));
     }
 }

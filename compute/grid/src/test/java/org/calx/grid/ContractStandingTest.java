@@ -9,12 +9,17 @@ import static org.calx.grid.Market.RIVAL;
 import static org.calx.grid.Market.SELLER;
 import static org.calx.grid.internal.ContractApi.ContractPricing.FIXED;
 
+import java.util.List;
+import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.internal.ContractApi.TenderAnswer;
+import org.calx.grid.internal.ContractApi.TenderList;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.model.AccountRisk;
 import org.calx.model.AccountStatus;
 import org.calx.model.Rating;
+import org.calx.service.method.NoParams;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +49,34 @@ class ContractStandingTest extends ContractTestBase {
         market.work();
         assertThat(rate(RIVAL, Rating.A)).as("the worse rating counts").isEqualTo(20);
         assertThatThrownBy(() -> rate(99, Rating.A)).hasMessageContaining("no account 99");
+    }
+
+    @Test
+    void aRestrictedProviderLearnsWhyAndItsAnswerHidesNoOther() {
+        market.cluster(RIVAL, 1, "2.50", 0);
+        long tenderId = post(24, FIXED);
+        long cheapest = answer(SELLER, tenderId, "2.40");
+        long next = answer(RIVAL, tenderId, "2.60");
+        set(SELLER, AccountStatus.RESTRICTED);
+
+        assertThatThrownBy(() -> answer(SELLER, tenderId, "2.30")).hasMessageContaining("your account is restricted");
+        assertThatThrownBy(() -> accept(tenderId, cheapest)).hasMessageContaining("cannot sell at present");
+        assertThat(shownAnswers()).containsExactly(next);
+        set(SELLER, AccountStatus.ACTIVE);
+        assertThat(shownAnswers()).containsExactly(cheapest, next);
+        market.rent(Market.BOB, Market.h100(8, 100, Tier.STANDARD));
+        assertThat(shownAnswers()).as("the seller's node is taken").containsExactly(next);
+    }
+
+    private List<Long> shownAnswers() {
+        return market
+                .call(ALICE, "get_tenders", new NoParams(), TenderList.class)
+                .tenders()
+                .getFirst()
+                .answers()
+                .stream()
+                .map(TenderAnswer::answerId)
+                .toList();
     }
 
     @Test

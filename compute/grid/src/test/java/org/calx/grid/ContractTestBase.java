@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.internal.ContractApi.AcceptAnswer;
 import org.calx.grid.internal.ContractApi.AnswerTender;
@@ -22,14 +23,17 @@ import org.calx.grid.internal.ContractApi.PostTender;
 import org.calx.grid.internal.ContractApi.RateAccount;
 import org.calx.grid.internal.ContractApi.TenderTerms;
 import org.calx.grid.internal.ContractApi.TenderView;
+import org.calx.grid.money.LeaseFacts;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.Rating;
+import org.calx.service.method.ApiJson;
 import org.calx.testkit.venue.ClockedVenue;
 import org.junit.jupiter.api.BeforeEach;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Alice wants 8 H100 from 16 January 2027, and the seller has one node. Each account has a million, and those two are rated A. */
 abstract class ContractTestBase extends MarketTestBase {
@@ -122,6 +126,18 @@ abstract class ContractTestBase extends MarketTestBase {
                 .with(LocalTime.of(23, 30))
                 .toEpochSecond();
         market.pass(Math.min(Math.min(maxS, 20 * HOUR), planS > market.nowS ? planS - market.nowS : DAY));
+    }
+
+    LeaseFacts.Contract statement() {
+        String text = market.call(SELLER, "get_lease_statement", new LeaseId(contractId), LeaseFacts.SignedLease.class)
+                .statement();
+        ObjectNode facts = (ObjectNode) ApiJson.MAPPER.readTree(text);
+        return ApiJson.MAPPER.treeToValue(facts.without("rating"), LeaseFacts.Contract.class);
+    }
+
+    /** What the finance service collects from the provider for a lender who has bought the rent. */
+    double owedToLender() {
+        return statement().earnedMicros() / 1e6;
     }
 
     /** What an account has gained, counting its held cash. */

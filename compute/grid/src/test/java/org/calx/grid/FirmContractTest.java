@@ -32,9 +32,7 @@ import org.calx.grid.internal.ContractApi.FirmContractView;
 import org.calx.grid.internal.ContractApi.GuaranteeContract;
 import org.calx.grid.internal.ContractApi.TenderList;
 import org.calx.grid.internal.ContractApi.TenderView;
-import org.calx.grid.money.LeaseFacts;
 import org.calx.grid.protocol.Health.NodeState;
-import org.calx.service.method.ApiJson;
 import org.calx.service.method.NoParams;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +54,7 @@ class FirmContractTest extends ContractTestBase {
         assertThat(market.held(ALICE)).isEqualByComparingTo("48480"); // 14,880 and a tenth of 336,000
         assertThat(market.held(SELLER)).isEqualByComparingTo("35088");
         assertThat(contract.confirmation())
-                .contains("8 H100", "2029-01-16T00:00:00Z", "350,880.00 USD")
+                .contains("8 H100", "to 16 January 2029 00:00 UTC", "350,880.00 USD")
                 .isEqualTo(act(SELLER, "get_contract").confirmation());
         assertThatThrownBy(() -> market.rent(BOB, h100(8, 24 * 300, Tier.STANDARD)))
                 .hasMessageContaining("free");
@@ -254,16 +252,5 @@ class FirmContractTest extends ContractTestBase {
         return market.call(account, "get_tenders", new NoParams(), TenderList.class)
                 .tenders()
                 .getFirst();
-    }
-
-    private LeaseFacts.Contract statement() {
-        String text = market.call(SELLER, "get_lease_statement", new LeaseId(contractId), LeaseFacts.SignedLease.class)
-                .statement();
-        return ApiJson.MAPPER.readValue(text, LeaseFacts.Contract.class);
-    }
-
-    /** What the finance service collects from the provider for a lender who has bought the rent. */
-    private double owedToLender() {
-        return statement().earnedMicros() / 1e6;
     }
 }

@@ -19,6 +19,8 @@ import java.util.Optional;
 import org.assertj.core.data.Offset;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
+import org.calx.grid.api.Billing.Dispute;
+import org.calx.grid.api.Billing.Resolve;
 import org.calx.grid.api.Hedging.BasisView;
 import org.calx.grid.api.Hedging.ConversionId;
 import org.calx.grid.api.Hedging.ConversionState;
@@ -29,6 +31,7 @@ import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Tasks;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.money.LeaseFacts;
@@ -96,7 +99,8 @@ class FirmLeasesTest extends MarketTestBase {
         fix(3_500_000);
         market.allow(SELLER, 0);
         failAndRelease(ALICE, leaseId);
-        assertThatThrownBy(() -> market.rent(BOB, h100(8, 1, Tier.STANDARD))).hasMessageContaining("no cluster");
+        assertThatThrownBy(() -> market.rent(BOB, h100(8, 1, Tier.STANDARD)))
+                .hasMessageContaining("a provider of H100 cannot sell");
         market.allow(SELLER, 800);
         market.pass(HOUR);
 
@@ -175,6 +179,53 @@ class FirmLeasesTest extends MarketTestBase {
 
         assertThat(market.gain(ALICE)).isEqualByComparingTo("-400");
         assertThat(owedToInvestor(leaseId)).isCloseTo(400, CENT);
+    }
+
+    @Test
+    void aBuyerWhoLeavesAfterAFallPaysIt() {
+        long leaseId = market.rent(ALICE, h100(8, 100, Tier.STANDARD)).leaseId();
+        fix(2_250_000);
+        assertThat(market.lease(ALICE, leaseId).releaseFee()).isEqualByComparingTo("400");
+        fix(1_500_000);
+        assertThat(market.lease(ALICE, leaseId).releaseFee()).isEqualByComparingTo("800");
+        market.act(ALICE, "release", new LeaseId(leaseId));
+        market.settle();
+
+        assertThat(market.gain(SELLER).doubleValue() + 800 * 1.50).isCloseTo(2_000, CENT);
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-800");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aProviderThatLocksItsBuyerOutPaysTheRiseOfThatDay(boolean isUpheld) {
+        long leaseId = market.rent(ALICE, h100(8, 100, Tier.STANDARD)).leaseId();
+        fix(3_500_000);
+        market.act(ALICE, "release", new LeaseId(leaseId));
+        market.act(ALICE, "dispute_fee", new Tasks.Claim(leaseId, "no login works"));
+        fix(2_500_000);
+        market.restart();
+        market.unlisted("resolve_dispute", new Resolve(leaseId, isUpheld));
+        market.settle();
+
+        assertThat(market.gain(ALICE)).isEqualByComparingTo(isUpheld ? "800" : "-400");
+        assertThat(owedToInvestor(leaseId)).isCloseTo(isUpheld ? 2_000 : 400, CENT);
+    }
+
+    @Test
+    void disputedHoursEarnTheRiseOfTheDayOfTheDispute() {
+        long startS = market.nowS;
+        long leaseId = market.rent(ALICE, h100(8, 100, Tier.STANDARD)).leaseId();
+        fix(3_500_000);
+        market.pass(20 * HOUR);
+        market.act(ALICE, "dispute", new Dispute(leaseId, startS, market.nowS, "no login works"));
+        market.pass(14 * HOUR);
+        market.act(SELLER, "concede", new LeaseId(leaseId));
+        market.act(ALICE, "dispute", new Dispute(leaseId, startS + 20 * HOUR, market.nowS, "still none"));
+        fix(2_500_000);
+        market.act(SELLER, "concede", new LeaseId(leaseId));
+        market.pass(2 * HOUR);
+
+        assertThat(market.gain(SELLER)).as("ten hours beyond the first day").isEqualByComparingTo("-80");
     }
 
     @Test

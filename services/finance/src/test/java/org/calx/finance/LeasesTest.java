@@ -262,6 +262,55 @@ class LeasesTest extends VenueTestBase {
         assertThat(venue.gain(BORROWER).add(venue.gain(CUSTOMER))).isEqualByComparingTo("-5000");
     }
 
+    @Test
+    void unpaidInstalmentsAreQuotedAtThePartiesRating() {
+        sellFirmRent(300_000);
+        assertThat(sold().quote().buyerRating()).as("the operator has rated neither").isEqualTo("D");
+    }
+
+    @Test
+    void aWonDisputeOfAContractsHoursCostsTheLenderNothing() {
+        long startS = venue.nowS + 1_800;
+        sellFirmRent(300_000);
+        run(1);
+        dispute("dispute", "'lease_id': 2, 'from_s': " + startS + ", 'to_s': " + (startS + 1_800));
+        run(2);
+        assertThat(sold().collected()).isZero();
+        venue.grid(BORROWER, "concede", "{'lease_id': 2}");
+        run(2);
+
+        // The buyer saves 10 of rent, and gets a credit of 1.
+        assertThat(sold().collected()).isGreaterThan(BigDecimal.TEN);
+        JsonNode lease = venue.grid(CUSTOMER, "get_lease", "{'lease_id': 2}");
+        assertThat(sold().collected())
+                .isEqualByComparingTo(lease.get("billed").decimalValue().add(new BigDecimal("11")));
+    }
+
+    private void dispute(String method, String fields) {
+        venue.grid(CUSTOMER, method, "{'reason': 'no login works', " + fields + "}");
+    }
+
+    @Test
+    void anInvestorWaitsForADisputeOfTheFeeAndThenGetsAllTheRent() {
+        venue.grid(
+                CUSTOMER,
+                "rent",
+                "{'request_id': 'a', 'model': 'H100', 'gpus': 8, 'hours': 10, 'tier': 'standard', 'start_s': %d}"
+                        .formatted(venue.nowS + 7_200));
+        venue.work();
+        sell();
+        assertThat(sold().quote().buyerRating()).as("the rent is in escrow").isEqualTo("A");
+        venue.grid(CUSTOMER, "release", "{'lease_id': 1}");
+        venue.minute();
+        venue.minute();
+        dispute("dispute_fee", "'lease_id': 1");
+        venue.grid(BORROWER, "concede", "{'lease_id': 1}");
+        run(1);
+
+        assertThat(sold().collected()).isEqualByComparingTo("200");
+        assertThat(venue.gain(CUSTOMER)).isZero();
+    }
+
     private void swap(int holder, String fields) {
         venue.act(INVESTOR, "accept_swap", "'id': " + venue.act(holder, "request_swap", SWAP.formatted(fields)));
     }

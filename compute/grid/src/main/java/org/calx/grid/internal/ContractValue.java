@@ -9,17 +9,20 @@ import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.FirmContract.Month;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
 
 /** What a firm contract is worth on today's curve. Changes nothing. */
 public final class ContractValue {
     private static final long MIN_PRICE_MICROS = 10_000;
 
+    private final Grid grid;
     private final FirmContract contract;
     private final long nowS;
     private final ModelCurve curve;
 
     /** Reads the curve. */
     public ContractValue(Grid grid, FirmContract contract) {
+        this.grid = grid;
         this.contract = contract;
         nowS = grid.nowS();
         curve = new ModelCurve(grid, contract.model);
@@ -108,7 +111,31 @@ public final class ContractValue {
         long riseMicros = riseMicros(atRisk(side));
         return !contract.hasSecurity() || contract.isClosed
                 ? 0
-                : depositMicros(side) + Math.max(0, side == ContractSide.BUYER ? -riseMicros : riseMicros);
+                : depositMicros(side)
+                        + (side == ContractSide.BUYER
+                                ? Math.max(0, -riseMicros)
+                                : Math.max(0, riseMicros) + disputedRiseMicros());
+    }
+
+    /** The rise on past hours whose settlement a dispute has delayed, and which may still turn out to be undelivered. */
+    private long disputedRiseMicros() {
+        return contract.disputedLeaseIds.stream()
+                .map(grid.leases::get)
+                .filter(Objects::nonNull)
+                .mapToLong(lease -> valueMicros(
+                        maxRiseMicros(lease), lease.units * Math.max(0, Math.min(nowS, lease.endS) - lease.settledS)))
+                .sum();
+    }
+
+    private long maxRiseMicros(Lease lease) {
+        return Stream.concat(
+                        lease.upheld.stream().map(Lease.Claim::riseMicros), Stream.ofNullable(lease.disputeRiseMicros))
+                .reduce(hourlyRiseMicros(contract.monthOf(lease)), Math::max);
+    }
+
+    /** What an hour of a month would cost more today; 0 after a fall. */
+    public long hourlyRiseMicros(Month month) {
+        return Math.max(0, replacementMicros(month) - priceMicros(month));
     }
 
     /** What a party's titles count for. The deposit, and the paid months, which may be resold, need cash. */

@@ -12,11 +12,16 @@ import org.calx.model.Rating;
 public record Deposits(Grid grid) {
     private static final Map<Rating, Integer> PERCENT = Map.of(Rating.A, 10, Rating.B, 15, Rating.C, 20, Rating.D, 30);
 
+    /** The share, by the account's rating. */
+    public int percent(int accountId) {
+        return PERCENT.get(rating(accountId));
+    }
+
     /**
-     * By the worse of the operator's rating and the one that sets the account's margin. The exchange starts every account at A, so that
+     * The worse of the operator's rating and the one that sets the account's margin. The exchange starts every account at A, so that
      * rating alone says nothing about a stranger.
      */
-    public int percent(int accountId) {
+    public Rating rating(int accountId) {
         Account account = grid.accounts.get(accountId);
         Rating given = account == null || account.rating == null ? Rating.D : account.rating;
         Rating ofMargin = grid.runtime
@@ -25,7 +30,7 @@ public record Deposits(Grid grid) {
                 .find(accountId)
                 .map(view -> view.risk().rating())
                 .orElse(Rating.D);
-        return Math.max(PERCENT.get(given), PERCENT.get(ofMargin));
+        return given.compareTo(ofMargin) > 0 ? given : ofMargin;
     }
 
     /** Stores the operator's rating. Signed contracts keep their deposits. */

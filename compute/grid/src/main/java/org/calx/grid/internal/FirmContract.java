@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.calx.grid.internal.ContractApi.ContractPricing;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.ContractApi.FirmContractState;
@@ -56,6 +58,12 @@ public final class FirmContract extends Document {
 
     /** The deadline to cure an outage; 0 for none. */
     public long cureDueS;
+
+    /** The end of the latest settled time in which half the GPUs or more were lost. */
+    public long outageS;
+
+    /** Its leases that have had a dispute, whose past hours may be unsettled for weeks. */
+    public Set<Long> disputedLeaseIds = new TreeSet<>();
 
     /** Whether an outage has lasted past that deadline. */
     public boolean isUncured;
@@ -181,6 +189,14 @@ public final class FirmContract extends Document {
     /** The side of an account that is a party. */
     public ContractSide sideOf(int partyId) {
         return partyId == accountId ? ContractSide.BUYER : ContractSide.PROVIDER;
+    }
+
+    /** The month that has the hours of one of its leases. */
+    public Month monthOf(Lease lease) {
+        return months.stream()
+                .filter(month -> month.endS > lease.startS)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Whether it comes from a tender, and not from a conversion. */

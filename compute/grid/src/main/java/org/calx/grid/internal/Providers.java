@@ -74,6 +74,24 @@ public final class Providers {
         }
     }
 
+    /**
+     * Checks an account that wants to sell machines.
+     *
+     * @throws org.calx.service.method.ApiException naming what stops its sales
+     */
+    public void requireMaySell(int accountId) {
+        if (!grid.maySell(accountId)) {
+            throw GridErrors.WRONG_STATE.because(
+                    !grid.isActive(accountId)
+                            ? "your account is restricted, and cannot sell"
+                            : grid.account(accountId).owedMicros > 0
+                                    ? "your account owes a refund or damages of "
+                                            + Amounts.decimal(grid.account(accountId).owedMicros)
+                                            + ", and cannot sell until it has paid"
+                                    : "the operator has withdrawn your admission, so you cannot sell");
+        }
+    }
+
     /** Whether new machines for this buyer may come from a cluster. */
     public boolean serves(Cluster cluster, int buyerId) {
         Account buyer = grid.accounts.get(buyerId);

@@ -45,6 +45,10 @@ record ConversionNodes(Grid grid, Matcher matcher) {
         Predicate<Cluster> serves = cluster -> cluster.accountId == conversion.seller
                 && underlying.covers(cluster.region)
                 && grid.providers.serves(cluster, conversion.buyer);
+        if (!grid.maySell(conversion.seller)) {
+            throw GridErrors.NO_CAPACITY.because("for basis quote " + quote.id
+                    + ", the provider cannot sell at present, since it is restricted or owes money");
+        }
         Match found = joined(conversion, want, future)
                 .flatMap(period -> matcher.cheapest(period, serves))
                 .or(() -> matcher.cheapest(want, serves))

@@ -11,6 +11,7 @@ import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.ContractApi.FirmContractState;
 import org.calx.grid.internal.ContractApi.GuaranteeContract;
 import org.calx.grid.internal.ContractNotices;
+import org.calx.grid.internal.ContractParts;
 import org.calx.grid.internal.ContractValue;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.FirmContract.Financing;
@@ -236,19 +237,8 @@ public final class FirmContracts {
         }
     }
 
-    /** The leases of a contract that are not settled, including resold ones. */
     private Stream<Lease> parts(FirmContract contract) {
-        return Stream.concat(
-                        Stream.of(contract.id),
-                        grid
-                                .sql()
-                                .query(
-                                        "SELECT lease FROM lease_part WHERE contract = ?",
-                                        row -> row.getLong(1),
-                                        contract.id)
-                                .stream())
-                .map(grid.leases::get)
-                .filter(lease -> lease != null && lease.isOpen() && lease.origin != Lease.Origin.AUCTION);
+        return new ContractParts(grid, contract).open();
     }
 
     private void close(FirmContract contract) {

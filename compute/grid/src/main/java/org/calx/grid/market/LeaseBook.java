@@ -140,9 +140,7 @@ public final class LeaseBook {
             throw ApiError.INVALID_PARAMS.because("name either a lease, or a cluster and a model");
         }
         return grid.orders.ofRequest(seller, request.requestId()).orElseGet(() -> {
-            if (!grid.maySell(seller)) {
-                throw GridErrors.WRONG_STATE.because("your account is restricted or owes a refund, and cannot sell");
-            }
+            grid.providers.requireMaySell(seller);
             grid.providers.requireAdmitted(request.leaseId()
                     .map(leaseId -> grid.cluster(grid.leases.owned(seller, leaseId).clusterId))
                     .orElseGet(() ->

@@ -305,9 +305,7 @@ public final class Leases {
         }
         settlement.payFee(
                 lease, releaseFeeMicros(lease), Math.clamp(grid.nowS(), lease.startS, lease.endS), lease.endS);
-        if (isUndelivered(lease) || hasMaintenance(lease)) {
-            new ContractDamages(grid, escrow, bills).compensateRest(lease);
-        }
+        new ContractDamages(grid, escrow, bills).onReleased(lease, isUndelivered(lease) || hasMaintenance(lease));
         end(lease, "released");
     }
 
@@ -318,11 +316,7 @@ public final class Leases {
                 || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
                 || isUndelivered(lease)
                 || hasMaintenance(lease);
-        return free
-                ? 0
-                : lease.valueMicros(Math.max(grid.nowS(), lease.startS), lease.endS)
-                        * grid.settings.releaseFeePercent()
-                        / 100;
+        return free ? 0 : new ContractDamages(grid, escrow, bills).releaseFeeMicros(lease);
     }
 
     private boolean hasMaintenance(Lease lease) {

@@ -269,7 +269,17 @@ public final class Matcher {
                         + " " + want.model()
                         + " free on one interconnect for that time"
                         + (want.grade() == GradeClass.C ? "" : ", in grade " + want.grade())
-                        + (want.tier() == Tier.GUARANTEED ? ", with a bond to guarantee them" : "") + closures(want));
+                        + (want.tier() == Tier.GUARANTEED ? ", with a bond to guarantee them" : "") + closures(want)
+                        + stoppedSales(want));
+    }
+
+    private String stoppedSales(Want want) {
+        return grid.clusters.open().stream()
+                        .anyMatch(cluster -> cluster.prices.containsKey(want.model())
+                                && want.accepts(cluster)
+                                && !grid.maySell(cluster.accountId))
+                ? "; a provider of " + want.model() + " cannot sell at present"
+                : "";
     }
 
     /** Names an end date or maintenance that keeps a node of the model from this time. */

@@ -19,6 +19,7 @@ import org.calx.grid.internal.Deposits;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.Tender;
 import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Texts;
 import org.calx.service.method.ApiException;
@@ -79,6 +80,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
             if (tender.terms.pricing() == ContractPricing.FIXED && priceMicros < MIN_PRICE_MICROS) {
                 throw ApiException.invalid("price", "must be at least 0.01");
             }
+            requireProvider(tender, providerId);
             long clusterId = match(tender, providerId, priceMicros, 0).cluster().id;
             Tender.Answer made = new Tender.Answer(tender.lastAnswerId + 1, providerId, clusterId, priceMicros);
             // Rejects a contract that is worth more than a lease may be.
@@ -104,6 +106,17 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         return tender;
     }
 
+    /** A buyer may name a provider that waits for admission. */
+    private void requireProvider(Tender tender, int providerId) {
+        grid.providers.requireMaySell(providerId);
+        List<Cluster> own = grid.clusters.open().stream()
+                .filter(cluster -> cluster.accountId == providerId)
+                .toList();
+        if (own.stream().noneMatch(cluster -> grid.providers.serves(cluster, tender.accountId))) {
+            own.forEach(grid.providers::requireAdmitted);
+        }
+    }
+
     private Tender requireOpen(Tender tender) {
         if (tender.isClosed || grid.nowS() >= tender.expiresS) {
             throw GridErrors.WRONG_STATE.because("tender " + tender.id + " has ended");
@@ -118,23 +131,15 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                 .toEpochSecond();
     }
 
-    /** The provider's nodes for the whole term: of one cluster, or of any if that is 0. */
+    /** Whether the buyer sees an answer. One that cannot be signed at present would hide the next best. */
+    public boolean isShown(Tender tender, Tender.Answer answer) {
+        return tender.isClosed
+                || find(tender, answer.providerId(), answer.clusterId()).isPresent();
+    }
+
     private Match match(Tender tender, int providerId, long priceMicros, long clusterId) {
-        TenderTerms terms = tender.terms;
-        Want want = new Want(
-                matcher.offeredName(terms.model()),
-                terms.gpus(),
-                terms.startS(),
-                monthStartS(tender, terms.months()),
-                Tier.STANDARD,
-                terms.grade(),
-                terms.region().orElse(null),
-                Long.MAX_VALUE);
-        return matcher.cheapest(
-                        want,
-                        cluster -> cluster.accountId == providerId
-                                && (clusterId == 0 || cluster.id == clusterId)
-                                && grid.providers.serves(cluster, tender.accountId))
+        Want want = want(tender);
+        return find(tender, providerId, clusterId)
                 .map(found -> new Match(want, found.cluster(), found.placements(), priceMicros, null))
                 .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
                         "the provider has no %d %s free on one interconnect from %s to %s that the buyer may use"
@@ -143,6 +148,28 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                                         want.model(),
                                         Instant.ofEpochSecond(want.fromS()),
                                         Instant.ofEpochSecond(want.toS()))));
+    }
+
+    /** The provider's nodes for the whole term: of one cluster, or of any if that is 0. */
+    private Optional<Match> find(Tender tender, int providerId, long clusterId) {
+        return matcher.cheapest(
+                want(tender),
+                cluster -> cluster.accountId == providerId
+                        && (clusterId == 0 || cluster.id == clusterId)
+                        && grid.providers.serves(cluster, tender.accountId));
+    }
+
+    private Want want(Tender tender) {
+        TenderTerms terms = tender.terms;
+        return new Want(
+                matcher.offeredName(terms.model()),
+                terms.gpus(),
+                terms.startS(),
+                monthStartS(tender, terms.months()),
+                Tier.STANDARD,
+                terms.grade(),
+                terms.region().orElse(null),
+                Long.MAX_VALUE);
     }
 
     /** The contract that an answer would make now, not yet stored; empty if it is at the index and there is no curve. */
@@ -192,6 +219,9 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                 .findFirst()
                 .orElseThrow(() -> GridErrors.NOT_FOUND.because("tender " + tender.id + " has no answer "
                         + request.answerId() + "; its provider may have changed or withdrawn it"));
+        if (!grid.maySell(answer.providerId())) {
+            throw GridErrors.WRONG_STATE.because("the provider of answer " + answer.id() + " cannot sell at present");
+        }
         FirmContract draft = draft(tender, answer).orElseThrow(() -> noCurve(tender));
         Match match = match(tender, answer.providerId(), draft.months.getFirst().priceMicros, answer.clusterId());
         FirmContract contract = contracts.sign(draft, match);

@@ -1,8 +1,11 @@
 package org.calx.grid.money;
 
 import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.ContractNotices;
+import org.calx.grid.internal.ContractParts;
 import org.calx.grid.internal.ContractValue;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.PaymentCause;
@@ -17,24 +20,112 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
 
     /** Credits what is missing of the time that has just been settled, and follows an outage. */
     void onSettled(Lease lease, long fromS, long lostUnitS) {
+        Optional<Long> upheldRiseMicros = lease.upheld.stream()
+                .filter(claim -> claim.fromS() <= fromS && fromS < claim.toS())
+                .map(Lease.Claim::riseMicros)
+                .findFirst();
+        lease.upheld.removeIf(claim -> claim.toS() <= lease.settledS);
         FirmContract contract = grid.contracts.get(lease.contract());
         if (contract == null) {
-            new LeaseDamages(grid, escrow, bills).onSettled(lease, fromS, lostUnitS);
+            leaseDamages().onSettled(lease, fromS, lostUnitS, upheldRiseMicros);
+        } else {
+            onLost(contract, lease, fromS, lostUnitS, upheldRiseMicros);
+            followOutage(contract, lease, fromS);
+        }
+    }
+
+    /** Treats paid hours of a contract that the provider has since lowered as undelivered. */
+    void onCorrected(Lease lease, long lostUnitS) {
+        FirmContract contract = grid.contracts.get(lease.contract());
+        if (contract != null) {
+            onLost(contract, lease, lease.startS, lostUnitS, Optional.empty());
+        }
+    }
+
+    private void onLost(
+            FirmContract contract, Lease lease, long fromS, long lostUnitS, Optional<Long> upheldRiseMicros) {
+        if (lostUnitS <= 0) {
             return;
         }
-        long dueUnitS = lease.units * (lease.settledS - fromS);
-        if (lostUnitS * LOSS_ALLOWED_ONE_IN > dueUnitS) {
-            compensate(lease, fromS, lease.settledS, lostUnitS, contract.isTendered());
+        FirmContract.Month month = contract.monthOf(lease);
+        grid.changed(contract).recourseMicros += ContractValue.valueMicros(month.priceMicros, lostUnitS);
+        // After a dispute, days are settled at once.
+        long intervalS =
+                Math.min(lease.settledS - fromS, grid.settings.paymentIntervalS() + grid.settings.disputeWindowS());
+        if (lostUnitS * LOSS_ALLOWED_ONE_IN > lease.units * intervalS) {
+            long minMicros = contract.isTendered() ? month.priceMicros * FirmContract.MIN_CREDIT_PERCENT / 100 : 0;
+            long riseMicros = upheldRiseMicros.orElseGet(() -> riseMicros(contract, lease));
+            credit(contract, lease, new Lease.Claim(fromS, lease.settledS, Math.max(minMicros, riseMicros)), lostUnitS);
         }
-        if (2 * lostUnitS < dueUnitS) {
-            if (contract.cureDueS != 0) {
+    }
+
+    /** Judges all of a contract's GPUs together, since its resold parts are settled one by one, and disputed ones late. */
+    private void followOutage(FirmContract contract, Lease lease, long fromS) {
+        long dueUnitS = 0;
+        long usedUnitS = 0;
+        for (Lease part : new ContractParts(grid, contract).open().toList()) {
+            long startS = Math.max(fromS, part.startS);
+            long endS = Math.min(lease.settledS, part.endS);
+            if (startS < endS && part.state != LeaseState.PENDING) {
+                dueUnitS += part.units * (endS - startS);
+                usedUnitS += part.usedUnitS(startS, endS);
+            }
+        }
+        if (2 * usedUnitS > dueUnitS) {
+            if (contract.cureDueS != 0 && lease.settledS > contract.outageS) {
                 grid.changed(contract).cureDueS = 0;
             }
-        } else if (contract.cureDueS == 0 && lease.isLive()) {
-            grid.changed(contract).cureDueS = grid.nowS() + FirmContract.CURE_S;
+            return;
+        }
+        grid.changed(contract).outageS = Math.max(contract.outageS, lease.settledS);
+        if (contract.cureDueS == 0 && lease.isLive()) {
+            contract.cureDueS = grid.nowS() + FirmContract.CURE_S;
             new ContractNotices(grid).both(contract, "outage", 0, contract.cureDueS);
         } else if (contract.cureDueS != 0 && fromS >= contract.cureDueS) {
-            grid.changed(contract).isUncured = true;
+            contract.isUncured = true;
+        }
+    }
+
+    /** Fixes the damages of newly disputed hours, so that neither party gains by drawing the dispute out. */
+    void onDisputed(Lease lease) {
+        FirmContract contract = grid.contracts.get(lease.contract());
+        if (contract == null) {
+            lease.disputeRiseMicros = leaseDamages()
+                    .riseMicros(lease, lease.dispute.fromS(), lease.dispute.toS())
+                    .orElse(null);
+        } else {
+            grid.changed(contract).disputedLeaseIds.add(lease.id);
+            lease.disputeRiseMicros = riseMicros(contract, lease);
+        }
+    }
+
+    /** The fee for releasing working machines now: a share of the remaining rent, or a firm lease's fall of the curve, up to that rent. */
+    public long releaseFeeMicros(Lease lease) {
+        long fromS = Math.max(grid.nowS(), lease.startS);
+        long rentMicros = lease.valueMicros(fromS, lease.endS);
+        return Math.clamp(
+                leaseDamages().fallMicros(lease, fromS),
+                rentMicros * grid.settings.releaseFeePercent() / 100,
+                rentMicros);
+    }
+
+    /** Compensates a release of undelivered hours. For any other, notes what the provider owes if it loses a dispute of the fee. */
+    public void onReleased(Lease lease, boolean isUndelivered) {
+        long fromS = Math.clamp(grid.nowS(), lease.startS, lease.endS);
+        if (isUndelivered) {
+            compensateRest(lease);
+        } else if (fromS < lease.endS && lease.feeMicros > 0) {
+            leaseDamages().riseMicros(lease, fromS, lease.endS).ifPresent(riseMicros -> {
+                lease.released = new Lease.Claim(fromS, lease.endS, riseMicros);
+                lease.releasedMicros = lease.valueMicros(fromS, lease.endS);
+            });
+        }
+    }
+
+    /** Makes the provider pay for released hours whose fee it has lost in a dispute. */
+    void onFeeUpheld(Lease lease) {
+        if (lease.released != null) {
+            leaseDamages().compensateReleased(lease);
         }
     }
 
@@ -44,27 +135,31 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         if (fromS >= lease.endS) {
             return;
         }
-        if (grid.contracts.get(lease.contract()) == null) {
-            new LeaseDamages(grid, escrow, bills).compensateRest(lease, fromS);
+        FirmContract contract = grid.contracts.get(lease.contract());
+        if (contract == null) {
+            leaseDamages().compensateRest(lease, fromS);
         } else {
-            compensate(lease, fromS, lease.endS, lease.units * (lease.endS - fromS), false);
+            long unitS = lease.units * (lease.endS - fromS);
+            grid.changed(contract).recourseMicros +=
+                    ContractValue.valueMicros(contract.monthOf(lease).priceMicros, unitS);
+            credit(contract, lease, new Lease.Claim(fromS, lease.endS, riseMicros(contract, lease)), unitS);
         }
     }
 
-    private void compensate(Lease lease, long fromS, long toS, long unitS, boolean hasMinCredit) {
-        FirmContract contract = grid.changed(grid.contracts.get(lease.contract()));
-        FirmContract.Month month = contract.months.stream()
-                .filter(each -> each.endS > lease.startS)
-                .findFirst()
-                .orElseThrow();
-        contract.recourseMicros += ContractValue.valueMicros(month.priceMicros, unitS);
-        long topMicros = Math.max(
-                new ContractValue(grid, contract).replacementMicros(month),
-                month.priceMicros + (hasMinCredit ? month.priceMicros * FirmContract.MIN_CREDIT_PERCENT / 100 : 0));
-        new Holders(lease, month.priceMicros).share(topMicros, unitS, (holder, micros) -> {
+    private LeaseDamages leaseDamages() {
+        return new LeaseDamages(grid, escrow, bills);
+    }
+
+    private long riseMicros(FirmContract contract, Lease lease) {
+        return new ContractValue(grid, contract).hourlyRiseMicros(contract.monthOf(lease));
+    }
+
+    private void credit(FirmContract contract, Lease lease, Lease.Claim claim, long unitS) {
+        long priceMicros = contract.monthOf(lease).priceMicros;
+        new Holders(lease, priceMicros).share(priceMicros + claim.riseMicros(), unitS, (holder, micros) -> {
             pay(contract, ContractSide.PROVIDER, holder, micros);
             if (holder == lease.accountId && holder != contract.provider.accountId) {
-                bills.charge(lease, Bills.Kind.CREDIT, fromS, toS, 0, -micros);
+                bills.charge(lease, Bills.Kind.CREDIT, claim.fromS(), claim.toS(), 0, -micros);
             }
         });
     }

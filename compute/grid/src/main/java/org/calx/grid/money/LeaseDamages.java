@@ -20,23 +20,50 @@ record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
 
     private static final String FLOW = "RISE";
 
-    /** Pays for what is missing of the time that has just been settled. */
-    void onSettled(Lease lease, long fromS, long lostUnitS) {
+    /**
+     * Pays for what is missing of the time that has just been settled.
+     *
+     * @param upheldRiseMicros empty unless a dispute has fixed the rise
+     */
+    void onSettled(Lease lease, long fromS, long lostUnitS, Optional<Long> upheldRiseMicros) {
         long allLostUnitS = lease.units * (lease.settledS - lease.startS) - lease.billedUnitS;
         long unitS = Math.min(lostUnitS, allLostUnitS - lease.units * FREE_LOSS_S);
         if (unitS > 0) {
-            firmOrigin(lease).ifPresent(first -> compensate(first, lease, fromS, lease.settledS, unitS));
+            upheldRiseMicros
+                    .or(() -> riseMicros(lease, fromS, lease.settledS))
+                    .ifPresent(
+                            riseMicros -> compensate(lease, new Lease.Claim(fromS, lease.settledS, riseMicros), unitS));
         }
+    }
+
+    /** Pays for the hours that a lease has released, as if they had been undelivered then. */
+    void compensateReleased(Lease lease) {
+        grid.changed(lease).undeliveredMicros = lease.releasedMicros;
+        compensate(lease, lease.released, lease.units * (lease.released.toS() - lease.released.fromS()));
+    }
+
+    /** What an hour of an interval earns today if it is not delivered; empty unless the lease is firm. */
+    Optional<Long> riseMicros(Lease lease, long fromS, long toS) {
+        return firmOrigin(lease).map(first -> Math.max(0, meanMoveMicros(first, fromS, toS)));
+    }
+
+    /** The fall of the curve on a firm lease's hours from a time on; 0 for any other lease. */
+    long fallMicros(Lease lease, long fromS) {
+        return firmOrigin(lease)
+                .filter(first -> fromS < lease.endS && !first.agreedCurveMicros.isEmpty())
+                .map(first -> ContractValue.valueMicros(
+                        Math.max(0, -meanMoveMicros(first, fromS, lease.endS)), lease.units * (lease.endS - fromS)))
+                .orElse(0L);
     }
 
     /** Pays for the rest of a lease that is about to end undelivered, and notes the rent that an investor is still owed. */
     void compensateRest(Lease lease, long fromS) {
-        firmOrigin(lease).ifPresent(first -> {
+        riseMicros(lease, fromS, lease.endS).ifPresent(riseMicros -> {
             long unitS = lease.units * (lease.endS - fromS);
             grid.changed(lease).undeliveredMicros = lease.origin == Lease.Origin.RESALE
                     ? ContractValue.valueMicros(providerPriceMicros(lease), unitS)
                     : lease.valueMicros(fromS, lease.endS);
-            compensate(first, lease, fromS, lease.endS, unitS);
+            compensate(lease, new Lease.Claim(fromS, lease.endS, riseMicros), unitS);
         });
     }
 
@@ -49,21 +76,22 @@ record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
         return lease.origin == Lease.Origin.RESALE ? lease.placements.getFirst().costMicros : lease.priceMicros();
     }
 
-    private void compensate(Lease first, Lease lease, long fromS, long toS, long unitS) {
+    private void compensate(Lease lease, Lease.Claim claim, long unitS) {
+        int providerId = firmOrigin(lease).orElseThrow().seller;
         long priceMicros = providerPriceMicros(lease);
-        PaymentCause cause = PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(fromS, toS, 0);
-        new Holders(lease, priceMicros).share(priceMicros + riseMicros(first, fromS, toS), unitS, (holder, micros) -> {
-            if (micros > 0 && holder != first.seller) {
-                pay(lease, first.seller, holder, micros, cause);
+        PaymentCause cause = PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(claim.fromS(), claim.toS(), 0);
+        new Holders(lease, priceMicros).share(priceMicros + claim.riseMicros(), unitS, (holder, micros) -> {
+            if (micros > 0 && holder != providerId) {
+                pay(lease, providerId, holder, micros, cause);
                 if (holder == lease.accountId) {
-                    bills.charge(lease, Bills.Kind.CREDIT, fromS, toS, 0, -micros);
+                    bills.charge(lease, Bills.Kind.CREDIT, claim.fromS(), claim.toS(), 0, -micros);
                 }
             }
         });
     }
 
-    /** The mean rise of an hour since it was agreed; 0 after a fall, or without a curve. */
-    private long riseMicros(Lease first, long fromS, long toS) {
+    /** The curve's mean move on an hour since it was agreed; 0 without a curve. */
+    private long meanMoveMicros(Lease first, long fromS, long toS) {
         ModelCurve curve = new ModelCurve(grid, first.model);
         long weighted = 0;
         for (Map.Entry<Long, Long> agreed : first.agreedCurveMicros.entrySet()) {
@@ -74,7 +102,7 @@ record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
                 weighted += (curve.meanMicros(startS, endS) - agreed.getValue()) * (endS - startS);
             }
         }
-        return Math.max(0, weighted / (toS - fromS));
+        return weighted / (toS - fromS);
     }
 
     /** From the bond of a guaranteed lease as far as that goes, and then from the provider's cash. */

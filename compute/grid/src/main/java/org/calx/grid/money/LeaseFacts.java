@@ -1,6 +1,7 @@
 package org.calx.grid.money;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,13 +13,16 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.ContractApi.FirmContractState;
 import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.Deposits;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
+import org.calx.model.Rating;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Field;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the finance service must know of leases: the rent of those that it finances, and the hours on which swaps settle. */
 public record LeaseFacts(Grid grid, Bills bills) {
@@ -86,8 +90,20 @@ public record LeaseFacts(Grid grid, Bills bills) {
             throw GridErrors.WRONG_STATE.because(
                     "only a standard or guaranteed lease that an unrelated account has paid for can be financed");
         }
-        String text = ApiJson.MAPPER.writeValueAsString(contract(first.id).orElseThrow());
+        ObjectNode facts = ApiJson.MAPPER.valueToTree(contract(first.id).orElseThrow());
+        grid.contracts
+                .find(first.id)
+                .filter(FirmContract::isTendered)
+                .filter(firm -> firm.months.stream().anyMatch(month -> month.leaseId == 0))
+                .ifPresent(firm -> facts.put("rating", worseRating(firm).name()));
+        String text = ApiJson.MAPPER.writeValueAsString(facts);
         return new SignedLease(text, grid.runtime.attest("grid.lease", text));
+    }
+
+    /** Rent that is not in escrow depends on the buyer's paying it, and on the provider's passing it on. */
+    private Rating worseRating(FirmContract firm) {
+        Deposits deposits = new Deposits(grid);
+        return Collections.max(List.of(deposits.rating(firm.accountId), deposits.rating(firm.provider.accountId)));
     }
 
     private boolean isFinanceable(Lease first) {
@@ -133,9 +149,14 @@ public record LeaseFacts(Grid grid, Bills bills) {
                                     .mapToLong(lease -> unpaidMicros(lease, first.seller))
                                     .sum(),
                     recourse.comingMicros == 0
-                            && parts.stream().noneMatch(Lease::isOpen)
+                            && parts.stream().noneMatch(lease -> lease.isOpen() || mayLoseFee(lease))
                             && !holdsDefaultersDeposit(id));
         });
+    }
+
+    /** A dispute of a firm lease's fee can still turn its released hours into undelivered ones. */
+    private boolean mayLoseFee(Lease lease) {
+        return lease.released != null && grid.nowS() <= lease.feeS + grid.settings.disputeWindowS();
     }
 
     /** The finance service stops asking about a settled lease, and would miss the deposit. */

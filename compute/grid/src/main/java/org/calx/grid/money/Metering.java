@@ -181,6 +181,7 @@ public final class Metering {
                 "disputed " + Instant.ofEpochSecond(dispute.fromS()) + " to " + Instant.ofEpochSecond(dispute.toS())
                         + ": " + dispute.reason());
         lease.dispute = dispute;
+        settlement.damages().onDisputed(lease);
     }
 
     /** Ends a dispute. Upheld, the time is not billed, and cannot be reported again. */
@@ -197,15 +198,21 @@ public final class Metering {
                 placement.usage.set(lease.dispute.fromS(), lease.dispute.toS(), 0);
                 placement.completeS = Math.max(placement.completeS, lease.dispute.toS());
             }
+            if (lease.disputeRiseMicros != null) {
+                lease.upheld.add(new Lease.Claim(lease.dispute.fromS(), lease.dispute.toS(), lease.disputeRiseMicros));
+            }
         }
         if (lease.isFeeDisputed) {
             if (upheld) {
                 settlement.refundFee(lease);
+                settlement.damages().onFeeUpheld(lease);
             }
+            lease.released = null;
             new LeaseMoney(grid).closeFee(lease);
         }
         lease.disputedS = lease.dispute.fromS() < lease.dispute.toS() ? lease.dispute.toS() : lease.disputedS;
         lease.dispute = null;
+        lease.disputeRiseMicros = null;
         lease.disputeDueS = 0;
         lease.isContested = false;
         lease.isFeeDisputed = false;

@@ -64,8 +64,8 @@ public final class Settlement {
         if (lease.payableS > lease.settledS && (lease.isUsageAccepted || nowS >= lease.payableAtS)) {
             long fromS = lease.settledS;
             // One charge for each cluster and month, so that bills and the index name the provider of the time.
-            grid.changed(lease).settledS =
-                    Math.min(Math.min(lease.payableS, lease.movedAfterS(fromS)), bills.monthEndS(fromS));
+            long toS = Math.min(Math.min(lease.payableS, lease.movedAfterS(fromS)), bills.monthEndS(fromS));
+            grid.changed(lease).settledS = Math.min(toS, lease.upheldEdgeAfterS(fromS));
             pay(lease, fromS, Bills.Kind.USAGE);
             return nowS;
         }
@@ -122,7 +122,9 @@ public final class Settlement {
             record.lostUnitS += lostUnitS;
         });
         if (kind == Bills.Kind.USAGE) {
-            new ContractDamages(grid, escrow, bills).onSettled(lease, fromS, lostUnitS);
+            damages().onSettled(lease, fromS, lostUnitS);
+        } else {
+            damages().onCorrected(lease, lostUnitS);
         }
         if (lease.tier == Tier.GUARANTEED) {
             PaymentCause credit = PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(fromS, lease.settledS, 0);
@@ -134,6 +136,10 @@ public final class Settlement {
                     0,
                     -flow(lease, Flow.CREDIT, lease.accountId, creditMicros(lease), credit));
         }
+    }
+
+    ContractDamages damages() {
+        return new ContractDamages(grid, escrow, bills);
     }
 
     /** Lost time at the first price. The allowance is that of the whole lease, and a credit is never taken back. */

@@ -150,6 +150,18 @@ public final class Lease extends Document {
     /** The provider's rent of the firm hours that were released because it did not deliver. */
     public long undeliveredMicros;
 
+    /** What an hour of the open dispute earns above its price, on the curve of its opening; null unless the hours are firm. */
+    public Long disputeRiseMicros;
+
+    /** The firm hours of upheld disputes that are not settled yet, oldest first. */
+    public List<Claim> upheld = new ArrayList<>();
+
+    /** The firm hours that were released for a fee, until a dispute of it is decided; null for none. */
+    public Claim released;
+
+    /** Their rent. */
+    public long releasedMicros;
+
     /** Those who resold it before its seller did, first to last. */
     public List<Reseller> resellers = new ArrayList<>();
 
@@ -223,6 +235,9 @@ public final class Lease extends Document {
         public long coverMicros;
     }
 
+    /** Hours that earn this much above their price if they count as undelivered, however long a dispute of them takes. */
+    public record Claim(long fromS, long toS, long riseMicros) {}
+
     /** @param buyerLeaseId the lease that is buying it and waits for its money; 0 for none */
     public record Resale(long fromS, long priceMicros, long buyerLeaseId) {}
 
@@ -293,6 +308,15 @@ public final class Lease extends Document {
         return dispute == null || dispute.fromS() == dispute.toS()
                 ? placements
                 : during(dispute.fromS(), dispute.toS());
+    }
+
+    /** The next start or end of upheld hours after a time; {@link Long#MAX_VALUE} if there is none. */
+    public long upheldEdgeAfterS(long atS) {
+        return upheld.stream()
+                .mapToLong(claim -> claim.fromS > atS ? claim.fromS : claim.toS)
+                .filter(edgeS -> edgeS > atS)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** The nodes at this time, or at its start if that is later. */

@@ -4,12 +4,15 @@ import org.calx.finance.api.Leasing.SignedLease;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.delivery.LeaseContract.Facts;
 import org.calx.finance.state.Books;
+import org.calx.model.Rating;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Admits leases on the compute market's word, and lets each be financed once at a time. */
 public record LeaseContracts(Books books) {
     private static final String STATEMENT_KIND = "grid.lease";
+    private static final String RATING = "rating";
     private static final long MAX_AGE_S = 120;
 
     /** The facts of a statement. @throws ApiException unless it is genuine, recent and the account's */
@@ -20,11 +23,18 @@ public record LeaseContracts(Books books) {
                 books.settings.gridSender(), STATEMENT_KIND, signed.statement(), signed.signature())) {
             throw ApiException.invalid("signature", "is not the compute market's signature of this statement");
         }
-        Facts facts = ApiJson.MAPPER.readValue(signed.statement(), Facts.class);
+        ObjectNode statement = (ObjectNode) ApiJson.MAPPER.readTree(signed.statement());
+        Facts facts = ApiJson.MAPPER.treeToValue(statement.without(RATING), Facts.class);
         if (facts.account() != accountId || !isRecent(facts, realS)) {
             throw ApiException.invalid("statement", "must be of this account, and at most two minutes old");
         }
         return facts;
+    }
+
+    /** The rating of a verified statement. It has none if all its rent is in escrow, which counts as A. */
+    static Rating rating(SignedLease signed) {
+        return Rating.valueOf(
+                ApiJson.MAPPER.readTree(signed.statement()).path(RATING).asString(Rating.A.name()));
     }
 
     static boolean isRecent(Facts facts, long realS) {

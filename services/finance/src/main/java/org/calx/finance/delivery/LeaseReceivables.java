@@ -12,23 +12,27 @@ import org.calx.finance.api.Leasing.OfferLeaseReceivable;
 import org.calx.finance.internal.Standing;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Money;
-import org.calx.model.Rating;
 
 /** What differs when a {@link Receivable} sells a lease's rent. */
 public record LeaseReceivables(Books books) {
-    /** The buyer's rent is in escrow, so its own rating does not matter. @throws ApiException if the lease cannot pay that much */
+    /**
+     * The model's price, at the statement's rating.
+     *
+     * @throws ApiException if the lease cannot pay that much
+     */
     public ReceivableQuote quote(int seller, LeaseReceivableTerms terms, long realS) {
-        return quote(new LeaseContracts(books).verify(seller, terms.lease(), realS), terms.face());
+        return quote(new LeaseContracts(books).verify(seller, terms.lease(), realS), terms);
     }
 
-    private ReceivableQuote quote(LeaseContract.Facts facts, BigDecimal face) {
+    private ReceivableQuote quote(LeaseContract.Facts facts, LeaseReceivableTerms terms) {
+        BigDecimal face = terms.face();
         long faceMicros = Money.wholeCents("face", face);
         Books.require(
                 faceMicros <= facts.unpaidMicros(),
                 "the lease can pay you at most " + Money.decimal(facts.unpaidMicros()) + " more");
         long meanS = facts.startS() + Money.share(facts.endS() - facts.startS(), faceMicros, facts.unpaidMicros()) / 2;
         int days = (int) Math.max(1, Math.ceilDiv(meanS - books.nowS, Books.DAY_S));
-        return new Receivables(books).quote(facts.account(), face, Rating.A, days);
+        return new Receivables(books).quote(facts.account(), face, LeaseContracts.rating(terms.lease()), days);
     }
 
     /** Shows a lease's next rent to investors. */
@@ -39,7 +43,7 @@ public record LeaseReceivables(Books books) {
         Receivable receivable = new Receivable();
         receivable.leaseId = contract.id;
         receivable.terms = new ReceivableTerms(0, request.terms().face());
-        receivable.quote = quote(contract.facts, request.terms().face());
+        receivable.quote = quote(contract.facts, request.terms());
         return new Receivables(books).add(seller, receivable, request.price());
     }
 
