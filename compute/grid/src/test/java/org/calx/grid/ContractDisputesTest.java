@@ -16,7 +16,6 @@ import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.Billing.Resolve;
 import org.calx.grid.api.Tasks.Claim;
 import org.calx.grid.internal.ContractApi.ContractSide;
-import org.calx.grid.internal.ContractApi.FirmContractState;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.protocol.Usage.Interval;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,12 +59,13 @@ class ContractDisputesTest extends ContractTestBase {
         passUntil(START_S + 6 * DAY);
         market.restart();
         decide(leaseId, isUpheld);
-        passUntil(START_S + 33 * DAY);
+        market.settle();
 
-        assertThat(contract().state()).isEqualTo(FirmContractState.COMPLETED);
-        assertThat(gain(SELLER).doubleValue()).isCloseTo(RENT - (isUpheld ? 8 * 3.50 : 0), CENT);
+        double owed = owedToLender();
+        assertThat(owed).isGreaterThan(6 * 480);
+        assertThat(owed + statement().unpaidMicros() / 1e6).isCloseTo(RENT, CENT);
+        assertThat(gain(SELLER).doubleValue()).isCloseTo(owed - (isUpheld ? 8 * 3.50 : 0), CENT);
         assertThat(gain(SELLER).add(gain(ALICE))).isZero();
-        assertThat(owedToLender()).isCloseTo(RENT, CENT);
     }
 
     @Test
@@ -133,7 +133,8 @@ class ContractDisputesTest extends ContractTestBase {
         long resoldId = market.liveLeases(BOB).getFirst().leaseId();
         passUntil(START_S + 3 * HOUR / 2);
         passUntil(START_S + 3 * HOUR);
-        contest(BOB, resoldId, START_S + 2 * HOUR, market.nowS);
+        market.skip(1);
+        contest(BOB, resoldId, START_S + 2 * HOUR, START_S + 3 * HOUR);
         market.pass(2 * HOUR);
         decide(resoldId, true);
 

@@ -219,10 +219,10 @@ class FirmLeasesTest extends MarketTestBase {
         market.pass(20 * HOUR);
         market.act(ALICE, "dispute", new Dispute(leaseId, startS, market.nowS, "no login works"));
         market.pass(14 * HOUR);
-        market.act(SELLER, "concede", new LeaseId(leaseId));
+        market.call(SELLER, "concede", new LeaseId(leaseId), JsonNode.class);
         market.act(ALICE, "dispute", new Dispute(leaseId, startS + 20 * HOUR, market.nowS, "still none"));
         fix(2_500_000);
-        market.act(SELLER, "concede", new LeaseId(leaseId));
+        market.call(SELLER, "concede", new LeaseId(leaseId), JsonNode.class);
         market.pass(2 * HOUR);
 
         assertThat(market.gain(SELLER)).as("ten hours beyond the first day").isEqualByComparingTo("-80");

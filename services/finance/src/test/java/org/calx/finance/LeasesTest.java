@@ -265,7 +265,9 @@ class LeasesTest extends VenueTestBase {
     @Test
     void unpaidInstalmentsAreQuotedAtThePartiesRating() {
         sellFirmRent(300_000);
-        assertThat(sold().quote().buyerRating()).as("the operator has rated neither").isEqualTo("D");
+        assertThat(sold().quote().buyerRating())
+                .as("the operator has rated neither")
+                .isEqualTo("D");
     }
 
     @Test
@@ -292,6 +294,7 @@ class LeasesTest extends VenueTestBase {
 
     @Test
     void anInvestorWaitsForADisputeOfTheFeeAndThenGetsAllTheRent() {
+        venue.allowGrid(BORROWER);
         venue.grid(
                 CUSTOMER,
                 "rent",

@@ -216,5 +216,10 @@ public final class Metering {
         lease.disputeDueS = 0;
         lease.isContested = false;
         lease.isFeeDisputed = false;
+        // At once, so that a buyer cannot stop all payments with one dispute after another.
+        long nextS = grid.nowS();
+        while (lease.isOpen() && nextS <= grid.nowS()) {
+            nextS = settlement.advance(lease);
+        }
     }
 }
