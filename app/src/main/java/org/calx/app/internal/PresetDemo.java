@@ -125,6 +125,8 @@ public record PresetDemo(
                 folder.toString(),
                 "--preset",
                 presetName,
+                // The rehearsal trades one month, and its days last only seconds.
+                "--contracts=short",
                 "--http",
                 Integer.toString(port),
                 "--start",
