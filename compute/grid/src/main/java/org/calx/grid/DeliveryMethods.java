@@ -28,7 +28,6 @@ import org.calx.grid.api.Tasks.VolumeName;
 import org.calx.grid.api.Tasks.VolumeView;
 import org.calx.grid.job.GradeChecks;
 import org.calx.grid.job.Volumes;
-import org.calx.grid.money.Disputes;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
@@ -160,7 +159,7 @@ record DeliveryMethods(GridService service, ServiceMethods<Grid> methods) {
                     Lease lease = lease(
                             claim.leaseId(),
                             found -> found.seller == caller.accountId()
-                                    || Disputes.isAgainst(found, caller.accountId()));
+                                    || service.disputes.respondents(found).contains(caller.accountId()));
                     service.disputes.contest(lease, claim.reason());
                     return service.view(lease);
                 });

@@ -59,7 +59,6 @@ import org.calx.grid.api.Selling.PriceCluster;
 import org.calx.grid.api.Selling.Remove;
 import org.calx.grid.api.Selling.SetBond;
 import org.calx.grid.market.TitleStatements;
-import org.calx.grid.money.Disputes;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.state.Amounts;
@@ -296,7 +295,8 @@ record SellerMethods(GridService service, ServiceMethods<Grid> methods) {
                                 LEASE)
                         .errors(NOT_FOUND, WRONG_STATE),
                 (caller, request) -> resolve(
-                        lease(request.leaseId(), lease -> Disputes.isAgainst(lease, caller.accountId())), true));
+                        lease(request.leaseId(), lease -> service.disputes.mayConcede(lease, caller.accountId())),
+                        true));
         methods.stored(
                 command("resolve_dispute", OPERATOR, "Decides a dispute.", new Resolve(17, true), LEASE)
                         .errors(NOT_FOUND, WRONG_STATE),

@@ -1,6 +1,7 @@
 package org.calx.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.BOB;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import org.assertj.core.data.Offset;
 import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.Billing.Resolve;
+import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Tasks.Claim;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.protocol.Health.NodeState;
@@ -140,5 +142,26 @@ class ContractDisputesTest extends ContractTestBase {
 
         assertThat(contract().damages()).isEqualByComparingTo("0.25");
         assertThat(contract().cureDueS()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ALICE, BOB})
+    void theProviderAnswersADisputeThoughTheTitlesHaveChangedHands(int owner) {
+        TitledDisputes.giveTitles(market, owner);
+        fix("3.50");
+        market.pass(HOUR);
+        market.act(ALICE, "dispute", new Dispute(leaseId, START_S, market.nowS, "no login works"));
+
+        assertThat(TitledDisputes.notified(market))
+                .containsExactlyInAnyOrderElementsOf(owner == ALICE ? List.of(SELLER) : List.of(SELLER, BOB));
+        assertThatThrownBy(() -> market.call(owner, "concede", new LeaseId(leaseId), Object.class))
+                .hasMessageContaining("for you to decide");
+        assertThat(contract().damages()).isZero();
+        if (owner == BOB) {
+            market.call(BOB, "contest", new Claim(leaseId, "the rent is mine"), Object.class);
+        }
+        market.call(SELLER, "concede", new LeaseId(leaseId), Object.class);
+        market.pass(2 * HOUR);
+        assertThat(contract().damages()).as("8 GPU-hours at 1.00").isEqualByComparingTo("8");
     }
 }

@@ -313,4 +313,19 @@ class FirmLeasesTest extends MarketTestBase {
         assertThat(conversion(id).reason().orElseThrow()).contains("rejects the futures trade");
         assertThat(market.held(ALICE).add(market.held(SELLER))).isZero();
     }
+
+    @Test
+    void aBuyerThatOwnsTheTitlesCannotConcedeItsOwnDispute() {
+        long startS = market.nowS;
+        long leaseId = market.rent(ALICE, h100(8, 100, Tier.STANDARD)).leaseId();
+        TitledDisputes.giveTitles(market, ALICE);
+        market.pass(HOUR);
+        market.act(ALICE, "dispute", new Dispute(leaseId, startS, market.nowS, "no login works"));
+
+        assertThat(TitledDisputes.notified(market)).containsExactly(SELLER);
+        assertThatThrownBy(() -> market.act(ALICE, "concede", new LeaseId(leaseId)))
+                .hasMessageContaining("for you to decide");
+        market.call(SELLER, "concede", new LeaseId(leaseId), JsonNode.class);
+        assertThat(market.lease(ALICE, leaseId).disputed()).isFalse();
+    }
 }

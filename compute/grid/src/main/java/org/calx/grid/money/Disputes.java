@@ -2,6 +2,9 @@ package org.calx.grid.money;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
@@ -9,6 +12,7 @@ import org.calx.grid.internal.LeaseStates;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
 import org.calx.service.account.Notice;
 import org.calx.service.account.Notices;
 
@@ -53,11 +57,47 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
         }
     }
 
-    /** Whether all that a dispute claims would come from this account. */
-    public static boolean isAgainst(Lease lease, int accountId) {
-        boolean isFeeAlone = lease.dispute != null && lease.dispute.fromS() == lease.dispute.toS();
+    /**
+     * Whether an account may concede, which it must not do at another's cost. A firm lease's provider may also give up the rent of its own
+     * cluster's title owners, as it could by reporting less.
+     */
+    public boolean mayConcede(Lease lease, int accountId) {
+        Optional<Integer> providerId = liableProvider(lease);
         return (!lease.isFeeDisputed || lease.seller == accountId)
-                && (isFeeAlone || lease.disputed().stream().allMatch(placement -> placement.payee == accountId));
+                && providerId.map(id -> id == accountId).orElse(true)
+                && disputedUsage(lease).stream()
+                        .allMatch(placement -> placement.payee == accountId
+                                || providerId.isPresent() && grid.cluster(placement.clusterId).accountId == accountId);
+    }
+
+    /** The accounts that lose damages, the fee or rent if the dispute is upheld. Each is notified, and may contest it. */
+    public Set<Integer> respondents(Lease lease) {
+        Set<Integer> accountIds = new TreeSet<>();
+        disputedUsage(lease).forEach(placement -> accountIds.add(placement.payee));
+        if (lease.isFeeDisputed) {
+            accountIds.add(lease.seller);
+        }
+        liableProvider(lease).ifPresent(providerId -> {
+            // A buyer that owns the titles pays the rent to itself.
+            accountIds.remove(lease.accountId);
+            accountIds.add(providerId);
+        });
+        return accountIds;
+    }
+
+    private static List<Placement> disputedUsage(Lease lease) {
+        boolean isFeeAlone = lease.dispute != null && lease.dispute.fromS() == lease.dispute.toS();
+        return isFeeAlone ? List.of() : lease.disputed();
+    }
+
+    /** The account that owes damages if the dispute is upheld; empty unless the disputed hours are firm. */
+    private Optional<Integer> liableProvider(Lease lease) {
+        if (lease.disputeRiseMicros == null && !(lease.isFeeDisputed && lease.released != null)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(grid.contracts.get(lease.contract()))
+                .map(contract -> contract.provider.accountId)
+                .or(() -> grid.leases.find(lease.contract()).map(first -> first.seller));
     }
 
     /** Leaves the decision to an operator. */
@@ -97,8 +137,10 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
                     .about(lease.id)
                     .inState("disputed")
                     .by(lease.disputeDueS);
-            int payee = lease.isFeeDisputed ? lease.seller : lease.disputed().getFirst().payee;
-            Notices.add(grid.runtime, grid.sql(), payee, "dispute " + lease.id + " " + lease.disputeDueS, notice);
+            for (int accountId : respondents(lease)) {
+                String name = "dispute " + lease.id + " " + lease.disputeDueS + " " + accountId;
+                Notices.add(grid.runtime, grid.sql(), accountId, name, notice);
+            }
         } else {
             grid.note(
                     lease,
