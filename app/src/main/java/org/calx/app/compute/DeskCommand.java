@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.calx.analytics.internal.bill.BillReader;
 import org.calx.analytics.internal.book.BookShapes;
 import org.calx.analytics.internal.book.BookShapes.BookBills;
 import org.calx.analytics.internal.book.BookShapes.BookLimits;
@@ -177,14 +178,16 @@ public final class DeskCommand implements Runnable {
                 names = "--source",
                 paramLabel = "NAME",
                 defaultValue = "cloud",
-                description = "Replace this source's earlier bills of the same months (default: ${DEFAULT-VALUE}).")
+                description = "Replace this source's earlier bills of the same days (default: ${DEFAULT-VALUE}).")
         private String source;
 
         @Override
         void run() {
-            var bill = HedgePlanCommand.read(files);
-            bill.notes().forEach(terminal().err()::println);
-            change("add_bills_to_book", new BookBills(source, List.of(bill)));
+            var bills = HedgePlanCommand.fromFile(() -> BillReader.readPeriods(files));
+            bills.stream()
+                    .flatMap(bill -> bill.notes().stream())
+                    .forEach(terminal().err()::println);
+            change("add_bills_to_book", new BookBills(source, bills));
         }
     }
 

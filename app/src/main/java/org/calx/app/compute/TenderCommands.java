@@ -34,7 +34,8 @@ final class TenderCommands {
                 names = "--language",
                 paramLabel = "CODE",
                 defaultValue = "en",
-                description = "The confirmation's language: en or zh (default: ${DEFAULT-VALUE}).")
+                description =
+                        "The language of the contract's terms: en or zh (default: ${DEFAULT-VALUE}). Tables, prompts and all other lines stay in English.")
         private String code;
 
         ContractCommands contracts(GridCall call) {

@@ -168,4 +168,34 @@ class AnalyticsConformanceTest extends ServiceConformance {
     private JsonNode ask(String method, String params) {
         return venue.call(ServiceVenue.CUSTOMER, "private/analytics." + method, params);
     }
+
+    private void addBill(String firstDay, String lastDay, int februaryCost) {
+        String usage = "{'model': 'H100', 'currency': 'USD', 'month': '2027-02', 'hours': 100, 'cost': %d}";
+        String bills = "{'source': 'a', 'bills': [{'first_day': '%s', 'last_day': '%s', 'notes': [], 'usage': [%s]}]}";
+        ask("add_bills_to_book", bills.formatted(firstDay, lastDay, usage.formatted(februaryCost)));
+    }
+
+    private int februaryCost() {
+        return ask("get_hedge_report", "{'month': '2027-02'}")
+                .at("/lines/0/net_cost")
+                .asInt();
+    }
+
+    @Test
+    void billingPeriodsThatShareAMonthAddUp() {
+        begin();
+        addBill("2027-01-15", "2027-02-14", 300);
+        addBill("2027-02-15", "2027-03-14", 250);
+        assertThat(februaryCost()).isEqualTo(550);
+
+        addBill("2027-02-15", "2027-03-14", 260);
+        assertThatThrownBy(() -> addBill("2027-02-10", "2027-03-09", 1))
+                .hasMessageContaining("only part of the stored bill of 2027-02-01 to 2027-02-14");
+        assertThat(februaryCost())
+                .as("a newer export replaces only its own days")
+                .isEqualTo(560);
+
+        addBill("2027-02-01", "2027-02-28", 570);
+        assertThat(februaryCost()).isEqualTo(570);
+    }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.analytics.internal.bill.BillFormat.Role;
 import org.calx.analytics.internal.bill.CloudBill.GpuUsage;
@@ -100,7 +101,40 @@ public final class BillReader {
      * @throws IOException if a part is given twice, also as a copy, or if two exports overlap
      */
     public static CloudBill read(List<Path> files) throws IOException {
+        return sum(files, files.stream().map(BillReader::read).toList());
+    }
+
+    /**
+     * Adds up the files whose days overlap or follow each other, so that no bill claims the days of a gap.
+     *
+     * @return oldest first
+     * @throws IOException if a part is given twice, also as a copy, or if two exports overlap
+     */
+    public static List<CloudBill> readPeriods(List<Path> files) throws IOException {
         List<CloudBill> parts = files.stream().map(BillReader::read).toList();
+        List<List<Integer>> periods = new ArrayList<>();
+        LocalDate lastDay = LocalDate.MIN;
+        for (int at : IntStream.range(0, parts.size())
+                .boxed()
+                .sorted(Comparator.comparing(place -> parts.get(place).firstDay()))
+                .toList()) {
+            CloudBill part = parts.get(at);
+            if (part.firstDay().isAfter(lastDay.plusDays(1))) {
+                periods.add(new ArrayList<>());
+            }
+            periods.getLast().add(at);
+            lastDay = part.lastDay().isAfter(lastDay) ? part.lastDay() : lastDay;
+        }
+        List<CloudBill> bills = new ArrayList<>();
+        for (List<Integer> period : periods) {
+            bills.add(sum(
+                    period.stream().map(files::get).toList(),
+                    period.stream().map(parts::get).toList()));
+        }
+        return bills;
+    }
+
+    private static CloudBill sum(List<Path> files, List<CloudBill> parts) throws IOException {
         for (int at = 0; at < parts.size(); at++) {
             for (int earlier = 0; earlier < at; earlier++) {
                 if (parts.get(at).usage().equals(parts.get(earlier).usage())

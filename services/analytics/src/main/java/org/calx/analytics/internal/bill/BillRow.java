@@ -25,6 +25,7 @@ final class BillRow {
     private static final char NO_BREAK_SPACE = 0xa0;
     private static final int ISO_DAY_LENGTH = "2026-10-01".length();
     private static final DateTimeFormatter INVOICE_MONTH = DateTimeFormatter.ofPattern("uuuuMM");
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final Pattern CREDIT = Pattern.compile("\"amount\"\\s*:\\s*\"?(-?[\\d.]+(?:[eE][-+]?\\d+)?)");
 
     /** How a charge counts. */
@@ -51,6 +52,7 @@ final class BillRow {
     private final Map<Integer, Integer> unitPlaces = new HashMap<>();
 
     private final Map<String, Optional<UsageUnit>> units = new HashMap<>();
+    private final Map<String, String> chargeTypes = new HashMap<>();
     private String[] cells;
 
     BillRow(UserTable table) {
@@ -109,10 +111,8 @@ final class BillRow {
     }
 
     private boolean isCorrection() {
-        String kind = text(Role.KIND);
-        return "correction".equalsIgnoreCase(text(Role.CLASS))
-                || "refund".equalsIgnoreCase(kind)
-                || "credit".equalsIgnoreCase(kind);
+        String kind = chargeType();
+        return "correction".equalsIgnoreCase(text(Role.CLASS)) || "refund".equals(kind) || "credit".equals(kind);
     }
 
     /** Google's months end in Pacific time, and include late usage. The cost table names no month, but a row's days lie mostly in it. */
@@ -136,7 +136,7 @@ final class BillRow {
     }
 
     Kind kind() {
-        String kind = text(Role.KIND).toLowerCase(Locale.ROOT);
+        String kind = chargeType();
         String service = text(Role.SERVICE).replace(NO_BREAK_SPACE, ' ');
         return switch (kind) {
             case "tax", "savingsplannegation", "savingsplanrecurringfee", "savingsplanupfrontfee" -> Kind.NONE;
@@ -151,9 +151,36 @@ final class BillRow {
                         || isCorrection() && cell(places(Role.QUANTITY)[0]).isEmpty();
                 yield isCredit || isOtherService || hasNoHours ? Kind.COST : Kind.USAGE;
             }
-            // AWS's net costs already have its discount rows in them.
-            default -> kind.endsWith("discount") && places(Role.NET_COST).length > 0 ? Kind.NONE : Kind.COST;
+            case "credit",
+                    "adjustment",
+                    "rifee",
+                    "flatratesubscription",
+                    "unusedreservation",
+                    "unusedsavingsplan",
+                    "unusedbenefits",
+                    "roundingadjustment",
+                    "roundingerror" -> Kind.COST;
+            default -> {
+                if (!kind.endsWith("discount")) {
+                    throw table.fault(
+                            table.writtenHeader().get(place(Role.KIND)) + " '" + text(Role.KIND)
+                                    + "' is an unknown charge type; write Usage if the row has used hours, or Adjustment if it has only a cost");
+                }
+                // AWS's net costs already have its discount rows in them.
+                yield places(Role.NET_COST).length > 0 ? Kind.NONE : Kind.COST;
+            }
         };
+    }
+
+    /** In lower case, without spaces and punctuation. */
+    private String chargeType() {
+        if (chargeTypes.size() > MAX_REMEMBERED) {
+            chargeTypes.clear();
+        }
+        return chargeTypes.computeIfAbsent(text(Role.KIND), written -> {
+            String type = PUNCTUATION.matcher(written.toLowerCase(Locale.ROOT)).replaceAll("");
+            return type.isEmpty() ? written : type;
+        });
     }
 
     private boolean isUnused() {
@@ -167,7 +194,7 @@ final class BillRow {
 
     /** The amortised cost. */
     BigDecimal cost() {
-        return switch (text(Role.KIND).toLowerCase(Locale.ROOT)) {
+        return switch (chargeType()) {
             case "discountedusage" -> required(Role.RESERVED_COST, "reservation/EffectiveCost");
             case "savingsplancoveredusage" -> required(Role.SAVINGS_COST, "savingsPlan/SavingsPlanEffectiveCost");
             case "rifee" -> number(Role.UNUSED_FEE).add(number(Role.UNUSED_UPFRONT));

@@ -1,6 +1,7 @@
 package org.calx.analytics.internal.book;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.calx.analytics.internal.bill.CloudBill.GpuUsage;
 import org.calx.analytics.internal.book.BookShapes.BookLimits;
@@ -12,7 +13,7 @@ import org.calx.service.store.Transaction;
  *
  * @param entries by reference
  * @param positions by instrument
- * @param bills by source, model, currency and month
+ * @param bills by source, model, currency, month and first day
  */
 record Book(
         int accountId,
@@ -22,8 +23,12 @@ record Book(
         BookLimits limits) {
     static final EntityTable<Book> TABLE = EntityTable.of("hedge_book", Book.class, Book::accountId);
 
-    /** A month of a source's bills. */
-    record Billed(String source, GpuUsage usage) {}
+    /**
+     * A month of a source's bills, or the part of it that is in one billing period.
+     *
+     * @param days empty if they were not stored
+     */
+    record Billed(String source, GpuUsage usage, Optional<BilledDays> days) {}
 
     static Book of(Transaction sql, int accountId) {
         return TABLE.find(sql, accountId)

@@ -4,7 +4,9 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.calx.analytics.internal.bill.CloudBill;
@@ -180,22 +182,47 @@ final class BookEdits {
         CloudBill bill = sum(bills.bills());
         claim(sql, caller, BILLS, bills.source());
         Book book = Book.of(sql, caller.accountId());
-        List<String> months =
-                bill.usage().stream().map(CloudBill.GpuUsage::month).toList();
-        if (months.isEmpty()) {
+        if (bill.usage().isEmpty()) {
             throw ApiException.invalid("bills", "have no charges for GPUs");
         }
+        Map<String, BilledDays> daysByMonth = new HashMap<>();
+        bill.usage()
+                .forEach(row -> daysByMonth.computeIfAbsent(
+                        row.month(), month -> BilledDays.of(bills.bills(), YearMonth.parse(month))));
         book.bills()
                 .values()
                 .removeIf(old -> old.source().equals(bills.source())
-                        && months.contains(old.usage().month()));
-        bill.usage().forEach(row -> book.bills()
-                .put(bills.source() + " " + row.key(), new Book.Billed(bills.source(), row)));
+                        && daysByMonth.containsKey(old.usage().month())
+                        && isReplaced(old, daysByMonth.get(old.usage().month())));
+        for (CloudBill.GpuUsage row : bill.usage()) {
+            BilledDays days = daysByMonth.get(row.month());
+            book.bills()
+                    .put(
+                            bills.source() + " " + row.key() + " " + days.first(),
+                            new Book.Billed(bills.source(), row, Optional.of(days)));
+        }
         if (book.bills().size() > CloudBill.MAX_USAGE) {
             throw ServiceErrors.LIMIT_REACHED.because(
                     "a book has at most " + CloudBill.MAX_USAGE + " billed months of models");
         }
         return book.save(sql);
+    }
+
+    /**
+     * Whether bills for these days of its month replace a stored row.
+     *
+     * @throws ApiException if they have only some of its days, since its sum cannot be split
+     */
+    private static boolean isReplaced(Book.Billed old, BilledDays days) {
+        BilledDays stored = old.days().orElse(days);
+        Optional<BilledDays> shared = stored.shared(days);
+        if (shared.isPresent() && !shared.get().equals(stored)) {
+            throw ApiException.invalid(
+                    "bills",
+                    "cover only part of the stored bill of " + stored.first() + " to " + stored.last()
+                            + "; give the exports of all those days together");
+        }
+        return shared.isPresent();
     }
 
     /** Adds up bills that a caller has sent. @throws ApiException if no export could have given them */

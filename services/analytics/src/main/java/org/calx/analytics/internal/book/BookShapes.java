@@ -55,7 +55,7 @@ public final class BookShapes {
     /** Actual costs to store. */
     public record BookBills(
             @Field(
-                    value = "Whose bills they are. They replace this source's earlier ones for their months.",
+                    value = "Whose bills they are. They replace this source's earlier ones for their days.",
                     min = 1,
                     max = 30)
             String source,

@@ -168,4 +168,31 @@ class BillSpecificationTest {
                 write(CUR + String.join("", rows.subList(0, cut))),
                 write(CUR + String.join("", rows.subList(cut, rows.size()))));
     }
+
+    @ParameterizedTest
+    @CsvSource({"Usage., 8", "USAGE, 8", "Rounding_error, 0", "Edp Discount, 0"})
+    void aChargeTypeIsKnownByItsLetters(String type, int gpuHours) throws IOException {
+        assertThat(BillTest.rows(read(CUR + "2026-10-01T00:00:00Z," + type + ",BoxUsage:p5.48xlarge,1,55,i-1")))
+                .containsExactly("H100 USD 2026-10 " + gpuHours + " 55");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Usgae", "用量", "7"})
+    void anUnknownChargeTypeIsNamed(String type) {
+        assertThatThrownBy(() -> read(CUR + "2026-10-01T00:00:00Z," + type + ",BoxUsage:p5.48xlarge,1,55,i-1"))
+                .hasMessageContaining("lineItem/LineItemType '" + type + "' is an unknown charge type");
+    }
+
+    @Test
+    void aGapBetweenFilesPartsTheirPeriods() throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (String day : List.of("20", "02", "01")) {
+            files.add(write(CUR + "2026-10-" + day + "T00:00:00Z,Usage,BoxUsage:p5.48xlarge,1,55,i-1"));
+        }
+        assertThat(BillReader.readPeriods(files))
+                .map(bill -> bill.firstDay() + " " + bill.lastDay() + " " + BillTest.rows(bill))
+                .containsExactly(
+                        "2026-10-01 2026-10-02 [H100 USD 2026-10 16 110]",
+                        "2026-10-20 2026-10-20 [H100 USD 2026-10 8 55]");
+    }
 }
