@@ -136,7 +136,7 @@ def _renew(client: Client, lease_id: int, budget: Decimal) -> tuple[object, str]
         return cost, f"lease {lease_id} does not renew"
     terms = cost["renewal"]
     return cost, (
-        f"lease {lease_id} renews at {_money(terms['price'])} each per hour while it has a job, "
+        f"lease {lease_id} renews for at most {_money(terms['price'])} each per hour while it has a job, "
         f"up to {_money(terms['budget'])} in all ({terms['hours']} hours)"
     )
 
@@ -175,7 +175,7 @@ def _offer(name: str, quote: grid.InstanceQuote, currency: str) -> list[str]:
         later = quote["renewal_price"]
         lines.append(
             f"Machines: {quote['gpus']} x {quote['model']} at {_money(quote['price'])} {currency} each per hour"
-            + ("" if later == quote["price"] else f" ({_money(later)} after the first)")
+            + ("" if later == quote["price"] else f" (then {_money(later)}, or an offer's lower price while that lasts)")
             + " while it runs; stopping is free"
         )
         lines.append(limit(quote["budget"], quote["hours"], currency))

@@ -2,6 +2,7 @@ import { useStore } from 'zustand';
 import { Columns, Stack, Tiles, usePolled } from '../../kit';
 import { Availability } from './Availability';
 import { draft } from './draft';
+import { freeGpus } from './freeGpus';
 import { ActivityPanel, OffersPanel } from './MarketPanels';
 import { ListingsPanel } from './OfferTerms';
 import { CurveChart, PriceHistory } from './PriceCharts';
@@ -35,7 +36,7 @@ export function RentPage({ currency }: Info) {
           name,
           value: price(Math.min(...offersOf(name).map((offer) => offer.price))),
           unit: t.perHour(currency),
-          note: t.freeNow(whole(offersOf(name).reduce((sum, offer) => sum + offer.available, 0))),
+          note: t.freeNow(whole(freeGpus(offersOf(name)))),
         }))}
       />
       <Columns aside="end">

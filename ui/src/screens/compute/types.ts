@@ -18,6 +18,7 @@ export interface Offer extends Provided {
   model: string;
   grade: string;
   region: string;
+  capacity: number;
   available: number;
   price: number;
   spot_price?: number;

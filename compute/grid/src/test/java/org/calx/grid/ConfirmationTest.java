@@ -1,5 +1,6 @@
 package org.calx.grid;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.grid.Market.ALICE;
@@ -8,15 +9,21 @@ import static org.calx.grid.Market.SELLER;
 import static org.calx.grid.internal.ConfirmationApi.TermsLanguage.EN;
 import static org.calx.grid.internal.ConfirmationApi.TermsLanguage.ZH;
 
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.calx.grid.cli.ContractCommands;
+import org.calx.grid.cli.Terminal;
 import org.calx.grid.internal.ConfirmationApi.ContractConfirmation;
 import org.calx.grid.internal.ConfirmationApi.GetConfirmation;
 import org.calx.grid.internal.ConfirmationApi.TermsLanguage;
 import org.calx.grid.internal.ContractApi.AcceptAnswer;
 import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.calx.service.method.Caller;
 import org.junit.jupiter.api.Test;
 
 class ConfirmationTest extends ContractTestBase {
@@ -73,5 +80,25 @@ class ConfirmationTest extends ContractTestBase {
         assertThat(english).contains("each month less 0.15", "the curve less 0.15");
         assertThat(chinese).contains("远期曲线价格减 0.15", "合计约");
         assertThat(numbersByLine(chinese)).isEqualTo(numbersByLine(english));
+    }
+
+    @Test
+    void theCommandsLanguageCoversTheTermsAlone() {
+        fix("2.50");
+        String english = sign(3, ContractPricing.FIXED, "2.50").confirmation();
+
+        assertThat(printed(ZH))
+                .isEqualTo(printed(EN).replace(english, text(ALICE, contractId, null, ZH)))
+                .contains("8 张 H100", "SECURITY");
+    }
+
+    private String printed(TermsLanguage language) {
+        ByteArrayOutputStream shown = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(shown, true, UTF_8);
+        Terminal terminal = new Terminal(out, out, InputStream.nullInputStream(), false, true);
+        new ContractCommands(market.as(Caller.account(ALICE, "key")), market::work, terminal)
+                .in(language)
+                .contract(contractId);
+        return shown.toString(UTF_8);
     }
 }

@@ -88,6 +88,7 @@ class RenewalsTest extends MarketTestBase {
         run(TASK, null);
         host.pass(3 * HOUR);
 
+        assertThat(shown.toString(UTF_8)).contains("once renewed at 2.00, or an offer's lower price while that lasts");
         assertThat(host.plan.jobs()).hasSize(1);
         assertThat(costs().accrued().add(market.billed(ALICE)))
                 .as("two hours at 0.50 and one at 2.00")

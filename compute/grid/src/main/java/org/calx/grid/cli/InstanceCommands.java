@@ -123,7 +123,7 @@ public final class InstanceCommands {
                             currency,
                             quote.renewalPrice().equals(quote.price())
                                     ? ""
-                                    : " (" + text(quote.renewalPrice()) + " after the first)"));
+                                    : " (then " + renewalPrice(quote.renewalPrice()) + ")"));
             lines.add(limit(new RenewalTerms(quote.renewalPrice(), quote.budget(), quote.hours()), currency));
         }
         lines.add("Disk: %d GB at %s %s a day, running or stopped; kept for %d days after a stop, then deleted"
@@ -135,6 +135,11 @@ public final class InstanceCommands {
         lines.add("Held now: " + text(quote.held()) + " " + currency);
         quote.obstacle().ifPresent(obstacle -> lines.add("It waits: " + text(obstacle)));
         return String.join(System.lineSeparator(), lines);
+    }
+
+    /** What a renewed hour costs. */
+    static String renewalPrice(BigDecimal price) {
+        return text(price) + ", or an offer's lower price while that lasts";
     }
 
     /** What ends a lease that renews. */
@@ -235,8 +240,9 @@ public final class InstanceCommands {
         LeaseCost cost = client.call("set_renewal", new SetRenewal(leaseId, budget), LeaseCost.class);
         client.allow(BigDecimal.ZERO);
         terminal.result(cost, () -> cost.renewal()
-                .map(terms -> "lease %d renews at %s each per hour while it has a job, up to %s in all (%s hours)"
-                        .formatted(leaseId, text(terms.price()), text(terms.budget()), terms.hours()))
+                .map(terms ->
+                        "lease %d renews for at most %s each per hour while it has a job, up to %s in all (%s hours)"
+                                .formatted(leaseId, text(terms.price()), text(terms.budget()), terms.hours()))
                 .orElse("lease " + leaseId + " does not renew"));
     }
 

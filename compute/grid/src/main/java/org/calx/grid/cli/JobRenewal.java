@@ -29,7 +29,8 @@ record JobRenewal(BuyerClient client, Optional<RenewalTerms> terms) {
     /** What limits the job, and then the name of the quote's total. */
     String describe() {
         return terms.map(found -> InstanceCommands.limit(found, client.info().currency()) + System.lineSeparator()
-                        + "Billed while the job runs, at " + Terminal.text(found.price()) + " once renewed; held now")
+                        + "Billed while the job runs, once renewed at " + InstanceCommands.renewalPrice(found.price())
+                        + "; held now")
                 .orElse("Limit: the job ends with these hours" + System.lineSeparator()
                         + "Billed while the job runs, at most");
     }
