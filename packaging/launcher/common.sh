@@ -91,7 +91,10 @@ run_exchange() {
     *) collector=-XX:+UseSerialGC ;;
   esac
   case $1 in
-    up | upgrade) tuning=$venue_options ;;
+    up | upgrade)
+      tuning=$venue_options
+      ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || tuning="$tuning -XX:+UseTransparentHugePages"
+      ;;
     *) tuning= ;;
   esac
   # A JVM loads all classes of its cache before it starts, so short commands have a small one.

@@ -69,6 +69,7 @@ public final class MemberProcess {
             if (failure != null) {
                 throw new UserError(ExitCode.FAILED, "the node has stopped: " + failure.getMessage(), failure);
             }
+            node.prepareStop();
             return ExitCode.OK;
         } catch (FolderInUseException e) {
             throw new UserError(ExitCode.CONFLICT, file + ": dir: " + e.getMessage(), e);

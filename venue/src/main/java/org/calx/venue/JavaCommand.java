@@ -1,6 +1,8 @@
 package org.calx.venue;
 
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +12,7 @@ import org.calx.service.supervisor.ProcessSpec;
 /** Starts a venue's processes with the Java runtime and the class path of this one. */
 public record JavaCommand(String mainClass, long heapBytes) {
     private static final long LARGE_HEAP_BYTES = 2L << 30;
+    private static final Path HUGE_PAGES_SETTING = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
     private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC");
     /** The jar's manifest says the same, and only without them can the JVM use an ahead-of-time cache. */
     private static final List<String> MODULE_OPTIONS = List.of(
@@ -56,7 +59,21 @@ public record JavaCommand(String mainClass, long heapBytes) {
 
     /** The command line of a venue in one process, where a service that runs out of memory ends alone. */
     public List<String> ofWholeVenue(List<String> arguments) {
-        return command(Deployment.Admin.NODE, WHOLE_VENUE_OPTIONS, arguments);
+        List<String> options = new ArrayList<>(WHOLE_VENUE_OPTIONS);
+        // An order passes through many threads and much code, so small pages cost it a tenth of its CPU time.
+        if (hasHugePagesOnRequest()) {
+            options.add("-XX:+UseTransparentHugePages");
+        }
+        return command(Deployment.Admin.NODE, options, arguments);
+    }
+
+    /** Where the system has none, Java would print a warning. */
+    private static boolean hasHugePagesOnRequest() {
+        try {
+            return Files.readString(HUGE_PAGES_SETTING).contains("[madvise]");
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private List<String> command(Deployment.Admin kind, List<String> options, List<String> arguments) {

@@ -279,16 +279,15 @@ public final class ClusterNode implements AutoCloseable {
         }
     }
 
+    /** Before a planned stop of a venue's only node, takes a snapshot if that shortens the next start. */
+    public void prepareStop() {
+        snapshotTimer.prepareStop();
+    }
+
     /** Stops; a single member takes a snapshot before, so that the next start is quick. */
     @Override
     public void close() {
-        if (config.isSingle() && failure.get() == null && !closing.get()) {
-            try {
-                takeSnapshot();
-            } catch (RuntimeException e) {
-                LOGGER.log(System.Logger.Level.WARNING, "stopping without a snapshot", e);
-            }
-        }
+        SnapshotTimer.takeAtStop(this, () -> config.isSingle() && failure.get() == null && !closing.get());
         closeNow();
     }
 

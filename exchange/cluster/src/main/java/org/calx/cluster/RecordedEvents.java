@@ -41,6 +41,7 @@ final class RecordedEvents implements EventOutput {
     private final long maxBackPressureNs;
     private final boolean isSingle;
     private final HostedNode host;
+    private final EventDecoder decoder = new EventDecoder();
     private final HeldBatches held = new HeldBatches(this::offer, System.nanoTime());
 
     private Aeron aeron;
@@ -91,10 +92,15 @@ final class RecordedEvents implements EventOutput {
                 begin(archive);
                 return;
             }
-            EventRecording.End end = recording.end(archive, this::idle);
+            EventRecording.End end = host == null
+                    ? recording.end(archive, this::idle)
+                    : recording.end(archive, this::idle, host.positions()::add);
             recorded = new RecordedSequence(end.lastSequence());
             if (isSingle) {
                 extend(archive, recording, end.position());
+            }
+            if (host != null) {
+                host.onRecordingOpened(end.lastSequence());
             }
         }
     }
@@ -127,6 +133,9 @@ final class RecordedEvents implements EventOutput {
     private void offer(DirectBuffer buffer, int length) {
         if (publication.offer(buffer, 0, length) < 0) {
             offerPatiently(buffer, length);
+        }
+        if (host != null) {
+            host.positions().add(decoder.lastSequence(buffer, 0, length), publication.position());
         }
     }
 
@@ -208,6 +217,9 @@ final class RecordedEvents implements EventOutput {
                         "the recorded events {0} to {1} are cut off: the log has other commands there",
                         Long.toString(sequence),
                         Long.toString(recorded.last()));
+                if (host != null) {
+                    host.positions().clear();
+                }
                 truncate(archive, recording, end);
                 recorded = new RecordedSequence(sequence - 1);
             }

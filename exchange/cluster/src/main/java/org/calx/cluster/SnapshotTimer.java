@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Takes a snapshot after each interval, or sooner if the log has grown much, and then prunes; between them it looks at the disk. The leader
@@ -17,6 +18,8 @@ final class SnapshotTimer implements AutoCloseable {
 
     /** Some 150,000 orders, which a start replays in about two seconds. */
     private static final long MIN_LOG_BYTES = 32 << 20;
+
+    private static final long MIN_LOG_BYTES_AT_STOP = 1 << 20;
 
     /** A large venue takes snapshots less often, so that they cost a small part of what the log does. */
     private static final long LOG_BYTES_PER_SNAPSHOT_BYTE = 32;
@@ -48,6 +51,26 @@ final class SnapshotTimer implements AutoCloseable {
 
     void setMinAge(Duration age) {
         minAge = age;
+    }
+
+    /** Takes a snapshot if the node is a venue's only one, and its next start would otherwise replay much. */
+    void prepareStop() {
+        if (config.members().size() == 1 && !config.snapshotInterval().isZero()) {
+            takeAtStop(
+                    node,
+                    () -> node.status().commitPosition() - background.newest().logPosition() >= MIN_LOG_BYTES_AT_STOP);
+        }
+    }
+
+    /** A failure is only logged, since the log has everything. */
+    static void takeAtStop(ClusterNode node, BooleanSupplier isDue) {
+        try {
+            if (isDue.getAsBoolean()) {
+                node.takeSnapshot();
+            }
+        } catch (RuntimeException e) {
+            LOGGER.log(System.Logger.Level.WARNING, "stopping without a snapshot", e);
+        }
     }
 
     @Override

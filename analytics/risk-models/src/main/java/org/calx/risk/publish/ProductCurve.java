@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.calx.model.CurvePrice;
@@ -40,7 +40,8 @@ final class ProductCurve {
     private final Parties parties;
     private final long maxSpreadTicks;
     private final double fallbackVolatility;
-    private final Map<InstrumentView, CurvePoint> points = new TreeMap<>(PRICING_ORDER);
+    private final Set<InstrumentView> contracts = new TreeSet<>(PRICING_ORDER);
+    private final Map<InstrumentView, CurvePoint> points = new HashMap<>();
     private final Map<InstrumentView, Long> linkedLots = new HashMap<>();
     private final Set<InstrumentView> resuming = new HashSet<>();
     private List<InstrumentView> months = List.of();
@@ -71,11 +72,13 @@ final class ProductCurve {
         // A perpetual's premium is paid as funding, so it must be proved again each day.
         int evidenceDays = instrument.spec.perpetual() == null ? rules.evidenceDays() : 1;
         points.put(instrument, new CurvePoint(rules, parties, product.spec.tickMicros(), maxSpreadTicks, evidenceDays));
+        contracts.add(instrument);
         resume(instrument);
     }
 
     void removeExpired() {
-        points.keySet().removeIf(instrument -> !covers(instrument));
+        contracts.removeIf(instrument -> !covers(instrument));
+        points.keySet().retainAll(contracts);
     }
 
     /** Makes the next update continue from the contract's published mark. */
@@ -125,11 +128,11 @@ final class ProductCurve {
 
     /** Prices every contract, and reports those whose price or evidence has changed. */
     void update(long venueNs, Consumer<InstrumentView> changed) {
-        months = points.keySet().stream().filter(InstrumentView::isWholeMonth).toList();
+        months = contracts.stream().filter(InstrumentView::isWholeMonth).toList();
         countLinkedLots();
         IndexOutlook index = new IndexOutlook(product, rules);
         Map<InstrumentView, List<InstrumentView>> series = new HashMap<>();
-        for (InstrumentView instrument : points.keySet()) {
+        for (InstrumentView instrument : contracts) {
             if (instrument.spec.option() == null) {
                 update(instrument, futureBaseline(instrument, index.of(instrument.spec)), venueNs, changed);
             } else {
@@ -137,7 +140,7 @@ final class ProductCurve {
                         .add(instrument);
             }
         }
-        for (InstrumentView future : points.keySet()) {
+        for (InstrumentView future : contracts) {
             updateOptions(series.getOrDefault(future, List.of()), venueNs, changed);
         }
     }
@@ -286,7 +289,7 @@ final class ProductCurve {
 
     private void countLinkedLots() {
         linkedLots.clear();
-        for (InstrumentView other : points.keySet()) {
+        for (InstrumentView other : contracts) {
             if (other.openInterestLots() > 0 && !other.isWholeMonth()) {
                 months.stream()
                         .filter(month ->

@@ -24,7 +24,7 @@ public final class Publisher implements AutoCloseable {
     private static final double PERMILLE = 1_000;
 
     /** A busy book is priced at most this often. */
-    private static final long PRICING_NS = 50_000_000L;
+    private static final long PRICING_NS = 100_000_000L;
 
     /** Makes the client of an epoch, which reads events after a number. */
     @FunctionalInterface

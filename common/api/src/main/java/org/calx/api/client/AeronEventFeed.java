@@ -4,6 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.PersistentSubscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -121,7 +122,9 @@ final class AeronEventFeed implements EventFeed {
             }
             subscribe(
                     recording.recordingId(),
-                    recording.positionOf(lastSequence + 1, archive, EventStream.REPLAY_CHANNEL, link::idle));
+                    knownPosition(recording, archive)
+                            .orElseGet(() -> recording.positionOf(
+                                    lastSequence + 1, archive, EventStream.REPLAY_CHANNEL, link::idle)));
             return true;
         } catch (EventsMissingException e) {
             throw e;
@@ -129,6 +132,14 @@ final class AeronEventFeed implements EventFeed {
             disconnect(e);
             return false;
         }
+    }
+
+    private OptionalLong knownPosition(EventRecording recording, AeronArchive archive) {
+        if (link.host() == null) {
+            return OptionalLong.empty();
+        }
+        long end = archive.getMaxRecordedPosition(recording.recordingId());
+        return link.host().positions().after(cursor.lastSequence(), recording.startPosition(), end);
     }
 
     private void subscribe(long recordingId, long position) {

@@ -8,6 +8,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.agrona.collections.LongLongConsumer;
 import org.calx.api.wire.EventDecoder;
 
 /**
@@ -176,12 +177,24 @@ public record EventRecording(
      * @param idle called while waiting for the archive
      */
     public End end(AeronArchive archive, Runnable idle) {
+        return end(archive, idle, (sequence, position) -> {});
+    }
+
+    /**
+     * The same.
+     *
+     * @param commandEnds gets the last event and the end position of the whole commands that are read on the way, in order
+     */
+    public End end(AeronArchive archive, Runnable idle, LongLongConsumer commandEnds) {
         LastWholeCommand last = new LastWholeCommand(startPosition);
         for (long term = termBase(stopPosition);
                 last.lastSequence() == 0 && term + termLength > startPosition;
                 term -= termLength) {
             FragmentHandler handler = (buffer, offset, length, header) -> {
                 last.onBatch(buffer, offset, length, header.position());
+                if (last.lastSequence() > 0) {
+                    commandEnds.accept(last.lastSequence(), last.position());
+                }
             };
             read(
                     archive,

@@ -10,6 +10,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 import org.calx.api.client.internal.LiveEvents;
+import org.calx.api.client.internal.RecordedPositions;
 import org.calx.api.client.internal.Wakeups;
 import org.calx.cluster.MemberAddress;
 
@@ -25,7 +26,9 @@ public final class HostedNode implements AutoCloseable {
     private final String name;
     private final Wakeups wakeups = new Wakeups();
     private final LiveEvents events = new LiveEvents(wakeups, LiveEvents.DEFAULT_BYTES);
+    private final RecordedPositions positions = new RecordedPositions();
     private final SharedCommandLog log;
+    private volatile long lastRecordedAtStart;
     private volatile Driver driver;
 
     private HostedNode(String name) {
@@ -75,9 +78,15 @@ public final class HostedNode implements AutoCloseable {
         return events;
     }
 
-    /** Number of the last event; 0 if the node is down or has emitted none in this process. */
+    /** Where the node notes the places of its events in the recording. */
+    public RecordedPositions positions() {
+        return positions;
+    }
+
+    /** Number of the last event; 0 if the node is down or has not opened its recording. */
     long lastEvent() {
-        return driver == null ? 0 : events.lastSequence();
+        long live = events.lastSequence();
+        return driver == null ? 0 : live > 0 ? live : lastRecordedAtStart;
     }
 
     /** The node has started, with a media driver in this directory. */
@@ -86,10 +95,17 @@ public final class HostedNode implements AutoCloseable {
         wakeups.keepAwake();
     }
 
+    /** The node has found the last whole command of its recording, which ends with this event. */
+    public void onRecordingOpened(long lastSequence) {
+        lastRecordedAtStart = lastSequence;
+    }
+
     /** The node is about to close its media driver. */
     public synchronized void onStopping() {
         Driver stopping = driver;
         driver = null;
+        positions.clear();
+        lastRecordedAtStart = 0;
         if (stopping != null) {
             stopping.release();
         }

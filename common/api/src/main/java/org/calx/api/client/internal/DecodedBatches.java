@@ -36,9 +36,9 @@ final class DecodedBatches {
         return slot;
     }
 
-    /** @return null if the batch that was added there has been dropped */
+    /** @return null unless the slot exists, and has the batch that begins with this event */
     Batch find(int slot, long firstSequence) {
-        Batch batch = slot == NO_SLOT ? null : slots.getAcquire(slot);
+        Batch batch = slot < 0 || slot >= SLOTS ? null : slots.getAcquire(slot);
         return batch != null && batch.firstSequence() == firstSequence ? batch : null;
     }
 

@@ -95,7 +95,6 @@ public final class LiveEvents {
         /** Of the batch that has been copied and not yet delivered; 0 if there is none. */
         private int length;
 
-        private int slot;
         private boolean hasJoined;
 
         private Reader(EventCursor cursor) {
@@ -109,19 +108,21 @@ public final class LiveEvents {
          */
         public int poll(EventReader reader, int limit) {
             int taken = 0;
-            while (taken < limit && (length > 0 || copyNext())) {
+            while (taken < limit && (length > 0 || receiver.receiveNext())) {
                 long before = cursor.lastSequence();
+                if (length == 0 && deliverDecoded(reader)) {
+                    taken++;
+                    continue;
+                }
+                if (length == 0 && !copy()) {
+                    continue;
+                }
                 long first = batches.firstSequence(batch, 0, length);
                 hasJoined = first <= before + 1;
                 if (!hasJoined) {
                     break;
                 }
-                DecodedBatches.Batch shared = decoded.find(slot, first);
-                if (shared == null) {
-                    cursor.onBatch(batch, 0, length, reader);
-                } else {
-                    cursor.onEvents(first, shared.timestampNs(), shared.endsCommand(), shared.events(), reader);
-                }
+                cursor.onBatch(batch, 0, length, reader);
                 length = 0;
                 taken += cursor.lastSequence() > before ? 1 : 0;
             }
@@ -138,20 +139,25 @@ public final class LiveEvents {
             return length > 0;
         }
 
-        private boolean copyNext() {
-            while (receiver.receiveNext()) {
-                // The writer may overwrite the record meanwhile, its length too.
-                int stated = receiver.length();
-                if (stated > 0 && stated <= Math.min(batch.capacity(), ring.capacity() - receiver.offset())) {
-                    batch.putBytes(0, ring, receiver.offset(), stated);
-                    slot = receiver.typeId() - FIRST_TYPE;
-                    if (receiver.validate()) {
-                        length = stated;
-                        return true;
-                    }
-                }
+        /** The record need not be valid any more: a decoded batch that begins with the next event is the right one. */
+        private boolean deliverDecoded(EventReader reader) {
+            long next = cursor.lastSequence() + 1;
+            DecodedBatches.Batch shared = decoded.find(receiver.typeId() - FIRST_TYPE, next);
+            if (shared != null) {
+                hasJoined = true;
+                cursor.onEvents(next, shared.timestampNs(), shared.endsCommand(), shared.events(), reader);
             }
-            return false;
+            return shared != null;
+        }
+
+        private boolean copy() {
+            // The writer may overwrite the record meanwhile, its length too.
+            int stated = receiver.length();
+            if (stated > 0 && stated <= Math.min(batch.capacity(), ring.capacity() - receiver.offset())) {
+                batch.putBytes(0, ring, receiver.offset(), stated);
+                length = receiver.validate() ? stated : 0;
+            }
+            return length > 0;
         }
     }
 }
