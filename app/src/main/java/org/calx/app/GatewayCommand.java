@@ -31,6 +31,7 @@ import org.calx.gateway.auth.KeyStore;
 import org.calx.gateway.auth.MasterKey;
 import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.internal.DemoControls;
+import org.calx.gateway.internal.MarketCloses;
 import org.calx.gateway.internal.TrustLimits;
 import org.calx.gateway.internal.binary.BinaryServer;
 import org.calx.gateway.internal.binary.BinarySettings;
@@ -145,16 +146,22 @@ final class GatewayCommand implements Callable<Integer> {
             config = config.withTerminal(settings.terminal().get());
         }
         checkpoint.ifPresent(client::addReader);
+        MarketCloses closes = new MarketCloses(ConfigFile.readWithAnyKeys(file));
         TrustLimits limits = new TrustLimits(Limits.read(ConfigFile.readWithAnyKeys(file)));
         try {
             return GatewayServer.start(
                     config,
                     client,
                     recordedSequence,
-                    GatewayExtension.all(
-                            Stream.of(fix, binary, checkpoint, Optional.of(limits), GatewayReadiness.of(file))
-                                    .<GatewayExtension>flatMap(Optional::stream)
-                                    .toList()));
+                    GatewayExtension.all(Stream.of(
+                                    fix,
+                                    binary,
+                                    checkpoint,
+                                    Optional.of(limits),
+                                    Optional.of(closes),
+                                    GatewayReadiness.of(file))
+                            .<GatewayExtension>flatMap(Optional::stream)
+                            .toList()));
         } catch (RuntimeException e) {
             throw Ports.isTaken(e)
                     ? new UserError(

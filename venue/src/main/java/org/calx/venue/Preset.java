@@ -28,6 +28,10 @@ public final class Preset {
             "compute-price",
             "power-price",
             "hours",
+            "holidays",
+            "options",
+            "curve",
+            "review",
             "power-zones",
             "margin",
             "limits",
@@ -108,6 +112,11 @@ public final class Preset {
 
     public boolean hasVat() {
         return file.has("vat");
+    }
+
+    /** Whether its GPU products have options, and so are scanned whatever {@code margin} says. */
+    boolean hasOptions() {
+        return file.yes("options", false);
     }
 
     /** A piece of {@code venue.conf}, or the notice for the operator. */

@@ -1,8 +1,11 @@
 package org.calx.venue;
 
+import static org.calx.venue.internal.CalendarKeys.HOLIDAYS_UNTIL;
+
 import com.typesafe.config.ConfigUtil;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.ServiceProvider;
 import org.calx.support.internal.limits.AdmittedAccounts;
@@ -78,11 +81,26 @@ final class SharedSettings {
     }
 
     /**
-     * The file with the venue's holidays copied into each market that names none.
+     * The file with the venue's holidays and their end copied into each market that names none.
      *
      * @throws org.calx.app.UserError if no market would use them
      */
     static ConfigFile forMarkets(ConfigFile file) {
+        return withHolidays(withCalendarEnd(file));
+    }
+
+    private static ConfigFile withCalendarEnd(ConfigFile file) {
+        ConfigFile completed = file;
+        for (String market : file.has(HOLIDAYS_UNTIL) ? file.names("markets") : Set.<String>of()) {
+            String section = ConfigUtil.joinPath("markets", market);
+            if (!file.names(section).contains(HOLIDAYS_UNTIL)) {
+                completed = completed.withCopy(HOLIDAYS_UNTIL, section + "." + HOLIDAYS_UNTIL);
+            }
+        }
+        return completed;
+    }
+
+    private static ConfigFile withHolidays(ConfigFile file) {
         if (!file.has(HOLIDAYS)) {
             return file;
         }

@@ -21,6 +21,7 @@ import org.calx.operations.calendar.VenueCalendar;
 import org.calx.service.ServiceProvider;
 import org.calx.support.internal.limits.Limits;
 import org.calx.support.internal.proxy.ProxySetting;
+import org.calx.venue.internal.CalendarKeys;
 import org.calx.venue.internal.OwnProvider;
 import org.calx.venue.internal.Upkeep;
 
@@ -38,6 +39,7 @@ public final class VenueFile {
             "proxy",
             "venue-name",
             "holidays",
+            CalendarKeys.HOLIDAYS_UNTIL,
             "nodes",
             "runtime",
             "capacity",
@@ -128,7 +130,10 @@ public final class VenueFile {
                 file.duration("margin.call-time", Duration.ofMinutes(1), MAX_WAIT, Duration.ofHours(2)),
                 Optional.ofNullable(file.duration("margin.liquidate-after", Duration.ofMinutes(1), MAX_WAIT, null)),
                 dayEndText(calendar),
-                (file.has("services.gateway") ? file.render("services.gateway") : "") + tlsText() + exposureText(),
+                (file.has("services.gateway") ? file.render("services.gateway") : "")
+                        + tlsText()
+                        + exposureText()
+                        + CalendarKeys.gatewayText(file, calendar.markets()),
                 fix(deployment),
                 index(products),
                 HouseMaker.FUTURES.read(file, products, limits()),

@@ -152,6 +152,14 @@ final class VenueTemplate {
         values.put("power-zones", PowerZones.text(piece("power-zones"), history.zone(), history.source()));
         values.put("vat-template", piece("vat").map(text -> text + "\n").orElse(""));
         values.put("vat", piece("vat").isPresent() ? ", vat = ${templates.vat}" : "");
+        values.put(
+                "holidays",
+                piece("holidays")
+                        .filter(_ -> hasPresetHours)
+                        .map(text -> "\n" + text + "\n")
+                        .orElse(""));
+        values.put("curve-keys", piece("curve").map(text -> "\n  " + text).orElse(""));
+        values.put("review-keys", piece("review").map(text -> ", " + text).orElse(""));
         ZoneId zone = venue.hours().zone();
         values.put(
                 "index-keys",
@@ -289,7 +297,9 @@ final class VenueTemplate {
     }
 
     private boolean hasOwnMargin(Defaults defaults) {
-        return defaults.equals(COMPUTE) && piece("margin").isPresent();
+        boolean needsScanning = features.contains(VenueFeature.OPTIONS)
+                && preset.filter(Preset::hasOptions).isPresent();
+        return defaults.equals(COMPUTE) && piece("margin").isPresent() && !needsScanning;
     }
 
     /** A line with its fields, unless it is named after its benchmark in dollars. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.stream.Collectors;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Fixing;
@@ -24,6 +25,21 @@ class FixingReviewTest extends IndexedVenue {
     void configure() {
         ConfigFile file = ConfigFile.readWithAnyKeys(venue.folder.config());
         publisher.useRules(FixingRules.read(file.overlaid("services.index")));
+    }
+
+    @Test
+    void onlyTheLastFixingOfAMonthHasTheExpiryWindow() throws IOException {
+        Files.writeString(
+                venue.folder.config(), "services.index.review.expiry-window = 45m\n", StandardOpenOption.APPEND);
+        configure();
+        power(29, "80");
+        power(30, "90");
+        runUntil("2026-06-30T19:00:00Z");
+        assertFixing(POWER, 29, 80_000_000, FixingStatus.PRELIMINARY);
+        assertFixing(POWER, 30, 90_000_000, FixingStatus.PRELIMINARY);
+
+        runUntil("2026-06-30T20:00:00Z");
+        assertFixing(POWER, 30, 90_000_000, FixingStatus.FINAL);
     }
 
     @Test

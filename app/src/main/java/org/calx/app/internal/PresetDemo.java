@@ -127,6 +127,7 @@ public record PresetDemo(
                 presetName,
                 // The rehearsal trades one month, and its days last only seconds.
                 "--contracts=short",
+                "--without=options",
                 "--http",
                 Integer.toString(port),
                 "--start",

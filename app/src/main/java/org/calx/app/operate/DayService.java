@@ -22,6 +22,7 @@ import org.calx.operations.day.HeldExpiry;
 import org.calx.operations.day.Liquidator;
 import org.calx.operations.day.VenueTime;
 import org.calx.operations.duty.DutyTiers;
+import org.calx.operations.internal.CalendarTerms;
 import org.calx.operations.manual.BusinessMetrics;
 import org.calx.operations.manual.StatusQuery;
 import org.calx.service.Problem;
@@ -37,6 +38,7 @@ final class DayService implements Service, DayListener {
     private final ServiceRuntime runtime;
     private final VenueCalendar calendar;
     private final Map<String, MarketSessions> sessions;
+    private final Map<String, CalendarTerms> terms;
     private final Supplier<DayEnd> dayEnd;
     private final Optional<Liquidator> liquidator;
     private final BusinessMetrics business;
@@ -51,9 +53,11 @@ final class DayService implements Service, DayListener {
             ServiceRuntime runtime,
             VenueCalendar calendar,
             Map<String, MarketSessions> sessions,
+            Map<String, CalendarTerms> terms,
             Supplier<DayEnd> dayEnd,
             Optional<Duration> grace) {
         this.sessions = sessions;
+        this.terms = terms;
         this.runtime = runtime;
         this.calendar = calendar;
         this.dayEnd = dayEnd;
@@ -73,8 +77,9 @@ final class DayService implements Service, DayListener {
         }
         VenueMirror venue = runtime.venue();
         DayEnd end = dayEnd.get();
-        DayPlan plan =
-                new DayPlan(venue, calendar, sessions, new DutyTiers(venue, runtime.connection()::feedOfKept), end);
+        DayPlan plan = new DayPlan(
+                        venue, calendar, sessions, new DutyTiers(venue, runtime.connection()::feedOfKept), end)
+                .withTerms(terms);
         hold = EventHold.start(runtime.client(), venue, end);
         runner = new DayRunner(runtime.client(), venue, plan, new VenueTime(venue)::now, this);
         System.out.println("runs the days of "
@@ -96,7 +101,8 @@ final class DayService implements Service, DayListener {
 
     @Override
     public Map<String, Object> status(long nowNs) {
-        Map<String, Object> fields = StatusText.fields(StatusQuery.ofMirror(runtime.venue(), calendar, sessions));
+        Map<String, Object> fields =
+                StatusText.fields(StatusQuery.ofMirror(runtime.venue(), calendar, sessions, terms));
         fields.put("blocked", runner.blocked(nowNs));
         return fields;
     }

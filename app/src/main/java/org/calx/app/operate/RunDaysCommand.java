@@ -18,12 +18,14 @@ import org.calx.app.config.EmergencyFile;
 import org.calx.operations.calendar.MarketSessions;
 import org.calx.operations.calendar.VenueCalendar;
 import org.calx.operations.day.DayEnd;
+import org.calx.operations.internal.CalendarTerms;
 import org.calx.operations.internal.PaymentNames;
 import org.calx.service.ClusterConnection;
 import org.calx.service.ServiceConfig;
 import org.calx.service.ServiceProcess;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Standby;
+import org.calx.venue.internal.CalendarKeys;
 import org.calx.venue.internal.SessionKeys;
 import org.calx.view.Detail;
 import org.calx.view.Listings;
@@ -60,6 +62,7 @@ final class RunDaysCommand implements Callable<Integer> {
     public Integer call() {
         VenueCalendar calendar = CalendarFile.read(file);
         Map<String, MarketSessions> sessions = SessionKeys.read(file);
+        Map<String, CalendarTerms> terms = CalendarKeys.read(file);
         DayEndFile dayEnd = dayEndFile == null ? null : dayEnd(calendar);
         VenueOptions where = VenueOptions.orStandard(given);
         VenueAccess access = where.operator();
@@ -74,7 +77,12 @@ final class RunDaysCommand implements Callable<Integer> {
                     ServiceRuntime runtime =
                             new ServiceRuntime(connection, access.sender(), access.key(), timing, Detail.ORDERS)) {
                 runtime.start(new DayService(
-                        runtime, calendar, sessions, () -> checkedDayEnd(runtime, calendar, dayEnd, names), grace));
+                        runtime,
+                        calendar,
+                        sessions,
+                        terms,
+                        () -> checkedDayEnd(runtime, calendar, dayEnd, names),
+                        grace));
                 runtime.runIn(process);
             }
         });

@@ -9,6 +9,7 @@ import org.calx.lab.demo.DemoCalendar;
 import org.calx.operations.calendar.VenueCalendar;
 import org.calx.operations.manual.StatusQuery;
 import org.calx.operations.manual.VenueStatus;
+import org.calx.venue.internal.CalendarKeys;
 import org.calx.venue.internal.SessionKeys;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -41,6 +42,7 @@ final class StatusCommand implements Callable<Integer> {
                     connection.operator().venue(),
                     days,
                     calendar == null ? where.sessions() : SessionKeys.read(calendar),
+                    calendar == null ? where.terms() : CalendarKeys.read(calendar),
                     connection::recording);
             if (json) {
                 System.out.println(JsonMapper.builder().build().writeValueAsString(StatusText.fields(status)));

@@ -10,6 +10,7 @@ import org.calx.app.config.CalendarFile;
 import org.calx.app.config.ConfigFile;
 import org.calx.operations.calendar.MarketSessions;
 import org.calx.operations.calendar.VenueCalendar;
+import org.calx.operations.internal.CalendarTerms;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.ServiceProvider;
 import org.calx.venue.IdentityClient;
@@ -19,6 +20,7 @@ import org.calx.venue.ServiceClient;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
+import org.calx.venue.internal.CalendarKeys;
 import org.calx.venue.internal.SessionKeys;
 import org.calx.venue.internal.fixing.FixingRules;
 import picocli.CommandLine.Option;
@@ -136,6 +138,15 @@ public final class VenueOptions {
                 .filter(ProcessFiles::hasRules)
                 .map(ProcessFiles::calendar)
                 .map(SessionKeys::read)
+                .orElse(Map.of());
+    }
+
+    /** The end of that calendar, and how its contracts expire. */
+    Map<String, CalendarTerms> terms() {
+        return venueFolder()
+                .filter(ProcessFiles::hasRules)
+                .map(ProcessFiles::calendar)
+                .map(CalendarKeys::read)
                 .orElse(Map.of());
     }
 

@@ -8,17 +8,21 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.calx.app.config.ConfigFile;
+import org.calx.gateway.internal.MarketCloses;
 import org.calx.index.internal.PowerMarket;
 import org.calx.index.internal.PowerSource;
 import org.calx.index.internal.PowerUnit;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.Calx;
+import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.fixing.SourceKeys;
@@ -123,7 +127,7 @@ class PresetTest {
                 quotes("上海,H800,1,CNY,gpu-hour,8"));
         assertThat(Files.readString(folder.resolve("venue.conf")))
                 .contains("H800 { count = 37, units = 730, quarters = 12, years = 3")
-                .containsPattern("H800 \\{.*, reference-price = 8.00 }")
+                .containsPattern("H800 \\{.*, reference-price = 8.00, options ")
                 .contains("SDBASE { count = 3, units = hours, reference-price = 400.00 }")
                 .doesNotContain("USD", "EUR");
         assertThat(VenueFile.read(VenueFolder.of(folder))
@@ -133,6 +137,30 @@ class PresetTest {
                         .next(LocalDate.of(2026, 2, 13)))
                 .as("the day after the Spring Festival")
                 .isEqualTo(LocalDate.of(2026, 2, 24));
+    }
+
+    @Test
+    void thePresetHasOptionsACallAndOneCalendar() throws IOException {
+        Path folder = temp.resolve("v");
+        Calx.output("init", folder, "--preset=china");
+        VenueDefinition venue = VenueFile.read(VenueFolder.of(folder));
+
+        assertThat(Files.readString(folder.resolve("venue.conf"))).containsOnlyOnce("2027-02-08");
+        assertThat(venue.calendar().products().get("H800").options().months()).isPositive();
+        assertThat(venue.calendar().markets().values()).hasSize(2).allSatisfy(market -> {
+            assertThat(market.call()).isEqualTo(Duration.ofMinutes(5));
+            assertThat(market.next(LocalDate.of(2027, 2, 4))).isEqualTo(LocalDate.of(2027, 2, 15));
+        });
+        Path gateway = Files.writeString(temp.resolve("gateway.conf"), venue.gatewayText());
+        assertThat(new MarketCloses(ConfigFile.readWithAnyKeys(gateway)).on("COMPUTE", LocalDate.of(2026, 12, 31)))
+                .contains(OffsetDateTime.parse("2026-12-31T15:00+08:00").toInstant());
+    }
+
+    @Test
+    void withoutOptionsThePresetHasPercentageMargin() throws IOException {
+        Calx.output("init", temp.resolve("v"), "--preset=china", "--without=options");
+
+        assertThat(Files.readString(temp.resolve("v/venue.conf"))).contains("percent = 0.18, larger-side = true");
     }
 
     @Test

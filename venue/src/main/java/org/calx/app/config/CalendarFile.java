@@ -32,6 +32,7 @@ import org.calx.operations.calendar.StripsAhead;
 import org.calx.operations.calendar.TradingHours;
 import org.calx.operations.calendar.VenueCalendar;
 import org.calx.table.TimeForm;
+import org.calx.venue.internal.CalendarKeys;
 import org.calx.venue.internal.SessionKeys;
 
 /** The calendar that an operator writes, a market a key; {@code docs/operating/daily-run.md} describes it. */
@@ -45,6 +46,8 @@ public final class CalendarFile {
             "night",
             "days",
             "holidays",
+            CalendarKeys.HOLIDAYS_UNTIL,
+            CalendarKeys.EXPIRE_AT_CLOSE,
             "other-hours",
             "preparation",
             "call",
@@ -102,6 +105,7 @@ public final class CalendarFile {
             MarketCalendar market = market(key);
             markets.put(code, market);
             SessionKeys.read(file, key, market);
+            CalendarKeys.read(file, key);
             calls.put(code, times(key + ".margin-calls"));
             String months = key + ".months";
             for (String product : file.has(months) ? file.names(months) : Set.<String>of()) {

@@ -19,7 +19,8 @@ public enum StatusCheck {
     ONE_HOST,
     HOST_SYNC,
     MOVE,
-    OWN_PROVIDER;
+    OWN_PROVIDER,
+    CALENDAR;
 
     /** With less, a node cannot begin the next file of its log. */
     private static final long FULL_DISK_BYTES = 64L << 20;
@@ -50,10 +51,13 @@ public enum StatusCheck {
                 case HOST_SYNC -> HostSync.problem(folder).filter(_ -> isRunning);
                 case MOVE -> MoveRecord.problem(folder);
                 case OWN_PROVIDER -> OwnProvider.problem(folder).filter(_ -> isRunning);
+                case CALENDAR -> CalendarEnd.problem(folder, now);
             };
         } catch (UserError e) {
             // A half-edited venue.conf says nothing about the running venue.
-            return this == CERTIFICATE || this == ONE_HOST ? Optional.empty() : Optional.of(e.getMessage());
+            return this == CERTIFICATE || this == ONE_HOST || this == CALENDAR
+                    ? Optional.empty()
+                    : Optional.of(e.getMessage());
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntToLongFunction;
 import org.calx.venue.FolderVenue;
+import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueHealth;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +42,21 @@ class StatusCheckTest {
     @BeforeEach
     void create(@TempDir Path temp) throws IOException {
         folder = new FolderVenue(temp.resolve("venue")).folder;
+    }
+
+    @Test
+    void theEndOfTheCalendarInForceFailsThirtyDaysAhead() throws IOException {
+        Files.writeString(folder.config(), Files.readString(folder.config()).replaceAll("(?m)^start = .*", ""));
+        append("holidays-until = 2027-12-31");
+        Files.createDirectories(folder.run());
+        Files.writeString(RuleFile.CALENDAR.in(folder), VenueFile.read(folder).calendarText());
+
+        assertThat(failing(Instant.parse("2027-11-30T12:00:00Z"))).isEmpty();
+        assertThat(failing(Instant.parse("2027-12-01T12:00:00Z"))).containsExactly("calendar");
+        assertThat(StatusCheck.problems(folder, true, Instant.parse("2028-02-01T00:00:00Z")))
+                .singleElement()
+                .asString()
+                .contains("COMPUTE, POWER ends on 2027-12-31", "holidays-until");
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.calx.model.ProductSpec;
  * @param evidenceDays calendar days after which evidence has no effect
  * @param indexDays calendar days of fixings whose mean is expected of open days
  * @param staleIndexDays max business days since the last fixing
+ * @param isWithinLimits whether a month is marked and settled within its daily limits
  */
 public record CurveRules(
         long quoteTimeNs,
@@ -30,7 +31,8 @@ public record CurveRules(
         double reviewVolatility,
         int evidenceDays,
         int indexDays,
-        int staleIndexDays) {
+        int staleIndexDays,
+        boolean isWithinLimits) {
     static final Set<String> KEYS = Set.of(
             "quote-time",
             "min-lots",
@@ -41,11 +43,14 @@ public record CurveRules(
             "review-volatility",
             "evidence-days",
             "index-days",
-            "stale-index-days");
+            "stale-index-days",
+            "within-limits");
 
     private static final long QUOTE_TIME_NS = Duration.ofMinutes(10).toNanos();
-    private static final CurveRules COMPUTE = new CurveRules(QUOTE_TIME_NS, 5, 0.2, 1_000, 0.02, 0.1, 0.5, 20, 1, 3);
-    private static final CurveRules POWER = new CurveRules(QUOTE_TIME_NS, 5, 0.2, 1_000, 0.02, 0.2, 0.5, 20, 14, 3);
+    private static final CurveRules COMPUTE =
+            new CurveRules(QUOTE_TIME_NS, 5, 0.2, 1_000, 0.02, 0.1, 0.5, 20, 1, 3, false);
+    private static final CurveRules POWER =
+            new CurveRules(QUOTE_TIME_NS, 5, 0.2, 1_000, 0.02, 0.2, 0.5, 20, 14, 3, false);
     private static final Duration MAX_QUOTE_TIME = Duration.ofHours(4);
     private static final int MAX_LOTS = 1_000_000;
     /** A restarted publisher gets about 100 days of fixings from the core. */
@@ -69,7 +74,8 @@ public record CurveRules(
                 usual.reviewVolatility,
                 usual.evidenceDays,
                 usual.indexDays,
-                usual.staleIndexDays);
+                usual.staleIndexDays,
+                usual.isWithinLimits);
     }
 
     /** These rules with the keys that a section sets. */
@@ -86,7 +92,8 @@ public record CurveRules(
                 file.number(at + "review-volatility", 0, 1, reviewVolatility),
                 file.whole(at + "evidence-days", 1, MAX_DAYS, evidenceDays),
                 file.whole(at + "index-days", 1, MAX_DAYS, indexDays),
-                file.whole(at + "stale-index-days", 1, MAX_DAYS, staleIndexDays));
+                file.whole(at + "stale-index-days", 1, MAX_DAYS, staleIndexDays),
+                file.yes(at + "within-limits", isWithinLimits));
     }
 
     /** The lots that a bid or an offer needs, given the open interest that its price would revalue. */

@@ -41,6 +41,7 @@ final class CurvePoint {
         private double quotedIndexLevel;
         private Anchor anchor;
         private Review review;
+        private Limits limits = Limits.NONE;
 
         /** Its anchor contains trades that only an earlier process saw. */
         private boolean hasUnseenTrades;
@@ -62,10 +63,23 @@ final class CurvePoint {
                     .apply(trades, valid, openingLots, stakeLots, maxSpreadTicks);
         }
 
+        /** Only the price is limited. Its level is not, so that it follows the index when the next date's limits allow. */
+        long priceMicros(Evidence evidence) {
+            long micros = baseline.scale().priceMicros(evidence.level());
+            return evidence.rule() == PriceRule.OPERATOR
+                    ? micros
+                    : Math.clamp(micros, limits.lowestMicros(), limits.highestMicros());
+        }
+
         Review review(Tiers tiers) {
             if (tiers.farMicros().isPresent()) {
                 long farMicros = tiers.farMicros().getAsLong();
-                if (rejectedMicros.isEmpty() || !tiers.isNear(farMicros, rejectedMicros.getAsLong())) {
+                // When the index has left the limits, trades at a limit are as near to it as they can be.
+                long limitedMicros = priceMicros(tiers.result());
+                boolean isAtLimit = limitedMicros
+                                != baseline.scale().priceMicros(tiers.result().level())
+                        && tiers.isNear(farMicros, limitedMicros);
+                if (!isAtLimit && (rejectedMicros.isEmpty() || !tiers.isNear(farMicros, rejectedMicros.getAsLong()))) {
                     return new Review(farMicros, reviewEndDay(), false);
                 }
             }
@@ -89,6 +103,11 @@ final class CurvePoint {
         Anchor anchor(Evidence evidence) {
             return new Anchor(evidence, baseline.level(), day, day + evidenceDays);
         }
+    }
+
+    /** The prices that a date allows. */
+    record Limits(long lowestMicros, long highestMicros) {
+        static final Limits NONE = new Limits(Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     /** A price that waits for an operator. After a correction that could not be applied, it is the index value. */
@@ -134,7 +153,7 @@ final class CurvePoint {
      * @param day the business date
      * @param stakeLots the open interest that its price revalues
      */
-    void update(int day, Baseline baseline, long stakeLots) {
+    void update(int day, Baseline baseline, long stakeLots, Limits limits) {
         if (today == null || today.day != day) {
             previous = today;
             today = new Session(day, baseline, stakeLots);
@@ -142,6 +161,7 @@ final class CurvePoint {
         }
         today.baseline = baseline;
         today.stakeLots = stakeLots;
+        today.limits = limits;
         if (quotes.isOpen()) {
             takeQuote();
         }
@@ -275,7 +295,9 @@ final class CurvePoint {
 
     private void restart() {
         previous = null;
+        Limits limits = today.limits;
         today = new Session(today.day, today.baseline, today.stakeLots);
+        today.limits = limits;
     }
 
     private void takeQuote() {
@@ -306,7 +328,7 @@ final class CurvePoint {
         PriceStatus status = isSupported(tiers) ? PriceStatus.FIRM : PriceStatus.DOUBTFUL;
         level = evidence.level();
         price = new CurvePrice(
-                baseline().scale().priceMicros(level),
+                today.priceMicros(evidence),
                 evidence.rule(),
                 review == null ? status : PriceStatus.UNDER_REVIEW,
                 evidence.lots(),

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.calx.api.event.ExchangeEvent.DailyLimitsSet;
 import org.calx.model.CurvePrice;
 import org.calx.model.InstrumentKind;
 import org.calx.model.MarketPhase;
@@ -149,14 +150,22 @@ final class ProductCurve {
         CurvePoint point = point(instrument);
         CurvePrice before = point.price();
         observe(instrument, venueNs);
-        point.update(product.market.businessDay(), baseline, stakeLots(instrument));
+        point.update(product.market.businessDay(), baseline, stakeLots(instrument), limits(instrument));
         if (resuming.remove(instrument)) {
             resumeFromMark(instrument, before == null, venueNs);
-            point.update(product.market.businessDay(), baseline, stakeLots(instrument));
+            point.update(product.market.businessDay(), baseline, stakeLots(instrument), limits(instrument));
         }
         if (!point.price().equals(before)) {
             changed.accept(instrument);
         }
+    }
+
+    private CurvePoint.Limits limits(InstrumentView instrument) {
+        DailyLimitsSet daily = instrument.limits();
+        long tickMicros = product.spec.tickMicros();
+        return rules.isWithinLimits() && daily != null && instrument.isWholeMonth()
+                ? new CurvePoint.Limits(daily.lowestTicks() * tickMicros, daily.highestTicks() * tickMicros)
+                : CurvePoint.Limits.NONE;
     }
 
     /** After an outage, a quote that no publisher has seen standing at a close lasts only if it is still in the book. */

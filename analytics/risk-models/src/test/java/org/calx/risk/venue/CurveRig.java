@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
@@ -31,6 +32,7 @@ import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 import org.calx.model.Side;
 import org.calx.model.VenueLimits;
+import org.calx.risk.internal.CurveRules;
 import org.calx.risk.internal.CurveSettings;
 import org.calx.risk.publish.PublishSettings;
 import org.calx.risk.publish.Publisher;
@@ -59,6 +61,7 @@ abstract class CurveRig {
 
     int protocol = ProtocolVersion.THIN_VENUE.number();
     int today = day(8, 24);
+    Function<ProductSpec, CurveRules> rules = CurveSettings.DEFAULTS.rules();
     boolean isRegisterUp = true;
     private long logNs = Duration.ofDays(today).toNanos();
     private long nanoTime;
@@ -115,7 +118,7 @@ abstract class CurveRig {
                 new SequencedClient(
                         PUBLISHER, (int) (logNs / SECOND), exchange, exchange.feed(exchange.lastEventSequence())),
                 PublishSettings.usual(),
-                new CurveSettings(CurveSettings.DEFAULTS.rules(), Set.of(HOUSE), 0),
+                new CurveSettings(rules, Set.of(HOUSE), 0),
                 () -> logNs / SECOND,
                 publishers.isEmpty());
         publisher.useRelatedParties(new RelatedParties() {

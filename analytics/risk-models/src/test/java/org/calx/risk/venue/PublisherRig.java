@@ -43,7 +43,7 @@ abstract class PublisherRig {
     static final long START_SECONDS = 1_800_000_000L;
 
     /** Every quote counts at once, since these tests are about publication. {@link CurveTest} has the default rules. */
-    private static final CurveRules ANY_QUOTE = new CurveRules(0, 1, 0, 1, 0.02, 1, 1, 20, 1, 90);
+    private static final CurveRules ANY_QUOTE = new CurveRules(0, 1, 0, 1, 0.02, 1, 1, 20, 1, 90, false);
 
     PublishSettings settings = PublishSettings.usual();
     long nowNs;

@@ -141,6 +141,7 @@ public record GatewaySettings(
             "member-doors",
             "gateway-doors",
             "services",
+            "closes",
             "tls",
             "fix",
             "binary",

@@ -38,8 +38,8 @@ final class ReferenceMethods {
                 .bind("public/get_instruments", this::instruments)
                 .bind(
                         "public/get_instrument",
-                        call -> context.read(
-                                () -> InstrumentShape.instrument(call.params().instrument(context.listings()))))
+                        call -> context.read(() -> InstrumentShape.instrument(
+                                call.params().instrument(context.listings()), context.notes())))
                 .bind("public/get_contract_size", this::contractSize)
                 .bind("public/get_index_price", this::indexPrice)
                 .bind("public/get_index_price_names", this::indexNames);
@@ -88,7 +88,7 @@ final class ReferenceMethods {
             ArrayNode list = Json.array();
             for (InstrumentView instrument : context.listings().instruments()) {
                 if (instrument.isExpired() == expired && wanted.test(instrument)) {
-                    list.add(InstrumentShape.instrument(instrument));
+                    list.add(InstrumentShape.instrument(instrument, context.notes()));
                 }
             }
             return list;

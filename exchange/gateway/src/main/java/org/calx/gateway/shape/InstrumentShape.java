@@ -68,6 +68,18 @@ public final class InstrumentShape {
         return json;
     }
 
+    /** The same with its market's close as its expiry, if the venue says so. That stays within its day in UTC, from which clients take the date. */
+    public static ObjectNode instrument(InstrumentView instrument, OperatorNotes notes) {
+        ObjectNode json = instrument(instrument);
+        int day = instrument.spec.lastTradingDay();
+        if (instrument.spec.perpetual() == null) {
+            notes.close(instrument.product.market, day)
+                    .ifPresent(close -> json.put(
+                            "expiration_timestamp", Math.clamp(close.toEpochMilli(), day * DAY_MS, endOfDayMs(day))));
+        }
+        return json;
+    }
+
     /** The product; of the rest of a month and of what ends before its month with more, since programs tell contracts apart by base and last day. */
     private static String base(InstrumentView instrument) {
         if (instrument.spec.kind() == InstrumentKind.YEAR_FUTURE) {

@@ -1,8 +1,11 @@
 package org.calx.gateway.shape;
 
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.calx.gateway.json.Json;
@@ -21,6 +24,8 @@ public final class OperatorNotes implements Supplier<VenueNotes> {
     private volatile Function<Map<String, String>, ObjectNode> setup =
             _ -> stepState("failed", "this gateway does not run from a venue's folder");
 
+    private volatile BiFunction<String, LocalDate, Optional<Instant>> closes = (_, _) -> Optional.empty();
+
     /** @param notes what the venue wants every user to read */
     public OperatorNotes(Supplier<VenueNotes> notes) {
         this.notes = notes;
@@ -34,6 +39,15 @@ public final class OperatorNotes implements Supplier<VenueNotes> {
     /** Notes why a market was halted. @param sinceNs log time of the halt */
     public void explain(int marketId, long sinceNs, String text) {
         reasons.put(marketId, new Reason(sinceNs, text));
+    }
+
+    /** Sets when contracts expire, by their market's code and their last trading day; empty for the end of that day in UTC. */
+    public void expireAt(BiFunction<String, LocalDate, Optional<Instant>> marketCloses) {
+        closes = marketCloses;
+    }
+
+    Optional<Instant> close(MarketView market, int day) {
+        return closes.apply(market.spec.code(), LocalDate.ofEpochDay(day));
     }
 
     /** Sets what checks the venue's folder. It reads the views on their thread, and returns the rest of its work, which may block. */

@@ -21,6 +21,7 @@ import org.calx.operations.calendar.MarketSessions.Period;
 import org.calx.operations.calendar.ProductMonths;
 import org.calx.operations.calendar.TradingSession;
 import org.calx.operations.calendar.VenueCalendar;
+import org.calx.operations.internal.CalendarTerms;
 import org.calx.view.FreeInstrumentIds;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
@@ -28,7 +29,8 @@ import org.calx.view.ProductView;
 import org.calx.view.VenueMirror;
 
 /**
- * Which steps come next: a function of the calendar, the time and what the venue tells, and of nothing else but {@link CallSteps}.
+ * Which steps come next: a function of the calendar, the time and what the venue tells, and of nothing else but {@link CallSteps} and
+ * {@link ExpiryDates}.
  *
  * <p>A halted market has none. A market that missed whole dates is settled for each of them in turn, without opening.
  */
@@ -47,6 +49,8 @@ public final class DayPlan {
     private final RemovalSteps removals;
     private final CallSteps calls;
     private final DayEnd end;
+    private final ExpiryDates expiries;
+    private Map<String, CalendarTerms> terms = Map.of();
 
     /** The plan is made many times a second, so a market is searched for missing contracts only when these have changed. */
     private final Map<MarketView, Listed> complete = new HashMap<>();
@@ -81,6 +85,13 @@ public final class DayPlan {
         strips = new StripSteps(venue);
         removals = new RemovalSteps(venue);
         calls = new CallSteps(venue);
+        expiries = new ExpiryDates(venue);
+    }
+
+    /** Sets the terms of the markets, by code, before the plan is used. */
+    public DayPlan withTerms(Map<String, CalendarTerms> byMarket) {
+        terms = Map.copyOf(byMarket);
+        return this;
     }
 
     /**
@@ -117,24 +128,42 @@ public final class DayPlan {
             next.addAll(calls.call(market, calendar, session, now));
             next.add(pause(market, periods, now).orElseGet(() -> trading(market, days, session, now)));
         } else if (isOver || steps.isSettling(market)) {
-            next.addAll(work.due(market, true));
-            List<DayStep> unsettled = steps.settleInSteps(market, session.closes());
-            next.addAll(unsettled);
-            next.addAll(perpetuals.fund(market, session.closes()));
-            next.addAll(steps.expire(market, session.closes()));
-            LocalDate tomorrow = days.next(date);
-            next.addAll(interest.pay(market, tomorrow, session.closes()));
-            Optional<DayStep> ending = end.next(market, session.closes());
-            if (ending.isEmpty() || unsettled.isEmpty()) {
-                next.add(ending.orElseGet(() -> steps.date(market, tomorrow, parts.begins(days, tomorrow))));
-            }
+            next.addAll(afterClose(market, days, parts, session.closes(), now));
         } else {
             next.addAll(removals.remove(market, parts.begins(days, date)));
             next.addAll(listings(market, days, parts.begins(days, date)));
             next.addAll(work.due(market, false));
-            next.add(begin(market, days, period, now));
+            if (terms(market).covers(date)) {
+                next.add(begin(market, days, period, now));
+            }
         }
         return next;
+    }
+
+    private List<DayStep> afterClose(
+            MarketView market, MarketCalendar days, MarketSessions parts, Instant closes, Instant now) {
+        List<DayStep> next = new ArrayList<>(work.due(market, true));
+        List<DayStep> unsettled = steps.settleInSteps(market, closes);
+        next.addAll(unsettled);
+        next.addAll(perpetuals.fund(market, closes));
+        next.addAll(steps.expire(market, closes));
+        boolean expiresAtClose = terms(market).expiresAtClose();
+        LocalDate businessDate = days.next(LocalDate.ofEpochDay(market.businessDay()));
+        LocalDate tomorrow = expiresAtClose ? expiries.next(market, businessDate) : businessDate;
+        next.addAll(interest.pay(market, tomorrow, closes));
+        Optional<DayStep> ending = end.next(market, closes);
+        if (ending.isPresent()) {
+            ending.filter(_ -> unsettled.isEmpty()).ifPresent(next::add);
+        } else if (terms(market).covers(tomorrow)) {
+            Instant begins = parts.begins(days, tomorrow);
+            next.add(steps.date(
+                    market, tomorrow, expiresAtClose ? expiries.due(market, days, tomorrow, begins, now) : begins));
+        }
+        return next;
+    }
+
+    private CalendarTerms terms(MarketView market) {
+        return terms.getOrDefault(market.spec.code(), CalendarTerms.DEFAULT);
     }
 
     /** A product that gets its first price during trading hours is listed at once, not on the next business date. */

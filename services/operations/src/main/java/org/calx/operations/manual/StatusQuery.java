@@ -25,6 +25,7 @@ import org.calx.operations.day.DayStep;
 import org.calx.operations.day.DayWork;
 import org.calx.operations.day.HeldExpiry;
 import org.calx.operations.day.VenueTime;
+import org.calx.operations.internal.CalendarTerms;
 import org.calx.view.MarketView;
 import org.calx.view.SenderView;
 import org.calx.view.VenueMirror;
@@ -39,9 +40,13 @@ public final class StatusQuery {
     private final long logNs;
     private final Instant now;
 
-    private StatusQuery(VenueMirror venue, VenueCalendar calendar, Map<String, MarketSessions> sessions) {
+    private StatusQuery(
+            VenueMirror venue,
+            VenueCalendar calendar,
+            Map<String, MarketSessions> sessions,
+            Map<String, CalendarTerms> terms) {
         this.venue = venue;
-        plan = new DayPlan(venue, calendar, sessions, DayWork.NONE, DayEnd.NONE);
+        plan = new DayPlan(venue, calendar, sessions, DayWork.NONE, DayEnd.NONE).withTerms(terms);
         logNs = venue.estimatedLogNs();
         now = VenueTime.instant(venue.venue().venueTimeNs(logNs));
     }
@@ -63,7 +68,17 @@ public final class StatusQuery {
             VenueCalendar calendar,
             Map<String, MarketSessions> sessions,
             LongFunction<EventFeed> recording) {
-        return new StatusQuery(venue, calendar, sessions).ask(recording);
+        return ask(venue, calendar, sessions, Map.of(), recording);
+    }
+
+    /** The same with the markets' terms, by code. */
+    public static VenueStatus ask(
+            VenueMirror venue,
+            VenueCalendar calendar,
+            Map<String, MarketSessions> sessions,
+            Map<String, CalendarTerms> terms,
+            LongFunction<EventFeed> recording) {
+        return new StatusQuery(venue, calendar, sessions, terms).ask(recording);
     }
 
     /** The status without reading the recording, so at once: it lacks who halted a market, and proposals older than the mirror. */
@@ -74,7 +89,16 @@ public final class StatusQuery {
     /** The same for markets with breaks or night sessions. @param sessions by market code */
     public static VenueStatus ofMirror(
             VenueMirror venue, VenueCalendar calendar, Map<String, MarketSessions> sessions) {
-        return new StatusQuery(venue, calendar, sessions)
+        return ofMirror(venue, calendar, sessions, Map.of());
+    }
+
+    /** The same with the markets' terms, by code. */
+    public static VenueStatus ofMirror(
+            VenueMirror venue,
+            VenueCalendar calendar,
+            Map<String, MarketSessions> sessions,
+            Map<String, CalendarTerms> terms) {
+        return new StatusQuery(venue, calendar, sessions, terms)
                 .status(market -> Optional.empty(), venue.senders().proposals());
     }
 

@@ -34,6 +34,7 @@ import org.calx.operations.day.DayStep;
 import org.calx.operations.day.HeldExpiry;
 import org.calx.operations.day.VenueTime;
 import org.calx.operations.duty.DutyTiers;
+import org.calx.operations.internal.CalendarTerms;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.testkit.venue.ClockedVenue;
 import org.calx.view.Detail;
@@ -103,6 +104,7 @@ final class RunVenue extends ClockedVenue {
     final List<String> refused = new ArrayList<>();
     final List<String> alerts = new ArrayList<>();
     Map<String, MarketSessions> sessions = Map.of();
+    Map<String, CalendarTerms> terms = Map.of();
     private int epoch;
     private ExchangeClient client;
     private DayRunner runner;
@@ -158,7 +160,8 @@ final class RunVenue extends ClockedVenue {
         client = new SequencedClient(SERVICE, ++epoch, log, exchange.feed(exchange.lastEventSequence()));
         VenueMirror venue = new VenueMirror(Detail.ORDERS);
         OperatorClient.open(client, venue);
-        DayPlan plan = new DayPlan(venue, calendar, sessions, new DutyTiers(venue, exchange::feed), DayEnd.NONE);
+        DayPlan plan = new DayPlan(venue, calendar, sessions, new DutyTiers(venue, exchange::feed), DayEnd.NONE)
+                .withTerms(terms);
         runner = new DayRunner(client, venue, plan, new VenueTime(venue)::now, new DayListener() {
             @Override
             public void onDone(DayStep step, Instant now) {

@@ -24,10 +24,11 @@ public record FixingRules(Map<String, PowerSource> sources, Optional<Review> rev
      * @param window the min time from publication until it is final
      * @param computeFactor a GPU fixing is held beyond this multiple or fraction of the previous one
      * @param powerFactor the same for power, compared with recent fixings
+     * @param expiryWindow the window of the fixing of a month's last business date, which then need not wait for the next day
      */
-    public record Review(Duration window, double computeFactor, double powerFactor) {
+    public record Review(Duration window, double computeFactor, double powerFactor, Optional<Duration> expiryWindow) {
         /** The window is under a day, so that a punctual GPU fixing becomes final together with its print. */
-        public static final Review DEFAULT = new Review(Duration.ofHours(20), 3, 4);
+        public static final Review DEFAULT = new Review(Duration.ofHours(20), 3, 4, Optional.empty());
 
         private static final Duration MAX_WINDOW = Duration.ofDays(7);
         private static final double MIN_FACTOR = 1.1;
@@ -42,11 +43,12 @@ public record FixingRules(Map<String, PowerSource> sources, Optional<Review> rev
             if (!file.has(place)) {
                 return Optional.empty();
             }
-            file.refuseUnknown(place, Set.of("window", "compute-factor", "power-factor"));
+            file.refuseUnknown(place, Set.of("window", "compute-factor", "power-factor", "expiry-window"));
             return Optional.of(new Review(
                     file.duration(place + ".window", Duration.ZERO, MAX_WINDOW, DEFAULT.window),
                     file.number(place + ".compute-factor", MIN_FACTOR, MAX_FACTOR, DEFAULT.computeFactor),
-                    file.number(place + ".power-factor", MIN_FACTOR, MAX_FACTOR, DEFAULT.powerFactor)));
+                    file.number(place + ".power-factor", MIN_FACTOR, MAX_FACTOR, DEFAULT.powerFactor),
+                    Optional.ofNullable(file.duration(place + ".expiry-window", Duration.ZERO, MAX_WINDOW, null))));
         }
     }
 

@@ -1,5 +1,6 @@
 package org.calx.venue.internal.fixing;
 
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -140,9 +141,29 @@ final class ProductReview {
         acceptedMicros.add(fixing.priceMicros());
         newest = fixing;
         boolean isFinal = isTooOld(fixing.day())
+                || isFinalForExpiry(fixing, state, asOf)
                 || isPrintFinal(LocalDate.ofEpochDay(fixing.day()), asOf)
                         && state.hasWindowPassed(rules.window(), asOf);
         return fixing(fixing.day(), fixing.priceMicros(), fixing.contributors(), isFinal);
+    }
+
+    /** A carried fixing keeps the whole window, because the day's prices may only be late. */
+    private boolean isFinalForExpiry(Fixing fixing, OpenFixing state, Instant asOf) {
+        LocalDate date = LocalDate.ofEpochDay(fixing.day());
+        return rules.expiryWindow()
+                        .filter(window -> state.hasWindowPassed(window, asOf))
+                        .isPresent()
+                && fixing.contributors() != STAND_IN
+                && PrintState.at(date, asOf, sources.terms().printZone()).isPresent()
+                && date.datesUntil(date.withDayOfMonth(1).plusMonths(1))
+                        .filter(this::isBusinessDate)
+                        .toList()
+                        .equals(List.of(date));
+    }
+
+    private boolean isBusinessDate(LocalDate date) {
+        return date.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) < 0
+                && !product.market.isHoliday(Math.toIntExact(date.toEpochDay()));
     }
 
     private Optional<Fixing> hold(Hold hold, Optional<Fixing> known) {
