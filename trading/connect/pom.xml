@@ -8,6 +8,7 @@
   <description>Connections to venues, shared by the market maker and the broker.</description>
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>sdk</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
   </dependencies>

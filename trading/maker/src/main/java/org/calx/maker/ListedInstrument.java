@@ -15,6 +15,11 @@ public interface ListedInstrument {
     /** Code of its product, as the maker's settings have it. */
     String product();
 
+    /** The symbol of an option's future, if the venue names it; else empty, and the two expire together. */
+    default String underlying() {
+        return "";
+    }
+
     /** When it expires, milliseconds since 1970-01-01. */
     long expiryMs();
 

@@ -10,7 +10,7 @@ import org.calx.maker.Picture.Option;
 import org.calx.maker.Picture.Quote;
 import org.calx.model.Side;
 
-/** Makes months of what a venue elsewhere lists: an option is on the future of its product with the same last day and tick. */
+/** Makes months of what a venue elsewhere lists: an option is on the future of its product with the same tick that it names, or else with the same last day. */
 public final class ListedMonths {
     private static final double MS_A_YEAR = 365.0 * 24 * 3_600_000;
 
@@ -48,7 +48,7 @@ public final class ListedMonths {
 
     private Month month(long nowMs, ListedInstrument future, Collection<? extends ListedInstrument> listed) {
         List<? extends ListedInstrument> on = listed.stream()
-                .filter(each -> each.isOption() && isOn(each, future))
+                .filter(each -> each.isOption() && each.expiryMs() > nowMs && isOn(each, future))
                 .sorted(Comparator.comparing(ListedInstrument::id))
                 .toList();
         return new Month(
@@ -65,10 +65,10 @@ public final class ListedMonths {
                 orders.quoted(future.id(), Side.BUY).isBusy()
                         || orders.quoted(future.id(), Side.SELL).isBusy(),
                 new Expiry(future.product(), (int) TimeUnit.MILLISECONDS.toDays(future.expiryMs())),
-                on.stream().map(this::option).toList());
+                on.stream().map(option -> option(option, future, nowMs)).toList());
     }
 
-    private Option option(ListedInstrument option) {
+    private Option option(ListedInstrument option, ListedInstrument future, long nowMs) {
         Quote bid = quote(option, Side.BUY);
         Quote ask = quote(option, Side.SELL);
         return new Option(
@@ -80,7 +80,13 @@ public final class ListedMonths {
                 bestOfOthers(option, Side.SELL, ask),
                 option.holding(),
                 bid,
-                ask);
+                ask,
+                Picture.Owed.NOTHING,
+                option.expiryMs() >= future.expiryMs()
+                        ? Picture.Exercise.NONE
+                        : new Picture.Exercise(
+                                (int) TimeUnit.MILLISECONDS.toDays(option.expiryMs()),
+                                (option.expiryMs() - nowMs) / MS_A_YEAR));
     }
 
     /** An option that is halted, or has no market data, gets no new quote; one that rests can still be cancelled. */
@@ -113,7 +119,8 @@ public final class ListedMonths {
     }
 
     private static boolean isOn(ListedInstrument option, ListedInstrument future) {
-        return option.expiryMs() == future.expiryMs()
+        boolean isNamed = !option.underlying().isEmpty();
+        return (isNamed ? option.underlying().equals(future.symbol()) : option.expiryMs() == future.expiryMs())
                 && option.product().equals(future.product())
                 && option.tickMicros() == future.tickMicros();
     }

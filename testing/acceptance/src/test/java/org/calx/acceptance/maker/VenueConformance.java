@@ -56,12 +56,17 @@ abstract class VenueConformance {
         void close();
     }
 
-    private Counter counter;
-    private Venue venue;
+    Counter counter;
+    Venue venue;
     private Month month;
-    private Option call;
+    Option call;
 
     abstract Counter open();
+
+    /** Whether the venue rejects a quote that would trade. If not, the port must, once it has seen the other order. */
+    boolean hasPostOnly() {
+        return true;
+    }
 
     @BeforeEach
     void begin() {
@@ -78,12 +83,12 @@ abstract class VenueConformance {
     }
 
     /** Works until something is so. */
-    private void await(BooleanSupplier condition) {
+    void await(BooleanSupplier condition) {
         long endNs = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             long nowNs = System.nanoTime();
             if (nowNs - endNs > 0) {
-                throw new AssertionError(call + ", resting " + counter.resting());
+                throw new AssertionError(call + ", resting " + counter.resting() + ", notices " + venue.notices());
             }
             if (venue.poll(nowNs) == 0) {
                 Poll.idle();
@@ -91,7 +96,7 @@ abstract class VenueConformance {
         }
     }
 
-    private boolean look() {
+    boolean look() {
         Picture picture = venue.take(0);
         if (picture.months().isEmpty()) {
             return false;
@@ -102,7 +107,7 @@ abstract class VenueConformance {
     }
 
     /** Bids for the call, again for as long as the venue has something else. */
-    private void bid(long ticks, long lots) {
+    void bid(long ticks, long lots) {
         String wanted = lots == 0 ? "[]" : "[BUY " + lots + " at " + ticks + "]";
         await(() -> {
             venue.keepAlive(System.nanoTime());
@@ -185,6 +190,7 @@ abstract class VenueConformance {
     @Test
     void whatIsRefusedIsNotSentAgainAtOnce() {
         counter.trade(call.instrumentId(), Side.SELL, 20, 1);
+        await(() -> hasPostOnly() || look() && call.askTicks() == 20);
         venue.quote(QuoteChanges.of(call.instrumentId(), 20, 5, 0, Quote.UNCHANGED));
         await(() -> look() && call.bid().isBusy() && call.askTicks() == 20);
         await(() -> {

@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.connect.internal.rpc.Gateway;
+import org.calx.connect.internal.vnpy.Sidecar;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.fix.FixDoor;
 import org.calx.maker.port.OrderPolicy;
 import org.calx.maker.port.PortDoor;
 import org.calx.maker.port.RateLimit;
+import org.calx.maker.vnpy.VnpyDoor;
 
 /** Reads {@code venue} of a market maker's file: a venue elsewhere, by its type. */
 final class VenueSection {
@@ -75,7 +77,8 @@ final class VenueSection {
         return switch (config.text(place + ".type")) {
             case "deribit" -> deribit();
             case "fix" -> fix();
-            default -> throw wrong("type", "must be deribit or fix");
+            case "vnpy" -> vnpy();
+            default -> throw wrong("type", "must be deribit or fix, or vnpy for a gateway of vn.py");
         };
     }
 
@@ -164,6 +167,15 @@ final class VenueSection {
                 sequence(who),
                 policy(),
                 new FixDoor.Dialect(ticks(), positionTypes()));
+    }
+
+    private PortDoor vnpy() {
+        Set<String> keys = new HashSet<>(Sidecar.KEYS);
+        keys.addAll(Set.of("folder", "rate-limit"));
+        refuseUnknown(keys);
+        return new VnpyDoor(
+                Sidecar.read(config, this::key, rateLimit().orElse(Sidecar.DEFAULT_RATE)),
+                config.optionalPath(key("folder")).orElseGet(() -> config.beside("vnpy-" + place)));
     }
 
     private OrderPolicy policy() {

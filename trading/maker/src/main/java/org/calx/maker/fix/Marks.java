@@ -5,18 +5,14 @@ import java.util.HashMap;
 import java.util.Map;
 import org.calx.connect.internal.fix.Book;
 import org.calx.maker.Picture.Month;
+import org.calx.maker.internal.OptionMarks;
 import org.calx.model.Side;
-import org.calx.pricing.OptionType;
-import org.calx.pricing.implied.ImpliedVolatility;
-import org.calx.pricing.vanilla.Black76;
 
 /**
  * Marks instruments to the present market, because FIX has no mark price. A future's mark is its latest price, kept between its best bid and offer.
  * An option's latest price may be hours old, so it is moved with its future at unchanged implied volatility.
  */
 final class Marks {
-    private static final double MS_A_YEAR = 365.0 * 24 * 3_600_000;
-
     private record Underlying(String product, long expiryMs) {}
 
     /** An option's price, and that of its future at the time. */
@@ -69,21 +65,6 @@ final class Marks {
         }
         boolean isSettled = price.isSettlement() && future.book.settlementMicros() > 0;
         long thenMicros = isSettled ? future.book.settlementMicros() : basis.forwardMicros();
-        double years = (option.expiryMs() - nowMs) / MS_A_YEAR;
-        return thenMicros == future.markMicros() || years <= 0 || option.strikeMicros() <= 0
-                ? price.micros()
-                : move(option, price.micros(), thenMicros, future.markMicros(), years);
-    }
-
-    private static long move(Listed option, long priceMicros, long thenMicros, long nowMicros, double years) {
-        OptionType type = option.isCall() ? OptionType.CALL : OptionType.PUT;
-        long strike = option.strikeMicros();
-        double volatility = ImpliedVolatility.black76(type, thenMicros, strike, years, priceMicros, 0)
-                .volatility();
-        // A price without time value implies no volatility. A mark of 0 would mean none.
-        long intrinsic = option.isCall() ? nowMicros - strike : strike - nowMicros;
-        boolean hasTimeValue = volatility > 0 && Double.isFinite(volatility);
-        return Math.max(
-                1, hasTimeValue ? Math.round(Black76.price(type, nowMicros, strike, years, volatility, 0)) : intrinsic);
+        return OptionMarks.move(option, price.micros(), thenMicros, future.markMicros(), nowMs);
     }
 }

@@ -1,0 +1,1 @@
+"""Runs any vn.py gateway for `calx maker` and `calx broker`, which start it and exchange JSON lines with it."""

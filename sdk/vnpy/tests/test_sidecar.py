@@ -1,0 +1,246 @@
+"""The sidecar's session in virtual time, against a simulated counter that behaves as vnpy_ctp's source describes."""
+
+import io
+import json
+import random
+import sys
+import tempfile
+import unittest
+from dataclasses import replace
+from datetime import datetime, timezone
+from pathlib import Path
+from typing import Any
+
+from vnpy.trader import object as vn
+from vnpy.trader.constant import Direction, Exchange, Offset, OptionType, Product, Status
+
+from calx_sidecar import market
+from calx_sidecar.orders import Journal, Leg, Order
+from calx_sidecar.output import Output
+from calx_sidecar.session import Options, Session
+
+FUTURE = vn.ContractData("CTP", "rb2705", Exchange.SHFE, "rebar", Product.FUTURES, 10, 1.0)
+
+
+class Counter:
+    """Keeps long and short lots of today and yesterday, numbers orders by session, and replays the day at each login."""
+
+    gateway_name = "CTP"
+
+    def __init__(self) -> None:
+        self.events: list[Any] = []
+        self.day: list[Any] = []
+        self.orders: dict[str, vn.OrderData] = {}
+        self.lots = {(side, is_today): 0.0 for side in (Direction.LONG, Direction.SHORT) for is_today in (True, False)}
+        self.logins = 0
+        self.is_online = True
+
+    def log_in(self) -> None:
+        self.logins += 1
+        self.events = [FUTURE, *self.day]
+
+    def emit(self, data: Any) -> None:
+        self.day.append(data)
+        self.events.append(data)
+
+    def working(self) -> list[vn.OrderData]:
+        return [order for order in self.orders.values() if order.is_active()]
+
+    def net(self) -> float:
+        return sum(lots if side is Direction.LONG else -lots for (side, _), lots in self.lots.items())
+
+    def bucket(self, order: vn.OrderData) -> tuple[Direction, bool]:
+        is_long = (order.direction is Direction.LONG) == (order.offset is Offset.OPEN)
+        return Direction.LONG if is_long else Direction.SHORT, order.offset in (Offset.OPEN, Offset.CLOSETODAY)
+
+    def send_order(self, request: vn.OrderRequest) -> str:
+        order = request.create_order_data(f"1_{self.logins}_{len(self.orders)}", "CTP")
+        closing = [o for o in [*self.working(), order] if o.offset is not Offset.OPEN]
+        frozen = sum(o.volume - o.traded for o in closing if self.bucket(o) == self.bucket(order))
+        fits = order.offset is Offset.OPEN or frozen <= self.lots[self.bucket(order)]
+        self.update(replace(order, status=Status.NOTTRADED if fits else Status.REJECTED))
+        self.events.append(order)
+        return str(order.vt_orderid)
+
+    def update(self, order: vn.OrderData) -> None:
+        self.orders[order.orderid] = order
+        self.emit(order)
+
+    def cancel_order(self, request: vn.CancelRequest) -> None:
+        if self.is_online and self.orders[request.orderid].is_active():
+            self.update(replace(self.orders[request.orderid], status=Status.CANCELLED))
+
+    def fill(self, order: vn.OrderData, lots: int) -> None:
+        traded = order.traded + lots
+        self.lots[self.bucket(order)] += lots if order.offset is Offset.OPEN else -lots
+        self.update(
+            replace(order, traded=traded, status=Status.ALLTRADED if traded == order.volume else Status.PARTTRADED)
+        )
+        terms = (order.direction, order.offset, order.price, lots)
+        self.emit(vn.TradeData("CTP", order.symbol, order.exchange, order.orderid, str(len(self.day)), *terms))
+
+    def query_account(self) -> None:
+        self.events.append(vn.AccountData("CTP", "007", 1e6, 0))
+
+    def query_position(self) -> None:
+        for side in (Direction.LONG, Direction.SHORT):
+            old = self.lots[side, False]
+            total = old + self.lots[side, True]
+            self.events.append(vn.PositionData("CTP", FUTURE.symbol, FUTURE.exchange, side, total, yd_volume=old))
+
+    def subscribe(self, request: vn.SubscribeRequest) -> None:
+        """It has no market data."""
+
+
+class SidecarTest(unittest.TestCase):
+    def setUp(self) -> None:
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.path = Path(folder.name, "orders.jsonl")
+        self.seed = random.randrange(2**32)
+        print("seed", self.seed, file=sys.stderr)
+        self.random = random.Random(self.seed)
+        self.counter = Counter()
+        self.journal = Journal(None)
+        self.now_s = 0.0
+
+    def start(self) -> None:
+        """Starts a sidecar, as after the last one was killed."""
+        self.journal.close()
+        self.journal, self.stream = Journal(self.path), io.BytesIO()
+        self.counter.log_in()
+        gateway: Any = self.counter
+        self.session = Session(gateway, Options(frozenset({"rb"})), self.journal, Output(self.stream), self.now_s)
+        self.run_for(20)
+        self.assertEqual(1, len(self.messages("ready")))
+
+    def run_for(self, seconds: float) -> None:
+        for _ in range(round(seconds * 4)):
+            self.now_s += 0.25
+            events, self.counter.events = self.counter.events, []
+            self.random.shuffle(events)
+            for event in events * 2 if self.counter.is_online else []:
+                self.session.take(event, self.now_s)
+            self.session.step(self.now_s)
+
+    def messages(self, kind: str) -> list[dict[str, Any]]:
+        return [each for each in map(json.loads, self.stream.getvalue().splitlines()) if each["type"] == kind]
+
+    def order(self, ref: int, is_buy: bool, lots: int) -> None:
+        terms = {"symbol": "rb2705", "buy": is_buy, "price": 3_500_000_000, "lots": lots, "ioc": False}
+        self.session.take({"op": "order", "ref": ref, **terms}, self.now_s)
+
+    def ask(self, *refs: int) -> dict[str, Any]:
+        self.session.take({"op": "query", "id": 1, "refs": list(refs)}, self.now_s)
+        return self.messages("answer")[-1]
+
+    def test_a_sale_closes_today_then_yesterday_and_opens_the_rest(self) -> None:
+        self.counter.lots |= {(Direction.LONG, True): 2, (Direction.LONG, False): 3}
+        self.start()
+        self.order(1, False, 9)
+        self.order(2, False, 1)
+        self.assertEqual(
+            [(Offset.CLOSETODAY, 2), (Offset.CLOSEYESTERDAY, 3), (Offset.OPEN, 4), (Offset.OPEN, 1)],
+            [(order.offset, order.volume) for order in self.counter.working()],
+        )
+
+    def test_fills_count_once_through_shuffled_callbacks_replays_and_kills(self) -> None:
+        self.counter.lots[Direction.LONG, False] = 5
+        self.start()
+        signs = {}
+        for ref in range(1, 60):
+            signs[ref] = self.random.choice([1, -1])
+            self.order(ref, signs[ref] > 0, self.random.randint(1, 6))
+            for order in self.counter.working():
+                if self.random.random() < 0.4:
+                    self.counter.fill(order, self.random.randint(1, round(order.volume - order.traded)))
+            self.session.take({"op": "cancel", "ref": self.random.randint(1, ref)}, self.now_s)
+            if self.random.random() < 0.1:
+                self.start()
+                self.assertEqual([], self.counter.working())
+            elif self.random.random() < 0.1:
+                self.counter.log_in()
+            self.run_for(0.5)
+            self.assertEqual(self.counter.net(), self.messages("position")[-1]["lots"])
+        self.session.stop("")
+        self.run_for(10)
+        answer = self.ask(*signs)
+        self.assertEqual(([], [], ""), (self.counter.working(), answer["unknown"], self.session.failure))
+        self.assertEqual(self.counter.net(), 5 + sum(signs[fill["ref"]] * fill["lots"] for fill in answer["fills"]))
+
+    def test_a_position_that_changes_without_a_trade_is_adopted(self) -> None:
+        self.start()
+        self.counter.lots[Direction.SHORT, True] = 4
+        self.run_for(30)
+        self.assertEqual([0, -4], [each["lots"] for each in self.messages("position")])
+
+    def test_an_outage_ends_the_session_and_the_next_one_cancels(self) -> None:
+        self.start()
+        self.order(1, True, 5)
+        self.run_for(1)
+        self.counter.is_online = False
+        self.counter.fill(self.counter.working()[0], 2)
+        self.run_for(11)
+        self.order(2, True, 5)
+        self.assertEqual("the venue has been silent for 10 s", self.messages("end")[0]["text"])
+        self.counter.is_online = True
+        self.start()
+        self.assertEqual([(1, "done", 2)], [(o["ref"], o["state"], o["filled"]) for o in self.ask(1, 2)["orders"]])
+        self.assertEqual(1, len(self.counter.orders))
+
+    def test_an_order_that_waited_through_a_pause_is_not_sent(self) -> None:
+        self.start()
+        self.now_s += 3
+        self.order(1, True, 5)
+        self.assertEqual(({}, "rejected"), (self.counter.orders, self.messages("order")[0]["state"]))
+
+    def test_an_order_without_an_id_is_found_by_its_terms_or_stays_unknown(self) -> None:
+        self.start()
+        self.order(1, True, 5)
+        self.counter.fill(self.counter.working()[0], 2)
+        for ref, lots in ((1, 5), (2, 6)):
+            self.journal.write(Order(ref, "rb2705", True, 3_500_000_000, [Leg(lots)]))
+        self.start()
+        answer = self.ask(1, 2)
+        self.assertEqual([(1, 2)], [(fill["ref"], fill["lots"]) for fill in answer["fills"]])
+        self.assertEqual([2], answer["unknown"])
+
+    def test_a_journal_that_is_cut_anywhere_keeps_its_whole_lines(self) -> None:
+        self.start()
+        self.order(1, True, 5)
+        self.order(2, True, 6)
+        self.journal.close()
+        whole = self.path.read_bytes()
+        for length in self.random.sample(range(len(whole)), 20):
+            self.path.write_bytes(whole[:length])
+            journal = Journal(self.path)
+            self.assertEqual({json.loads(line)["ref"] for line in whole[:length].split(b"\n")[:-1]}, {*journal.orders})
+            journal.close()
+
+    def test_floats_sentinels_and_symbols(self) -> None:
+        tick = vn.TickData("CTP", "rb2705", Exchange.SHFE, datetime.fromtimestamp(0, timezone.utc))
+        tick.last_price, tick.pre_close, tick.bid_price_1, tick.bid_volume_1 = (
+            sys.float_info.max,
+            float("nan"),
+            0.1 + 0.2,
+            1,
+        )
+        fields = market.tick_fields(tick)
+        self.assertEqual([0, 0, [[300_000, 1]], []], [fields[key] for key in ("last", "close", "bids", "asks")])
+        option = replace(FUTURE, symbol="MA101C2500", product=Product.OPTION, option_underlying="MA101")
+        option.option_type, option.option_expiry = OptionType.CALL, datetime.fromisoformat("2030-12-11")
+        for contract, expiry in ((option, "2030-12-11"), (replace(FUTURE, symbol="MA101"), "2031-01-15")):
+            fields = market.contract_fields(contract, 2029)
+            close = datetime.fromisoformat(expiry + "T07:00+00:00")
+            self.assertEqual(("MA", close.timestamp() * 1000), (fields["product"], fields["expiry"]))
+
+    def test_settings_stay_out_of_the_log(self) -> None:
+        self.stream = io.BytesIO()
+        output = Output(self.stream)
+        output.hide({"用户名": "007007", "密码": "密码abc"})
+        output.log("login of 007007 with 密码abc failed")
+        self.assertEqual("login of *** with *** failed", self.messages("log")[0]["text"])
+
+
+if __name__ == "__main__":
+    unittest.main()

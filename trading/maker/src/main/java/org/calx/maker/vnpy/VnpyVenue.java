@@ -1,0 +1,227 @@
+package org.calx.maker.vnpy;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.calx.connect.internal.vnpy.Message;
+import org.calx.connect.internal.vnpy.SidecarAdapter;
+import org.calx.maker.Decision;
+import org.calx.maker.ListedInstrument;
+import org.calx.maker.ListedMonths;
+import org.calx.maker.Notices;
+import org.calx.maker.Picture;
+import org.calx.maker.ProtectionMirror;
+import org.calx.maker.VenueRefusal;
+import org.calx.maker.port.Port;
+import org.calx.maker.port.Tap;
+import org.calx.maker.port.Throttle;
+import org.calx.model.Side;
+
+/** A venue behind a vn.py gateway. After any loss a new sidecar cancels all quotes and reads the positions before the maker goes on. */
+final class VnpyVenue implements Port, SidecarAdapter.Listener {
+    private final VnpyDoor door;
+    private final Notices notices = new Notices();
+    private final Listings listings = new Listings();
+    private final SidecarAdapter venue;
+    private final OwnOrders orders;
+    private final ListedMonths months;
+    private CompletableFuture<Void> cancelled = CompletableFuture.completedFuture(null);
+    private Message.Funds funds = new Message.Funds(0, 0);
+    private long equityMicros;
+    private boolean isChecked;
+    private long nowNs;
+    private long heardNs;
+    /** The newest time that a tick has had, and when it arrived. */
+    private long tickMs;
+
+    private long tickNs;
+
+    VnpyVenue(VnpyDoor door, List<String> products, Tap tap) {
+        this.door = door;
+        venue = new SidecarAdapter(door.sidecar(), VnpyDoor.select(products), door.folder(), tap, notices, this);
+        orders = new OwnOrders(venue, new Throttle(door.sidecar().rate()), notices, tap);
+        months = new ListedMonths(products, this);
+    }
+
+    /** @throws VenueRefusal if the first sidecar does not become ready */
+    @Override
+    public int poll(long newNowNs) {
+        nowNs = newNowNs;
+        orders.setTime(nowNs);
+        notices.setTime(nowNs);
+        int work = venue.poll(nowNs);
+        if (!venue.loginFailure().isEmpty()) {
+            throw new VenueRefusal(door + ": " + venue.loginFailure(), null);
+        }
+        if (venue.isReady() && !isChecked) {
+            isChecked = true;
+            check();
+        }
+        if (orders.isEmpty()) {
+            cancelled.complete(null);
+        }
+        return work;
+    }
+
+    private void check() {
+        months.check(listings.all(), notices);
+        listings.all().stream()
+                .filter(each -> each.expiryMs() == 0)
+                .forEach(each ->
+                        notices.state(each.symbol(), each.symbol() + " is not quoted: its symbol names no month"));
+    }
+
+    @Override
+    public void onMessage(Message message) {
+        heardNs = nowNs;
+        switch (message) {
+            case Message.Contract contract -> {
+                listings.add(contract);
+                isChecked = false;
+            }
+            case Message.Tick tick
+            when listings.of(tick.symbol()) != null -> {
+                listings.of(tick.symbol()).setTick(tick);
+                if (tickMs == 0 || tick.timeMs() > venueMs()) {
+                    tickMs = tick.timeMs();
+                    tickNs = nowNs;
+                }
+            }
+            case Message.Position(String symbol, long lots)
+            when listings.of(symbol) != null -> listings.of(symbol).setPosition(lots);
+            case Message.Funds newFunds -> setFunds(newFunds);
+            case Message.Fill fill -> orders.onFill(fill);
+            case Message.Report report -> orders.onReport(report);
+            case Message.Ready _ -> orders.clear();
+            default -> {
+                // Only the broker and panic ask for the rest.
+            }
+        }
+    }
+
+    /** Options are valued when the balance arrives, so that a premium and a hedge count on both sides or on neither. */
+    private void setFunds(Message.Funds newFunds) {
+        funds = newFunds;
+        updateMarks();
+        equityMicros = funds.balanceMicros();
+        for (Listed each : listings.all()) {
+            if (each.isOption()) {
+                equityMicros += each.holding().lots() * each.markMicros() * each.unitsPerLot();
+            }
+        }
+    }
+
+    @Override
+    public void onLost(String reason) {
+        listings.all().forEach(each -> each.setTick(null));
+    }
+
+    private long venueMs() {
+        return tickMs + TimeUnit.NANOSECONDS.toMillis(nowNs - tickNs);
+    }
+
+    private void updateMarks() {
+        listings.all().stream().filter(each -> !each.isOption()).forEach(Listed::markFuture);
+        listings.all().stream()
+                .filter(Listed::isOption)
+                .forEach(
+                        each -> each.markOption(listings.of(each.underlying()), orders.areOthersBest(each), venueMs()));
+    }
+
+    private Picture picture(long ageNs, boolean quotesFutures) {
+        updateMarks();
+        long nowMs = tickMs == 0 ? 0 : venueMs();
+        return new Picture(
+                TimeUnit.MILLISECONDS.toNanos(nowMs),
+                ageNs,
+                (int) TimeUnit.MILLISECONDS.toDays(nowMs),
+                equityMicros,
+                0,
+                0,
+                quotesFutures ? months.futuresAt(nowMs, listings.all()) : months.at(nowMs, listings.all()),
+                orders.replies.vitals(
+                        funds.balanceMicros(), Math.max(0, funds.balanceMicros() - funds.availableMicros()), 0));
+    }
+
+    @Override
+    public boolean begin(long newNowNs) {
+        return venue.isReady();
+    }
+
+    @Override
+    public void keepAlive(long newNowNs) {
+        // The sidecar asks the venue by itself.
+    }
+
+    @Override
+    public boolean isReady() {
+        return venue.isReady();
+    }
+
+    @Override
+    public long heardNs() {
+        return heardNs;
+    }
+
+    @Override
+    public Picture take(long ageNs) {
+        return picture(ageNs, false);
+    }
+
+    @Override
+    public Picture takeFutures(long ageNs) {
+        return picture(ageNs, true);
+    }
+
+    @Override
+    public ProtectionMirror protection() {
+        return orders.protection;
+    }
+
+    @Override
+    public long bestTicks(int futureId, Side side) {
+        return listings.byId(futureId).bestTicks(side);
+    }
+
+    @Override
+    public ListedInstrument instrument(int instrumentId) {
+        return listings.byId(instrumentId);
+    }
+
+    @Override
+    public Picture.Quote quoted(int instrumentId, Side side) {
+        return orders.quoted(instrumentId, side);
+    }
+
+    @Override
+    public void quote(int instrumentId, Side side, long priceTicks, long lots) {
+        orders.quote(listings.byId(instrumentId), side, priceTicks, lots);
+    }
+
+    @Override
+    public void take(Decision.Take decision) {
+        orders.take(listings.byId(decision.instrumentId()), decision.side(), decision.limitTicks(), decision.lots());
+    }
+
+    @Override
+    public boolean isBusy(int instrumentId, Side side) {
+        return quoted(instrumentId, side).isBusy();
+    }
+
+    @Override
+    public CompletableFuture<?> cancelAll() {
+        orders.cancelAll();
+        cancelled = cancelled.isDone() ? new CompletableFuture<>() : cancelled;
+        return cancelled;
+    }
+
+    @Override
+    public List<String> notices() {
+        return notices.drain();
+    }
+
+    @Override
+    public void close() {
+        venue.close();
+    }
+}
