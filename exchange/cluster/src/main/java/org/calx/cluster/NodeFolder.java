@@ -9,6 +9,9 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -20,6 +23,12 @@ import org.calx.api.client.AeronEndpoint;
  * marks to grow old.
  */
 final class NodeFolder implements AutoCloseable {
+    /**
+     * This process's locks by file, guarded by the class. Closing any channel of a file releases them, so a held one is never opened
+     * again.
+     */
+    private static final Map<Object, FileChannel> HELD = new HashMap<>();
+
     private final Path directory;
     private final FileChannel lockFile;
     private final Path driver;
@@ -38,27 +47,31 @@ final class NodeFolder implements AutoCloseable {
     static NodeFolder open(Path path) {
         try {
             Path directory = Files.createDirectories(path).toRealPath();
-            FileChannel lockFile =
-                    FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (!tryLock(lockFile)) {
-                CloseHelper.close(lockFile);
+            FileChannel lockFile = lock(directory);
+            if (lockFile == null) {
                 throw new FolderInUseException(
                         "a node is already running in " + directory + ": stop it or choose another folder");
             }
-            IoUtil.delete(DriverFolder.of(directory).toFile(), true);
-            NodeFolder folder = new NodeFolder(directory, lockFile, DriverFolder.choose(directory));
-            folder.removeRemains();
-            return folder;
+            try {
+                IoUtil.delete(DriverFolder.of(directory).toFile(), true);
+                NodeFolder folder = new NodeFolder(directory, lockFile, DriverFolder.choose(directory));
+                folder.removeRemains();
+                return folder;
+            } catch (IOException | RuntimeException e) {
+                unlock(lockFile);
+                throw e;
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot use " + path + " as a node's folder", e);
         }
     }
 
-    /** Whether another process holds the folder. Not for a process that may hold it itself: closing the file would release that lock. */
-    static boolean isHeld(Path directory) {
-        try (FileChannel lockFile =
-                FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            return !tryLock(lockFile);
+    /** Whether a process holds the folder, this one included. */
+    static synchronized boolean isHeld(Path directory) {
+        try {
+            FileChannel lockFile = lock(directory);
+            unlock(lockFile);
+            return lockFile == null;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot use " + directory + " as a node's folder", e);
         }
@@ -85,7 +98,7 @@ final class NodeFolder implements AutoCloseable {
     @Override
     public void close() {
         IoUtil.delete(driver(), true);
-        CloseHelper.quietClose(lockFile);
+        unlock(lockFile);
     }
 
     /** How clients on this machine reach the single member that runs in this folder. */
@@ -95,6 +108,31 @@ final class NodeFolder implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("no node in " + path, e);
         }
+    }
+
+    /** @return null if the folder is held */
+    private static synchronized FileChannel lock(Path directory) throws IOException {
+        Path file = directory.resolve("lock");
+        if (Files.exists(file) && HELD.containsKey(identity(file))) {
+            return null;
+        }
+        FileChannel lockFile = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (!tryLock(lockFile)) {
+            lockFile.close();
+            return null;
+        }
+        HELD.put(identity(file), lockFile);
+        return lockFile;
+    }
+
+    private static synchronized void unlock(FileChannel lockFile) {
+        HELD.values().remove(lockFile);
+        CloseHelper.quietClose(lockFile);
+    }
+
+    private static Object identity(Path file) throws IOException {
+        Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        return key == null ? file.toRealPath() : key;
     }
 
     private static boolean tryLock(FileChannel lockFile) throws IOException {
