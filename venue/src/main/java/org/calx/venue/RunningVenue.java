@@ -1,5 +1,6 @@
 package org.calx.venue;
 
+import java.io.Closeable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,10 +20,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.HostedNode;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.cluster.ClientDriver;
 import org.calx.cluster.Fence;
+import org.calx.cluster.IdleMode;
 import org.calx.cluster.internal.LogGapException;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.service.supervisor.FreePorts;
@@ -40,6 +44,7 @@ public final class RunningVenue implements AutoCloseable {
     private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMillis(500);
     private static final Duration SLOW_START = Duration.ofSeconds(45);
     private static final Duration STRICT_TIMEOUT = Duration.ofMinutes(15);
+    private static final int SHARED_EVENT_BYTES = 16 << 20;
 
     private final VenueFolder folder;
     private final Deployment deployment;
@@ -55,7 +60,9 @@ public final class RunningVenue implements AutoCloseable {
     private final Set<String> ready = new HashSet<>();
     private final Set<String> failedServices = new HashSet<>();
     private Optional<MoveRecord> pause = Optional.empty();
+    private final ClientDriver driver = ClientDriver.start(IdleMode.BACKGROUND);
     private HostedNode host;
+    private Closeable shared;
     private boolean isStarting = true;
     private boolean isStrict;
 
@@ -111,13 +118,21 @@ public final class RunningVenue implements AutoCloseable {
             files.writeProcesses();
             if (isOneProcess) {
                 supervisor.useThreads(arguments -> JavaCommand.execute(mainClass, arguments));
-                host = deployment.nodes().size() == 1
-                        ? HostedNode.declare(deployment.nodes().getFirst())
-                        : null;
+                shareConnections();
             }
         } catch (RuntimeException e) {
             close();
             throw e;
+        }
+    }
+
+    /** With several nodes, only the parts in the background share one: orders must not wait behind them. */
+    private void shareConnections() {
+        if (deployment.nodes().size() == 1) {
+            host = HostedNode.declare(deployment.nodes().getFirst());
+        } else if (deployment.idle() == IdleMode.SPARING) {
+            String address = deployment.nodes().get(localNodes.getFirst()).host();
+            shared = AeronExchangeClient.share(driver.endpoint(deployment.nodes(), address), SHARED_EVENT_BYTES);
         }
     }
 
@@ -341,6 +356,6 @@ public final class RunningVenue implements AutoCloseable {
     @Override
     public void close() {
         supervisor.close();
-        CloseHelper.quietClose(host);
+        CloseHelper.quietCloseAll(host, shared, driver);
     }
 }

@@ -14,6 +14,7 @@ import org.calx.app.UserError;
 import org.calx.app.internal.CompilerPriority;
 import org.calx.app.internal.Relaunch;
 import org.calx.app.operate.internal.OperateServer;
+import org.calx.cluster.internal.DriverTimeout;
 import org.calx.venue.Deployment;
 import org.calx.venue.JavaCommand;
 import org.calx.venue.LocalVenue;
@@ -96,6 +97,7 @@ public final class UpCommand implements Callable<Integer> {
     private Optional<List<String>> start(VenueFolder folder) {
         if (Deployment.isOneProcess(folder)) {
             takeHeap(spec, Deployment.heapBytes(folder));
+            DriverTimeout.disable();
             if (InProcess.current().isEmpty()) {
                 CompilerPriority.lower();
             }

@@ -1,6 +1,5 @@
 package org.calx.cluster;
 
-import io.aeron.CommonContext;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
@@ -21,6 +20,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.calx.api.client.SteadyClock;
 import org.calx.api.client.internal.Wakeups;
+import org.calx.cluster.internal.DriverTimeout;
 
 /** Media driver and archive, both on one thread: started, run and closed on it. */
 final class MediaThread implements AutoCloseable {
@@ -34,12 +34,8 @@ final class MediaThread implements AutoCloseable {
 
     private static final String LOCAL_ANY_PORT = "aeron:udp?endpoint=localhost:0";
 
-    /* Aeron takes this setting from here only, for the connections that the cluster's parts open to their own driver. */
     static {
-        System.getProperties()
-                .putIfAbsent(
-                        CommonContext.DRIVER_TIMEOUT_PROP_NAME,
-                        Long.toString(ClientDriver.OWN_CLIENTS_TIMEOUT.toMillis()));
+        DriverTimeout.disable();
     }
 
     private final AtomicLong cycles = new AtomicLong();

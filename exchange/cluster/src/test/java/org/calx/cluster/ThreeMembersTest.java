@@ -3,12 +3,14 @@ package org.calx.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
@@ -21,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 class ThreeMembersTest {
     private static final int OPERATOR = 1;
+
+    /** Too few for the events of fifty orders. */
+    private static final int SHARED_BYTES = 8_192;
 
     @TempDir
     Path folder;
@@ -66,6 +71,34 @@ class ThreeMembersTest {
         assertThat(read(follower, 0, last).lines).isEqualTo(tape.lines);
         NodeStates.assertSame(
                 members.node(other).state(), members.node(follower).state());
+    }
+
+    @Test
+    void clientsOfASharedConnectionReadEveryEventOnceThoughItForgetsOldOnesAndTheLeaderIsLost() throws IOException {
+        int leader = members.leader();
+        EventTape live = new EventTape(0);
+        EventTape late = new EventTape(0);
+        try (ClientDriver driver = ClientDriver.start(IdleMode.BACKGROUND)) {
+            AeronEndpoint endpoint = driver.endpoint(members.addresses(), "localhost");
+            try (Closeable _ = AeronExchangeClient.share(endpoint, SHARED_BYTES);
+                    ExchangeClient client = AeronExchangeClient.connect(endpoint, OPERATOR, 1, 0);
+                    EventFeed behind = AeronExchangeClient.feed(endpoint, 0)) {
+                client.addReader(live);
+                TradingDay day = new TradingDay(client, 1);
+                day.open();
+                day.trade(50);
+                AeronExchangeClient.connect(endpoint, OPERATOR + 1, 1, 0).close();
+                members.node(leader).closeNow();
+                late.readTo(behind, live.lastSequence());
+                day.trade(10);
+                late.readTo(behind, live.lastSequence());
+                assertThat(AeronExchangeClient.lastRecordedEvent(endpoint, Duration.ofSeconds(30)))
+                        .isEqualTo(live.lastSequence());
+            }
+        }
+        EventTape recorded = read((leader + 1) % ThreeMembers.COUNT, 0, live.lastSequence());
+        assertThat(live.lines).isEqualTo(recorded.lines);
+        assertThat(late.lines).isEqualTo(recorded.lines);
     }
 
     @Test

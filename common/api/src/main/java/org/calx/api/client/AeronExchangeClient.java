@@ -1,6 +1,7 @@
 package org.calx.api.client;
 
 import io.aeron.archive.client.AeronArchive;
+import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -48,6 +49,19 @@ public final class AeronExchangeClient {
         return new SequencedClient(senderId, key, log(link), feed(link, afterSequence));
     }
 
+    /**
+     * Makes the clients and feeds that this process creates for an endpoint share one session and one copy of the events. That adds some
+     * milliseconds to each answer.
+     *
+     * @param endpoint of nodes that are reached over the network
+     * @param maxBytes of the newest events, which stay in memory
+     * @return what ends the sharing; close it after those clients and feeds
+     * @throws IllegalStateException if the endpoint is shared already
+     */
+    public static Closeable share(AeronEndpoint endpoint, int maxBytes) {
+        return SharedConnection.open(endpoint, maxBytes);
+    }
+
     /** A cursor on a node's events after a given one, without a sender. */
     public static EventFeed feed(AeronEndpoint endpoint, long afterSequence) {
         return feed(new AeronLink(endpoint), afterSequence);
@@ -61,11 +75,17 @@ public final class AeronExchangeClient {
      * @throws IllegalStateException if none answers in time
      */
     public static long lastRecordedEvent(AeronEndpoint endpoint, Duration patience) {
+        SharedConnection shared = SharedConnection.at(endpoint);
+        if (shared != null) {
+            return shared.lastEvent(patience);
+        }
         HostedNode host = HostedNode.at(endpoint);
         long live = host == null ? 0 : host.lastEvent();
-        return live > 0
-                ? live
-                : ask(endpoint, patience, (link, address) -> OptionalLong.of(lastRecordedEvent(link, address)));
+        return live > 0 ? live : askForLastEvent(endpoint, patience);
+    }
+
+    static long askForLastEvent(AeronEndpoint endpoint, Duration timeout) {
+        return ask(endpoint, timeout, (link, address) -> OptionalLong.of(lastRecordedEvent(link, address)));
     }
 
     /**
@@ -152,11 +172,19 @@ public final class AeronExchangeClient {
     }
 
     private static CommandLog log(AeronLink link) {
+        SharedConnection shared = SharedConnection.at(link.endpoint());
+        if (shared != null) {
+            return shared.log();
+        }
         return link.host() == null ? new AeronCommandLog(link) : link.host().log();
     }
 
     /** The feed that suits the endpoint; it closes the link. */
     static EventFeed feed(AeronLink link, long afterSequence) {
+        SharedConnection shared = SharedConnection.at(link.endpoint());
+        if (shared != null) {
+            return shared.feed(link, afterSequence);
+        }
         return link.endpoint().archives().isEmpty()
                 ? new AeronEventFeed(link, afterSequence)
                 : new ReplicatedEventFeed(link, afterSequence);

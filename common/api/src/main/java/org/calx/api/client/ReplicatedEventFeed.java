@@ -22,7 +22,9 @@ final class ReplicatedEventFeed implements EventFeed {
     private final EventDecoder decoder = new EventDecoder();
     private final FragmentHandler handler = this::onBatch;
 
+    private final FragmentHandler decoding = this::decode;
     private long lastSequence;
+    private FragmentHandler batchReader;
     private EventReader reader;
     private RuntimeException readerFailure;
 
@@ -44,8 +46,14 @@ final class ReplicatedEventFeed implements EventFeed {
      */
     @Override
     public int poll(EventReader eventReader, int limit) {
-        openEnough();
         reader = eventReader;
+        return pollBatches(decoding, limit);
+    }
+
+    /** As {@link #poll}, without decoding. The batches have no gap, but come from each member, and begin up to a term early. */
+    int pollBatches(FragmentHandler batches, int limit) {
+        openEnough();
+        batchReader = batches;
         int taken = 0;
         for (Replica replica : replicas) {
             taken += poll(replica, limit);
@@ -99,14 +107,18 @@ final class ReplicatedEventFeed implements EventFeed {
             throw new IllegalStateException(
                     "event stream: " + first + " follows " + lastSequence + ", events are missing");
         }
-        if (decoder.lastSequence(buffer, offset, length) <= lastSequence) {
-            return;
-        }
         try {
-            lastSequence = decoder.decode(buffer, offset, length, lastSequence, reader);
+            batchReader.onFragment(buffer, offset, length, header);
         } catch (RuntimeException e) {
             readerFailure = e;
             throw e;
+        }
+        lastSequence = Math.max(lastSequence, decoder.lastSequence(buffer, offset, length));
+    }
+
+    private void decode(DirectBuffer buffer, int offset, int length, Header header) {
+        if (decoder.lastSequence(buffer, offset, length) > lastSequence) {
+            decoder.decode(buffer, offset, length, lastSequence, reader);
         }
     }
 }

@@ -4,7 +4,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.DirectBuffer;
 import org.calx.api.client.internal.Wakeups;
 
-/** One session of the log for all clients of a {@link HostedNode}. Whichever of them polls keeps it alive. */
+/** One session of the log for all clients of a {@link HostedNode} or a {@link SharedConnection}. Whichever of them polls keeps it alive. */
 final class SharedCommandLog implements CommandLog {
     private final ReentrantLock lock = new ReentrantLock();
     private final AeronLink link;

@@ -155,7 +155,8 @@ public final class Wakeups {
         readers = ArrayUtil.remove(readers, reader);
     }
 
-    private void wakeReaders(boolean isUrgent) {
+    /** @param isUrgent whether to wake those that sleep through orders too */
+    public void wakeReaders(boolean isUrgent) {
         for (Reader reader : readers) {
             if (isUrgent || !reader.sleepsThroughOrders.get()) {
                 LockSupport.unpark(reader.thread);
