@@ -32,6 +32,7 @@ import org.calx.gateway.auth.MasterKey;
 import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.internal.DemoControls;
 import org.calx.gateway.internal.MarketCloses;
+import org.calx.gateway.internal.SilenceLimit;
 import org.calx.gateway.internal.TrustLimits;
 import org.calx.gateway.internal.binary.BinaryServer;
 import org.calx.gateway.internal.binary.BinarySettings;
@@ -148,6 +149,8 @@ final class GatewayCommand implements Callable<Integer> {
         checkpoint.ifPresent(client::addReader);
         MarketCloses closes = new MarketCloses(ConfigFile.readWithAnyKeys(file));
         TrustLimits limits = new TrustLimits(Limits.read(ConfigFile.readWithAnyKeys(file)));
+        Optional<SilenceLimit> silence =
+                GatewaySettings.maxSilence(file).map(max -> new SilenceLimit(max, System::nanoTime));
         try {
             return GatewayServer.start(
                     config,
@@ -159,6 +162,7 @@ final class GatewayCommand implements Callable<Integer> {
                                     checkpoint,
                                     Optional.of(limits),
                                     Optional.of(closes),
+                                    silence,
                                     GatewayReadiness.of(file))
                             .<GatewayExtension>flatMap(Optional::stream)
                             .toList()));

@@ -200,8 +200,7 @@ public final class ProcessFiles {
                         deployment.admin(Admin.NODE, node),
                         deployment.idleText(),
                         deployment.fileSyncLevel());
-        // With a synced log, a majority has every acknowledged command and need not wait long for the third node.
-        text += Roster.isGrown(folder) && deployment.fileSyncLevel() > 0 ? "startup-timeout = 5s\n" : "";
+        text += Standbys.nodeTiming(folder, deployment);
         add("node-" + node, Admin.NODE, node, text, List.of("node", "--config"));
     }
 
@@ -224,6 +223,8 @@ public final class ProcessFiles {
         }
         text += venue.fix().map(fix -> fix.gatewayText(node)).orElse("");
         text += BinarySection.gatewayText(folder, deployment, node) + SharedSettings.limitsText(folder);
+        Switches switches = Switches.read(folder);
+        text += switches.hasPublisher() || switches.hasDayRunner() ? Standbys.gatewayTiming(folder) : "";
         add(sender.name(), Admin.GATEWAY, node, text + venue.gatewayText(), List.of("gateway", "--config"));
     }
 

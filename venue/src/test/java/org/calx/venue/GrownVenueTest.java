@@ -54,6 +54,7 @@ class GrownVenueTest {
                         "http://" + config("service-identity-1").text("api"));
         assertThat(config("service-identity-1").address("api").host()).isEqualTo("10.0.0.2");
         assertThat(gateway.texts("services.records.urls")).hasSize(1);
+        assertThat(gateway.has("max-silence")).isTrue();
     }
 
     @Test

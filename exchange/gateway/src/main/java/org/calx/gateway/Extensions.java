@@ -39,6 +39,16 @@ final class Extensions implements GatewayExtension {
     }
 
     @Override
+    public boolean allowsReady() {
+        for (GatewayExtension each : all) {
+            if (!each.allowsReady()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
     public Map<String, Supplier<byte[]>> xmlDocuments() {
         Map<String, Supplier<byte[]>> documents = new TreeMap<>();
         for (GatewayExtension each : all) {

@@ -31,6 +31,11 @@ public interface GatewayExtension extends AutoCloseable {
     /** Called on the loop's thread in every round. An exception stops the gateway. */
     default void tick() {}
 
+    /** False makes the gateway report that it is not ready; it goes on serving. Any thread may ask. */
+    default boolean allowsReady() {
+        return true;
+    }
+
     /** XML documents for the web server to publish, by path. */
     default Map<String, Supplier<byte[]>> xmlDocuments() {
         return Map.of();

@@ -132,7 +132,7 @@ public final class GatewayServer implements AutoCloseable {
                         authenticator,
                         loop,
                         mirror,
-                        hasReadHistory,
+                        () -> hasReadHistory.getAsBoolean() && extension.allowsReady(),
                         () -> connect(dispatcher, limits),
                         waiting),
                 config.exposure());

@@ -35,6 +35,7 @@ final class StoredStream implements AutoCloseable {
     private static final int BATCHES_PER_POLL = 64;
 
     private static final long CONSENT_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long OWNER_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETAIN_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETAIN_FOR_NS = TimeUnit.DAYS.toNanos(7);
     static final List<String> MIGRATIONS = List.of(
@@ -75,6 +76,7 @@ final class StoredStream implements AutoCloseable {
 
     private long retainAtNs;
     private long sendAtNs;
+    private long ownerCheckAtNs;
     private CompletableFuture<CommandOutcome> probe;
     private volatile long cursor;
 
@@ -179,6 +181,7 @@ final class StoredStream implements AutoCloseable {
         outbox.begin(standby.epoch());
         retainAtNs = nowNs;
         sendAtNs = nowNs;
+        ownerCheckAtNs = nowNs;
     }
 
     /** The store has a later owner. After a takeover the exchange rejects a heartbeat; if it does not, the store is not ours. */
@@ -195,7 +198,16 @@ final class StoredStream implements AutoCloseable {
         return 0;
     }
 
+    /** A process that is cut off from the log reads no takeover, and would go on answering calls from memory. */
+    private void checkOwnerIfCutOff(long nowNs) {
+        if (!standby.isHealthy() && nowNs - ownerCheckAtNs >= 0) {
+            ownerCheckAtNs = nowNs + OWNER_CHECK_NS;
+            transact(_ -> null);
+        }
+    }
+
     private int follow(long nowNs, boolean commits) {
+        checkOwnerIfCutOff(nowNs);
         int work = 0;
         int polled;
         do {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Random;
 import org.agrona.DirectBuffer;
 import org.calx.api.client.CommandLog;
+import org.calx.api.client.EventFeed;
+import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.UserError;
 import org.calx.model.Currency;
@@ -60,6 +62,7 @@ class ExactlyOnceTest {
     private final class Instance implements Service, CommandLog {
         final Store store;
         final ServiceRuntime runtime;
+        boolean isCutOff;
 
         Instance(Engine engine) {
             this(engine, TIMING);
@@ -68,10 +71,24 @@ class ExactlyOnceTest {
         Instance(Engine engine, Standby.Timing timing) {
             store = engine.open(folder);
             store.migrate("test", MIGRATIONS);
-            runtime = new ServiceRuntime(
-                    Connection.of(this, venue.exchange::feed), SENDER, null, timing, Detail.LISTINGS);
+            runtime = new ServiceRuntime(Connection.of(this, this::feed), SENDER, null, timing, Detail.LISTINGS);
             runtime.start(this, store);
             started.add(this);
+        }
+
+        EventFeed feed(long afterSequence) {
+            EventFeed feed = venue.exchange.feed(afterSequence);
+            return new EventFeed() {
+                @Override
+                public int poll(EventReader reader, int limit) {
+                    return isCutOff ? 0 : feed.poll(reader, limit);
+                }
+
+                @Override
+                public void close() {
+                    feed.close();
+                }
+            };
         }
 
         @Override
@@ -177,6 +194,10 @@ class ExactlyOnceTest {
         assertThat(old.runtime.isWorking()).isTrue();
         assertThatThrownBy(() -> old.pay("late", 1)).isInstanceOf(NotActiveException.class);
         assertThat(old.number("SELECT COUNT(*) FROM payment")).isZero();
+
+        old.isCutOff = true;
+        run(250, old);
+        assertThat(old.runtime.isWorking()).as("told by the store").isFalse();
     }
 
     @Test

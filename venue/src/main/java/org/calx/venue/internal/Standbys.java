@@ -17,6 +17,21 @@ public final class Standbys {
 
     private Standbys() {}
 
+    /**
+     * The keys of a node's file. It shares its process with the services, and a second of their work must not cause an election. With a
+     * synced log, a majority has every acknowledged command and need not wait long for the third node.
+     */
+    public static String nodeTiming(VenueFolder folder, Deployment deployment) {
+        return Roster.isGrown(folder)
+                ? "heartbeat-timeout = 2s\n" + (deployment.fileSyncLevel() > 0 ? "startup-timeout = 10s\n" : "")
+                : "";
+    }
+
+    /** The keys of a gateway's file, if a part sends a heartbeat each second. The limit outlasts an election and that part's takeover. */
+    public static String gatewayTiming(VenueFolder folder) {
+        return Roster.isGrown(folder) ? "max-silence = 10s\n" : "";
+    }
+
     /** How many processes run a service. */
     public static int copies(VenueFolder folder, Deployment deployment, RegisteredService service) {
         boolean sharesFiles = Isolation.provider(service).folderKeys().isEmpty()

@@ -138,6 +138,7 @@ public record GatewaySettings(
             "terminal",
             "web-sockets",
             "drain",
+            "max-silence",
             "member-doors",
             "gateway-doors",
             "services",
@@ -191,6 +192,13 @@ public record GatewaySettings(
     /** How long the gateway drains after a termination signal; zero by default. @throws org.calx.app.UserError if it is wrong */
     public static Duration drain(Path file) {
         return ConfigFile.readWithAnyKeys(file).duration("drain", Duration.ZERO, MAX_DRAIN, Duration.ZERO);
+    }
+
+    /** How long the gateway stays ready without an event; empty for no limit. @throws org.calx.app.UserError if it is wrong */
+    public static Optional<Duration> maxSilence(Path file) {
+        return Optional.of(ConfigFile.readWithAnyKeys(file)
+                        .duration("max-silence", Duration.ZERO, Duration.ofHours(1), Duration.ZERO))
+                .filter(Duration::isPositive);
     }
 
     /** The page that comes with this program; the launcher names its folder. */

@@ -61,7 +61,7 @@ public final class Entrance implements AutoCloseable {
     /**
      * The parts of an open gateway that routes need.
      *
-     * @param hasReadHistory whether the mirror is past what was recorded when the gateway started
+     * @param hasReadHistory whether the mirror is past what was recorded when the gateway started, and is not known to be stale
      * @param connections makes a new WebSocket's connection
      * @param waiting characters that may wait for all readers together
      */

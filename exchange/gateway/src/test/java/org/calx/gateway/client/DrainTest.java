@@ -15,6 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.calx.gateway.internal.SilenceLimit;
+import org.calx.model.ProtocolVersion;
 import org.calx.testkit.client.Endpoint;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.ForeignProgram;
@@ -40,6 +43,24 @@ class DrainTest {
             assertThat(status(venue, "/readyz")).isEqualTo(503);
             assertThat(status(venue, "/livez")).isEqualTo(200);
             assertThat(status(venue, "/api/v2/public/test")).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aGatewayIsUnreadyWhileNoEventsCome() throws Exception {
+        AtomicLong nowNs = new AtomicLong();
+        Duration limit = Duration.ofSeconds(10);
+        try (GatewayVenue venue =
+                new GatewayVenue(ProtocolVersion.newest(), config -> config, new SilenceLimit(limit, nowNs::get))) {
+            nowNs.addAndGet(limit.toNanos());
+            assertThat(status(venue, "/readyz")).isEqualTo(200);
+
+            Poll.until("it is unready", () -> nowNs.addAndGet(limit.toNanos()) > 0 && !venue.gateway.isReady());
+            assertThat(status(venue, "/readyz")).isEqualTo(503);
+            assertThat(status(venue, "/livez")).isEqualTo(200);
+
+            venue.mark(1, 2_500_000);
+            Poll.until("it is ready again", venue.gateway::isReady);
         }
     }
 
