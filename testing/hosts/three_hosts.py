@@ -30,6 +30,7 @@ from typing import Any
 CALX = str(Path(__file__).resolve().parents[2] / "calx")
 ENVIRONMENT = {**os.environ, "CALX_BUILD": "never", "CALX_JAVA_OPTS": "-XX:TieredStopAtLevel=1"}
 TIMEOUT_S = 300
+REPORT_S = 30
 PASSWORD = "four quartz lab benches"
 IBAN = "DE89370400440532013000"
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -53,8 +54,12 @@ def calx(*words: object) -> str:
 
 def until(subject: str, attempt: Callable[[], Any], interval_s: float = 0.5) -> Any:
     deadline_s = time.monotonic() + TIMEOUT_S
+    report_s = time.monotonic() + REPORT_S
     cause = "it stayed false"
     while time.monotonic() < deadline_s:
+        if time.monotonic() > report_s:
+            report_s += REPORT_S
+            step(f"not yet: {subject}: {cause}")
         try:
             if result := attempt():
                 step(subject)
