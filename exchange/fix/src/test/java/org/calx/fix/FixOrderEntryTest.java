@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.calx.api.client.OrderOrigin;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.fix.message.FixVersion;
+import org.calx.gateway.GatewayExtension;
 import org.calx.model.ErrorTrade;
 import org.calx.model.PositionEffect;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
@@ -73,12 +76,30 @@ class FixOrderEntryTest {
 
     @Test
     void aFillThatOvertakesACutEndsTheOrder() {
+        cutAfterAnUnseenFill(
+                () -> !venue.events(ExchangeEvent.OrderCancelled.class).isEmpty());
+    }
+
+    @Test
+    void anOlderExchangeRejectsThatCutAndTheGatewayCancels(@TempDir Path folder) {
+        close();
+        venue = new FixVenue(
+                ProtocolVersion.DEFAULTER_PAYS_FIRST,
+                FixSettings.local(0, folder),
+                config -> config,
+                GatewayExtension.NONE);
+        trader = venue.trader(version);
+        cutAfterAnUnseenFill(() -> venue.events(ExchangeEvent.CommandResult.class).stream()
+                .anyMatch(result -> result.reason() == RejectReason.QUANTITY_ALREADY_FILLED));
+        trader.order("stop", "54=2|38=1|40=3|99=2.3|59=0").expect("150=8|58=TIME_IN_FORCE_NOT_ALLOWED*");
+    }
+
+    private void cutAfterAnUnseenFill(BooleanSupplier isAnswered) {
         trader.order("a", "54=1|38=100|40=2|44=2.5").expect("150=0");
         venue.holdsEvents = true;
         venue.done(venue.operator.submitOrder(OrderRequest.limit(SmallVenue.MAKER_ACCOUNT, 1, Side.SELL, 250, 6)));
         trader.send("G", "11=b|41=a|54=1|38=6|40=2|44=2.5|60=NOW|" + SYMBOL);
-        Poll.until("the exchange has rejected the cut", () -> venue.events(ExchangeEvent.CommandResult.class).stream()
-                .anyMatch(result -> result.reason() == RejectReason.QUANTITY_ALREADY_FILLED));
+        Poll.until("the exchange has answered the cut", isAnswered);
         venue.holdsEvents = false;
         trader.expect("150=F|11=a|14=6|151=94");
         trader.expect("150=5|39=2|11=b|41=a|38=6|14=6|151=0");
@@ -127,10 +148,10 @@ class FixOrderEntryTest {
 
     @Test
     void noTermIsAcceptedAndIgnored() {
-        trader.order("to-limit", "54=1|38=1|40=K|44=2.4").expect("150=8");
+        trader.order("to-limit", "54=1|38=1|40=K|44=2.4").expect("150=0|40=2|44=2.4");
         String stop = "54=2|38=2|40=3|99=2.3|";
         trader.order("stop", stop + "59=1").expect("150=0");
-        for (String changed : List.of("18=a", "44=2.2")) {
+        for (String changed : List.of("18=a", "59=0")) {
             trader.send("G", "11=b|41=stop|60=NOW|" + stop + changed + "|" + SYMBOL)
                     .expect("35=9|39=0");
         }

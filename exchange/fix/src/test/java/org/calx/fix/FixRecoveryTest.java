@@ -140,6 +140,23 @@ class FixRecoveryTest {
         assertThat(trader.recover()).singleElement().satisfies(fill -> fill.has("34=2|11=a|39=2"));
     }
 
+    /** QuickFIX/J 461. Engines fill the gap up to the Logout, or over it. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6})
+    void aLogoutBeyondAGapIsAnsweredAfterTheResend(int newSeqNo) {
+        trader.nextOut = 5;
+        trader.send("5", "").expect("35=2|7=2");
+        trader.nextOut = 2;
+        trader.send("D", "43=Y|122=20200101-00:00:00|11=lost|55=" + SmallVenue.SYMBOL + "|60=NOW|" + BID)
+                .expect("150=0|11=lost");
+        trader.send("4", "43=Y|122=20200101-00:00:00|123=Y|36=" + newSeqNo).expect("35=5");
+        assertThat(trader.read()).isNull();
+
+        trader.nextOut = 6;
+        trader.reconnect().logOn(SmallVenue.KEY, SmallVenue.SECRET, "");
+        assertThat(trader.drain()).isEmpty();
+    }
+
     @Test
     void cancelOnDisconnectIsReportedAtTheNextLogon() {
         trader.order("stays", BID).expect("150=0");

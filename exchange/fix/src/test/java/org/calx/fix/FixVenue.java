@@ -14,9 +14,11 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.fix.message.FixVersion;
 import org.calx.fix.message.Rejection;
 import org.calx.gateway.GatewayConfig;
+import org.calx.gateway.GatewayExtension;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
 import org.calx.model.ApiKey;
+import org.calx.model.ProtocolVersion;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
 
@@ -38,6 +40,7 @@ final class FixVenue extends SmallVenue {
             new MemoryKeyStore().put(KEY, SECRET).put(READER_KEY, READER_SECRET).put(MAKER_KEY, SECRET);
     private final FixSettings settings;
     private final UnaryOperator<GatewayConfig> change;
+    private final GatewayExtension otherPort;
     private ExchangeClient client;
     private volatile boolean isCrashing;
     private int epoch;
@@ -47,6 +50,17 @@ final class FixVenue extends SmallVenue {
     }
 
     FixVenue(FixSettings settings, UnaryOperator<GatewayConfig> change) {
+        this(ProtocolVersion.newest(), settings, change, GatewayExtension.NONE);
+    }
+
+    /** One whose gateway serves another port too, and so cannot be restarted. */
+    FixVenue(
+            ProtocolVersion version,
+            FixSettings settings,
+            UnaryOperator<GatewayConfig> change,
+            GatewayExtension otherPort) {
+        super(version);
+        this.otherPort = otherPort;
         this.settings = settings;
         this.change = change;
         done(operator.registerApiKey(new ApiKey(MAKER_KEY, MAKER_ACCOUNT, ApiKey.READ | ApiKey.TRADE)));
@@ -75,8 +89,11 @@ final class FixVenue extends SmallVenue {
         holdsEvents = false;
         EventFeed feed = exchange.feed(resumes ? Math.min(afterSequence, acceptor.resumeAfter()) : afterSequence);
         client = new SequencedClient(GATEWAY, ++epoch, new FaultyLog(), new FaultyFeed(feed));
-        gateway =
-                GatewayServer.start(change.apply(GatewayConfig.local(0, keys)), client, lastEventSequence(), acceptor);
+        gateway = GatewayServer.start(
+                change.apply(GatewayConfig.local(0, keys)),
+                client,
+                lastEventSequence(),
+                GatewayExtension.all(List.of(acceptor, otherPort)));
         // Other commands advance the state image that a late gateway asks for.
         Poll.until("the acceptor is open", () -> {
             if (!gateway.isReady() && afterSequence > 0) {

@@ -4,6 +4,7 @@ import org.calx.core.book.Orders;
 import org.calx.core.clearing.Clearing;
 import org.calx.core.reference.Accounts;
 import org.calx.core.risk.PreTradeRisk;
+import org.calx.model.CancelReason;
 import org.calx.model.OrderType;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
@@ -11,9 +12,10 @@ import org.calx.model.Side;
 /**
  * Changes of price and quantity of a working order. Less quantity at the same price keeps the place in the queue and is
  * never refused for price or margin; anything else goes to the back and may trade. What waits for a trigger waits on. What is refused leaves the order as
- * it was.
+ * it was. A quantity that has filled already ends the order: its owner wants no more, and may not know of the fills yet.
  */
 public final class Amendments {
+    private final TradingTables tables;
     private final Accounts accounts;
     private final OrderTable table;
     private final Orders orders;
@@ -41,6 +43,7 @@ public final class Amendments {
             TouchedOrders touched,
             RareAttributes attributes,
             BookPrices bookPrices) {
+        this.tables = tables;
         this.checks = checks;
         this.refusals = refusals;
         this.rates = rates;
@@ -71,6 +74,10 @@ public final class Amendments {
         int slot = table.find(accountId, orderId);
         if (slot == Orders.NONE) {
             return accounts.exists(accountId) ? RejectReason.UNKNOWN_ORDER : RejectReason.UNKNOWN_ACCOUNT;
+        }
+        if (quantityLots > 0 && quantityLots <= filledLots(slot) && tables.isThinVenue()) {
+            removal.cancel(slot, CancelReason.REQUESTED);
+            return RejectReason.NONE;
         }
         touched.add(accountId, orders.instrumentId(slot));
         long priceTicks = bookPrices.amendedTicks(slot, givenTicks);

@@ -198,7 +198,7 @@ final class OrderChecks {
                 order.instrumentId,
                 order.side,
                 isForAuction(order) ? OrderType.LIMIT : order.type,
-                order.timeInForce,
+                workingTimeInForce(order),
                 order.postOnly,
                 order.pricing == Pricing.AS_GIVEN && !isForAuction(order) ? order.priceTicks : limitTicks(order, nowNs),
                 order.quantityLots,
@@ -224,6 +224,12 @@ final class OrderChecks {
                         && !RejectPrecedence.precedes(reason, RejectReason.TIME_IN_FORCE_NOT_ALLOWED)
                 ? RejectReason.TIME_IN_FORCE_NOT_ALLOWED
                 : reason;
+    }
+
+    /** The time in force of a stop-market order may say how long it waits: once triggered, it never rests. */
+    private TimeInForce workingTimeInForce(OrderEntry order) {
+        boolean onlyWaits = order.type == OrderType.MARKET && isStop(order) && order.timeInForce.mayRest();
+        return onlyWaits && tables.isThinVenue() ? TimeInForce.IMMEDIATE_OR_CANCEL : order.timeInForce;
     }
 
     /** Whether the instrument collects orders for an auction. */

@@ -11,6 +11,7 @@ import org.calx.core.liveness.Cancellation;
 import org.calx.core.reference.Accounts;
 import org.calx.core.reference.Instruments;
 import org.calx.model.CancelReason;
+import org.calx.model.PositionEffect;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
@@ -22,6 +23,7 @@ public final class OrderRemoval {
 
     private static final int ALL_INSTRUMENTS = 0;
 
+    private final TradingTables tables;
     private final OrderTable table;
     private final Orders orders;
     private final Instruments instruments;
@@ -32,6 +34,7 @@ public final class OrderRemoval {
     private final RareAttributes attributes;
 
     OrderRemoval(TradingTables tables, TouchedOrders touched, RareAttributes attributes) {
+        this.tables = tables;
         this.touched = touched;
         this.attributes = attributes;
         table = tables.orders();
@@ -236,13 +239,20 @@ public final class OrderRemoval {
         }
     }
 
+    /** An IOC or FOK stop waits until it is cancelled, but tomorrow it would close another day's lots. */
+    private boolean endsWithDay(int slot) {
+        return table.details().timeInForce(slot) == TimeInForce.DAY
+                || table.rareTerms().get(slot, RareTerms.POSITION_EFFECT) == PositionEffect.CLOSE_TODAY.ordinal()
+                        && tables.isThinVenue();
+    }
+
     private void cancelSide(PriceQueues book, int bookSide, boolean dayOrdersOnly, CancelReason reason) {
         long price = book.bestTicks(bookSide);
         while (price != OrderBook.noPrice(bookSide)) {
             int slot = book.firstAt(bookSide, price);
             while (slot != Orders.NONE) {
                 int next = book.nextInQueue(slot);
-                if (!dayOrdersOnly || table.details().timeInForce(slot) == TimeInForce.DAY) {
+                if (!dayOrdersOnly || endsWithDay(slot)) {
                     cancelResting(slot, reason);
                 }
                 slot = next;

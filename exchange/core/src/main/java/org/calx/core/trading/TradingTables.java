@@ -62,6 +62,11 @@ public record TradingTables(
         return version.get().compareTo(ProtocolVersion.DEFAULTER_PAYS_FIRST) >= 0;
     }
 
+    /** Whether the rules of {@link ProtocolVersion#THIN_VENUE} apply. */
+    boolean isThinVenue() {
+        return version.get().compareTo(ProtocolVersion.THIN_VENUE) >= 0;
+    }
+
     /** The market that the instrument follows. */
     public int marketOf(int instrumentId) {
         return instruments.row(instrumentId).marketId();

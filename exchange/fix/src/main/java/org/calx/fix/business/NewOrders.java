@@ -17,10 +17,11 @@ import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.Tag;
 import org.calx.fix.store.Row;
+import org.calx.gateway.internal.order.OrderMeaning;
+import org.calx.gateway.internal.order.TrailingStops;
 import org.calx.model.PositionEffect;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
-import org.calx.model.TimeInForce;
 import org.calx.support.internal.fix.Verdict;
 import org.calx.view.InstrumentView;
 
@@ -58,31 +59,31 @@ final class NewOrders implements Handler {
         Desk.checkAccount(request, body);
         InstrumentView instrument = Spreads.instrument(body, desk);
         OrderTermsReader reader = new OrderTermsReader(body, instrument);
+        OrderMeaning meaning = reader.meaning();
         OrderRequest order = new OrderRequest(
                 request.accountId(),
                 instrument.spec.instrumentId(),
                 body.side(Tag.SIDE),
-                reader.type(),
-                reader.timeInForce(),
+                meaning.type,
+                meaning.timeInForce,
                 reader.isPostOnly(),
-                reader.priceTicks(),
+                meaning.priceTicks,
                 body.whole(Tag.ORDER_QTY),
                 clientOrderId(request),
                 clOrdId,
                 request.message().guardNumber(),
                 body.whole(Tag.LINKED_ORDER_ID, 0),
-                attributed(request, reader.terms())
+                attributed(request, reader.terms(meaning))
                         .withQuoteGroup(
                                 body.has(Tag.MMP_GROUP) ? desk.quoteGroup(request, body.text(Tag.MMP_GROUP)) : 0));
-        return EncodedCommand.order(order, effect(reader.effect(), order));
+        return EncodedCommand.order(
+                TrailingStops.beginsAtMarket(order) ? TrailingStops.fromMarket(order, instrument) : order,
+                effect(meaning.effect));
     }
 
     /** An older venue gets O as a plain order and C as a reduce-only one. */
-    private PositionEffect effect(PositionEffect effect, OrderRequest order) {
+    private PositionEffect effect(PositionEffect effect) {
         boolean isKnown = desk.mirror().venue().protocolVersion() >= ProtocolVersion.DEFAULTER_PAYS_FIRST.number();
-        if (effect == PositionEffect.CLOSE_TODAY && order.timeInForce() == TimeInForce.GOOD_TIL_CANCELLED) {
-            throw Rejection.invalid(Tag.TIME_IN_FORCE, "must be 0, 3 or 4 with PositionEffect (77) T");
-        }
         return isKnown || effect == PositionEffect.CLOSE_TODAY ? effect : PositionEffect.NONE;
     }
 

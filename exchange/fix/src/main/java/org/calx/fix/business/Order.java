@@ -21,6 +21,7 @@ final class Order {
     static final long NO_PRICE = Long.MIN_VALUE;
     static final char MARKET = '1';
     static final char LIMIT = '2';
+    static final char IMMEDIATE_OR_CANCEL = '3';
 
     final long orderId;
     final int accountId;
@@ -159,7 +160,7 @@ final class Order {
         timeInForce = switch (validity) {
             case DAY -> '0';
             case GOOD_TIL_CANCELLED -> '1';
-            case IMMEDIATE_OR_CANCEL -> '3';
+            case IMMEDIATE_OR_CANCEL -> IMMEDIATE_OR_CANCEL;
             case FILL_OR_KILL -> '4';
         };
     }

@@ -7,9 +7,11 @@ import org.calx.fix.message.Fields;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.RequestType;
 import org.calx.fix.message.Tag;
+import org.calx.gateway.internal.order.AmendmentMeaning;
 import org.calx.model.LongLabel;
-import org.calx.model.PositionEffect;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
+import org.calx.model.TimeInForce;
 import org.calx.support.internal.fix.Verdict;
 import org.calx.view.InstrumentView;
 
@@ -86,32 +88,27 @@ final class OrderChanges implements Handler {
                 Tag.ORD_TYPE,
                 body.text(Tag.ORD_TYPE).charAt(0) == order.ordType()
                         || body.text(Tag.ORD_TYPE).charAt(0) == Order.LIMIT && order.ordType() == 'K');
+        boolean isMarket = order.type == Order.MARKET;
         requireSame(
                 Tag.TIME_IN_FORCE,
-                order.type == Order.MARKET
-                        || body.text(Tag.TIME_IN_FORCE, "" + order.timeInForce).charAt(0) == order.timeInForce);
+                body.text(Tag.TIME_IN_FORCE, "" + order.timeInForce).charAt(0) == order.timeInForce
+                        || order.timeInForce == Order.IMMEDIATE_OR_CANCEL
+                                && AmendmentMeaning.repeats(
+                                        terms.timeInForce(), isMarket, TimeInForce.IMMEDIATE_OR_CANCEL));
         requireSame(Tag.STOP_PX, !body.has(Tag.STOP_PX) || body.ticks(Tag.STOP_PX, instrument) == order.triggerTicks);
         requireSame(Tag.EXPIRE_TIME, !body.has(Tag.EXPIRE_TIME) || body.timestampNs(Tag.EXPIRE_TIME) == order.expireNs);
         requireSame(Tag.MAX_FLOOR, terms.displayLots() == 0 || terms.displayLots() == order.displayLots);
         requireSame(Tag.EXEC_INST, !terms.isReduceOnly() || order.isReduceOnly);
-        requireSame(
-                Tag.POSITION_EFFECT,
-                switch (terms.effect()) {
-                    // C is compared above, as reduce-only.
-                    case NONE, CLOSE -> true;
-                    case OPEN -> !order.effect.closes();
-
-                    case CLOSE_TODAY -> order.effect == PositionEffect.CLOSE_TODAY;
-                });
+        requireSame(Tag.POSITION_EFFECT, AmendmentMeaning.repeats(terms.effect(), order.isReduceOnly, order.effect));
         requireSame(Tag.EXEC_INST, !terms.trails() || order.mayTrail);
         requireSame(Tag.PEG_OFFSET_VALUE, !body.has(Tag.PEG_OFFSET_VALUE));
         requireSame(Tag.MIN_QTY, !body.has(Tag.MIN_QTY));
-        requireSame(Tag.PRICE, order.type != Order.MARKET || terms.priceTicks() == 0);
-        long priceTicks = body.has(Tag.PRICE) && order.type != Order.MARKET
-                ? body.ticks(Tag.PRICE, instrument)
-                : order.priceTicks;
+        long statedTicks = body.has(Tag.PRICE) ? body.ticks(Tag.PRICE, instrument) : AmendmentMeaning.NO_PRICE;
+        long priceTicks = AmendmentMeaning.priceTicks(statedTicks, isMarket, order.priceTicks);
         long orderQty = body.whole(Tag.ORDER_QTY, order.state.orderQty());
-        if (order.state.isFilledAt(orderQty)) {
+        // An older exchange rejects a quantity that has filled, and leaves the order live.
+        if (order.state.isFilledAt(orderQty)
+                && desk.mirror().venue().protocolVersion() < ProtocolVersion.THIN_VENUE.number()) {
             return commands -> commands.cancelOrder(order.accountId, order.orderId);
         }
         long lots = order.state.bookLots(orderQty);
@@ -135,7 +132,7 @@ final class OrderChanges implements Handler {
         }
     }
 
-    /** A fill has overtaken a cut in quantity. */
+    /** At an older exchange, a fill has overtaken a cut in quantity. */
     @Override
     public boolean retries(Request request, RejectReason reason) {
         Order order = desk.orders().named(request, Tag.ORIG_CL_ORD_ID);

@@ -7,6 +7,8 @@ import org.calx.api.client.OrderTerms;
 import org.calx.fix.message.Fields;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Tag;
+import org.calx.gateway.internal.order.OrderMeaning;
+import org.calx.gateway.internal.order.OrderProblem;
 import org.calx.model.AuctionOnly;
 import org.calx.model.OrderType;
 import org.calx.model.PositionEffect;
@@ -17,7 +19,7 @@ import org.calx.model.TimeInForce;
 import org.calx.model.TriggerPrice;
 import org.calx.view.InstrumentView;
 
-/** Reads the terms of a new order. */
+/** Decodes the terms of an order. {@link OrderMeaning} resolves them. */
 final class OrderTermsReader {
     /** The fields that are carried out, then those that only describe the order or its sender. */
     static final Set<Integer> ALLOWED = Set.of(
@@ -97,8 +99,36 @@ final class OrderTermsReader {
         return new Rejection("NOT_IMPLEMENTED", "tag " + tag + " must be " + allowed);
     }
 
+    /** The resolved terms of a new order. */
+    OrderMeaning meaning() {
+        OrderMeaning meaning = new OrderMeaning();
+        Pricing given = body.flag(Tag.SLIDE) ? Pricing.SLIDING : Pricing.AS_GIVEN;
+        meaning.type = type();
+        meaning.pricing = "K".equals(ordType) ? Pricing.MARKET_TO_LIMIT : given;
+        meaning.timeInForce = timeInForce();
+        boolean needsPrice = meaning.type == OrderType.LIMIT && meaning.pricing != Pricing.MARKET_TO_LIMIT;
+        meaning.priceTicks = needsPrice || body.has(Tag.PRICE) ? body.ticks(Tag.PRICE, instrument) : 0;
+        meaning.reduceOnly = isReduceOnly();
+        meaning.effect = effect();
+        meaning.isStop = isStop();
+        meaning.isForAuction = auction() != AuctionOnly.NONE;
+        meaning.hasEndTime = body.has(Tag.EXPIRE_TIME);
+        rejectIfAny(meaning.resolve());
+        return meaning;
+    }
+
+    private static void rejectIfAny(OrderProblem problem) {
+        if (problem != null) {
+            throw Rejection.invalid(problem.fixTag, problem.text);
+        }
+    }
+
+    private boolean isStop() {
+        return Set.of("3", "4", "J").contains(ordType);
+    }
+
     /** What the order is once it is triggered. */
-    OrderType type() {
+    private OrderType type() {
         return switch (ordType) {
             case "1", "3" -> OrderType.MARKET;
             case "2", "4", "K" -> OrderType.LIMIT;
@@ -116,33 +146,23 @@ final class OrderTermsReader {
     }
 
     boolean isReduceOnly() {
-        return instructions.contains("E") || effect().closes();
+        return instructions.contains("E");
     }
 
-    /** Clients send O by default, so ExecInst E overrules it. */
     PositionEffect effect() {
         return switch (body.text(Tag.POSITION_EFFECT, "")) {
-            case "O" -> instructions.contains("E") ? PositionEffect.NONE : PositionEffect.OPEN;
+            case "O" -> PositionEffect.OPEN;
             case "C" -> PositionEffect.CLOSE;
             case "T" -> PositionEffect.CLOSE_TODAY;
             default -> PositionEffect.NONE;
         };
     }
 
-    long priceTicks() {
-        boolean hasNoLimit = type() == OrderType.MARKET || "K".equals(ordType);
-        if (hasNoLimit && body.has(Tag.PRICE) && body.ticks(Tag.PRICE, instrument) != 0) {
-            throw Rejection.invalid(Tag.PRICE, "must be left out of a market order");
-        }
-        return hasNoLimit ? 0 : body.ticks(Tag.PRICE, instrument);
-    }
-
-    /** Day is FIX's default. A market order never rests, so for it day and GTC mean immediate or cancel. */
+    /** Day is FIX's default. */
     TimeInForce timeInForce() {
-        boolean isImmediate = type() == OrderType.MARKET && auction() == AuctionOnly.NONE;
         return switch (body.text(Tag.TIME_IN_FORCE, "0")) {
-            case "0" -> isImmediate ? TimeInForce.IMMEDIATE_OR_CANCEL : TimeInForce.DAY;
-            case "1", "2", "6", "7" -> isImmediate ? TimeInForce.IMMEDIATE_OR_CANCEL : TimeInForce.GOOD_TIL_CANCELLED;
+            case "0" -> TimeInForce.DAY;
+            case "1", "2", "6", "7" -> TimeInForce.GOOD_TIL_CANCELLED;
             case "3" -> TimeInForce.IMMEDIATE_OR_CANCEL;
             case "4" -> TimeInForce.FILL_OR_KILL;
             default -> throw unsupported(Tag.TIME_IN_FORCE, "0, 1, 2, 3, 4, 6 or 7");
@@ -157,15 +177,14 @@ final class OrderTermsReader {
         };
     }
 
-    OrderTerms terms() {
-        Pricing given = body.flag(Tag.SLIDE) ? Pricing.SLIDING : Pricing.AS_GIVEN;
+    OrderTerms terms(OrderMeaning meaning) {
         return withTrigger(OrderTerms.NONE)
                 .withMinimumLots(body.whole(Tag.MIN_QTY, 0))
                 .withDisplayLots(displayLots())
-                .withReduceOnly(isReduceOnly())
+                .withReduceOnly(meaning.reduceOnly)
                 .withGoodTilNs(goodTilNs())
                 .withAuctionOnly(auction())
-                .withPricing("K".equals(ordType) ? Pricing.MARKET_TO_LIMIT : given)
+                .withPricing(meaning.pricing)
                 .withSelfMatch(choice(
                         Tag.SELF_MATCH_MODE,
                         List.of(
@@ -203,7 +222,7 @@ final class OrderTermsReader {
     }
 
     private OrderTerms withTrigger(OrderTerms terms) {
-        if (!Set.of("3", "4", "J").contains(ordType)) {
+        if (!isStop()) {
             List.of(Tag.STOP_PX, Tag.PEG_OFFSET_VALUE, Tag.TRIGGER_SOURCE)
                     .forEach(tag -> rejectIfThere(tag, "needs OrdType 3, 4 or J"));
             if (instructions.contains("a")) {
@@ -216,7 +235,9 @@ final class OrderTermsReader {
         if (trails && trailTicks == 0) {
             throw Rejection.invalid(Tag.PEG_OFFSET_VALUE, "must not be 0");
         }
-        return terms.withTriggerTicks(body.ticks(Tag.STOP_PX, instrument))
+        long triggerTicks = trails ? optionalTicks(Tag.STOP_PX) : body.ticks(Tag.STOP_PX, instrument);
+        rejectIfAny(OrderMeaning.checkTrigger(triggerTicks, instrument));
+        return terms.withTriggerTicks(triggerTicks)
                 .withTakesProfit("J".equals(ordType))
                 .withTrailTicks(trailTicks)
                 .withTriggerPrice(choice(

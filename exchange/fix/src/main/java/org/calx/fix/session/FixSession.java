@@ -9,11 +9,13 @@ import org.calx.fix.message.RequestType;
 import org.calx.fix.message.Tag;
 import org.calx.model.SessionEnd;
 import quickfix.ApplicationAdapter;
+import quickfix.FieldNotFound;
 import quickfix.Message;
 import quickfix.Responder;
 import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.UnsupportedMessageType;
+import quickfix.field.MsgType;
 
 /** One session, connected or not. Messages sent while it is not connected are numbered and stored for a resend. */
 public final class FixSession {
@@ -28,6 +30,9 @@ public final class FixSession {
     private Session engine;
     private Connection connection;
     private int bytesBeyondGap;
+
+    /** A Logout that came beyond a gap, and waits until the gap is filled; else null. */
+    private Inbound earlyLogout;
 
     FixSession(long id, SessionName name, Sessions sessions) {
         this.id = id;
@@ -85,6 +90,7 @@ public final class FixSession {
     void connect(Connection accepted, Inbound logon, int heartbeatSeconds) {
         connection = accepted;
         bytesBeyondGap = 0;
+        earlyLogout = null;
         engine().logon();
         engine.setHeartBeatInterval(heartbeatSeconds);
         engine.setResponder(new Link(accepted));
@@ -100,7 +106,7 @@ public final class FixSession {
         }
         int expected = store.getNextTargetMsgSeqNum();
         try {
-            engine.next(message);
+            pass(message, expected);
         } catch (Exception e) {
             LOG.log(System.Logger.Level.DEBUG, "the engine cannot process a message of " + name, e);
             logout(from, "the message cannot be processed");
@@ -111,6 +117,32 @@ public final class FixSession {
         if (bytesBeyondGap > MAX_BYTES_BEYOND_GAP) {
             logout(from, "the ResendRequest was not answered");
         }
+    }
+
+    /**
+     * The engine answers a Logout beyond a gap at once, which loses the missing messages (QuickFIX/J 461). It gets a Heartbeat with that
+     * number instead, so that it sends a ResendRequest, and gets the Logout once it has caught up.
+     */
+    private void pass(Inbound message, int expected) throws Exception {
+        if (earlyLogout == null && isLogoutBeyond(message, expected)) {
+            earlyLogout = message;
+            Message heartbeat = new Message();
+            heartbeat.getHeader().setFields(message.getHeader());
+            heartbeat.getHeader().setString(Tag.MSG_TYPE, MsgType.HEARTBEAT);
+            heartbeat.getTrailer().setFields(message.getTrailer());
+            engine.next(heartbeat);
+        } else {
+            engine.next(message);
+        }
+        if (earlyLogout != null && connection != null && !isLogoutBeyond(earlyLogout, store.getNextTargetMsgSeqNum())) {
+            engine.next(earlyLogout);
+        }
+    }
+
+    private boolean isLogoutBeyond(Inbound message, int expected) throws FieldNotFound {
+        return MsgType.LOGOUT.equals(message.type())
+                && !engine.isLogoutSent()
+                && message.getHeader().getInt(Tag.MSG_SEQ_NUM) > expected;
     }
 
     /** Sends heartbeats and test requests that are due, and drops a silent client. */
@@ -169,7 +201,7 @@ public final class FixSession {
         @Override
         public void disconnect() {
             connection = null;
-            to.endGuards(engine.receivedLogout() ? SessionEnd.CLOSED : SessionEnd.DROPPED);
+            to.endGuards(engine.receivedLogout() || earlyLogout != null ? SessionEnd.CLOSED : SessionEnd.DROPPED);
             sessions.afterCommit(to::end);
             sessions.disconnected(FixSession.this);
         }

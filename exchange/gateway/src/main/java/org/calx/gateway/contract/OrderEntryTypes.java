@@ -39,12 +39,13 @@ final class OrderEntryTypes {
             String type,
 
             @Field(
-                    value = "Limit price, a multiple of the tick. Needed by `limit`, `stop_limit` and `take_limit`.",
+                    value =
+                            "Limit price, a multiple of the tick. Needed by `limit`, `stop_limit` and `take_limit`. It limits a market order too.",
                     unit = Units.PRICE)
             Optional<BigDecimal> price,
 
             @Field(
-                    value = "By default `good_til_cancelled`; which for a market order means `immediate_or_cancel`.",
+                    value = "By default `good_til_cancelled`. A market order never rests; a stop waits this long.",
                     values = {"good_til_cancelled", "good_til_day", "immediate_or_cancel", "fill_or_kill"})
             Optional<String> timeInForce,
 
@@ -172,7 +173,9 @@ final class OrderEntryTypes {
     record ByOrder(@Field("The order's id.") String orderId) {}
 
     record OrderChange(
-            @Field(value = "New total size, fills included.", unit = Units.LOTS)
+            @Field(
+                    value = "New total size, fills included. If that much has filled, the order ends.",
+                    unit = Units.LOTS)
             Optional<Long> amount,
 
             @Field(value = "Same as `amount`.", unit = Units.LOTS)

@@ -1,9 +1,11 @@
 package org.calx.gateway.rpc;
 
-import org.calx.api.client.OrderRequest;
 import org.calx.api.client.OrderTerms;
+import org.calx.gateway.internal.order.AmendmentMeaning;
+import org.calx.gateway.internal.order.OrderMeaning;
 import org.calx.gateway.shape.Codes;
 import org.calx.model.AuctionOnly;
+import org.calx.model.OrderType;
 import org.calx.model.PositionEffect;
 import org.calx.model.Pricing;
 import org.calx.model.ProtocolVersion;
@@ -23,17 +25,37 @@ final class QualifierParameters {
     private static final String REJECT_POST_ONLY = "reject_post_only";
     private static final String AUCTION = "auction";
     private static final String POSITION_EFFECT = "position_effect";
+    private static final String TIME_IN_FORCE = "time_in_force";
     private static final long MS_NS = 1_000_000;
 
     private QualifierParameters() {}
 
-    /** The terms with those of the request. */
-    static OrderTerms in(Params params, OrderTerms terms) {
+    /** Sets what these parameters state. */
+    static void state(Params params, OrderMeaning meaning) {
+        meaning.pricing = pricing(params);
+        meaning.reduceOnly = params.flag(REDUCE_ONLY, false);
+        meaning.effect = effect(params);
+        meaning.isForAuction = params.has(AUCTION);
+        meaning.hasEndTime = params.has(GOOD_TIL);
+    }
+
+    /** Null if the request states none. */
+    static TimeInForce timeInForce(Params params) {
+        return params.optionalText(TIME_IN_FORCE)
+                .map(code -> Codes.timeInForce(code)
+                        .orElseThrow(() -> RpcException.invalid(
+                                TIME_IN_FORCE,
+                                "must be good_til_cancelled, good_til_day, immediate_or_cancel or fill_or_kill")))
+                .orElse(null);
+    }
+
+    /** The terms with those of the request, whose meaning is resolved. */
+    static OrderTerms in(Params params, OrderMeaning meaning, OrderTerms terms) {
         long displayLots = params.has(DISPLAY) ? OrderNumbers.lots(params, DISPLAY) : 0;
         return terms.withSelfMatch(selfMatch(params))
                 .withDisplayLots(displayLots)
-                .withReduceOnly(isReduceOnly(params))
-                .withPricing(pricing(params))
+                .withReduceOnly(meaning.reduceOnly)
+                .withPricing(meaning.pricing)
                 .withAuctionOnly(auction(params))
                 .withGoodTilNs(goodTilNs(params));
     }
@@ -52,22 +74,17 @@ final class QualifierParameters {
                     default -> throw RpcException.invalid(POSITION_EFFECT, "must be open, close or close_today");
                 })
                 .orElse(PositionEffect.NONE);
-        if (effect != PositionEffect.NONE && params.flag(REDUCE_ONLY, effect.closes()) != effect.closes()) {
+        if (effect.closes() && !params.flag(REDUCE_ONLY, true)) {
             throw RpcException.invalid(REDUCE_ONLY, "contradicts " + POSITION_EFFECT);
         }
         return effect;
     }
 
-    /** The effect to send with an order. @throws RpcException if the order or the venue cannot have it */
-    static PositionEffect effect(Params params, OrderRequest order, int protocolVersion) {
-        PositionEffect effect = effect(params);
+    /** Rejects an effect at a venue that has none yet. */
+    static void requireKnown(PositionEffect effect, int protocolVersion) {
         if (effect != PositionEffect.NONE && protocolVersion < ProtocolVersion.DEFAULTER_PAYS_FIRST.number()) {
             throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, POSITION_EFFECT, "this venue does not have it yet");
         }
-        if (effect == PositionEffect.CLOSE_TODAY && order.timeInForce() == TimeInForce.GOOD_TIL_CANCELLED) {
-            throw RpcException.invalid("time_in_force", "cannot be good_til_cancelled with close_today");
-        }
-        return effect;
     }
 
     /** A post-only order is refused rather than moved unless the request says otherwise. */
@@ -77,11 +94,6 @@ final class QualifierParameters {
         }
         boolean slides = !params.flag(REJECT_POST_ONLY, true) && params.flag("post_only", false);
         return slides ? Pricing.SLIDING : Pricing.AS_GIVEN;
-    }
-
-    /** Whether the order is for an auction alone. */
-    static boolean isForAuction(Params params) {
-        return params.has(AUCTION);
     }
 
     private static AuctionOnly auction(Params params) {
@@ -119,14 +131,23 @@ final class QualifierParameters {
 
     /** Refuses to change what an order says. */
     static void refuseOthers(Params params, OrderView order) {
-        if (params.has(DISPLAY)) {
-            throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, DISPLAY, "cannot be changed");
-        }
-        if (isForAuction(params)) {
-            throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, AUCTION, "cannot be changed");
-        }
-        if (params.flag(REDUCE_ONLY, order.reduceOnly()) != order.reduceOnly()) {
-            throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, REDUCE_ONLY, "cannot be changed");
+        TimeInForce timeInForce = timeInForce(params);
+        boolean isMarket = order.type == OrderType.MARKET;
+        requireSame(DISPLAY, !params.has(DISPLAY));
+        requireSame(AUCTION, !params.has(AUCTION));
+        requireSame(REDUCE_ONLY, params.flag(REDUCE_ONLY, order.reduceOnly()) == order.reduceOnly());
+        requireSame(
+                TIME_IN_FORCE,
+                timeInForce == null || AmendmentMeaning.repeats(timeInForce, isMarket, order.timeInForce));
+        requireSame(
+                POSITION_EFFECT, AmendmentMeaning.repeats(effect(params), order.reduceOnly(), order.positionEffect()));
+        requireSame(GOOD_TIL, !params.has(GOOD_TIL) || goodTilNs(params) == order.goodTilNs());
+        requireSame(SELF_MATCH, !params.has(SELF_MATCH) || selfMatch(params) == order.selfMatch());
+    }
+
+    private static void requireSame(String name, boolean isSame) {
+        if (!isSame) {
+            throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, name, "cannot be changed");
         }
     }
 

@@ -2,12 +2,12 @@ package org.calx.gateway.rpc;
 
 import java.util.List;
 import org.calx.api.client.OrderRequest;
+import org.calx.gateway.internal.order.OrderMeaning;
+import org.calx.gateway.internal.order.OrderProblem;
 import org.calx.gateway.shape.Codes;
-import org.calx.model.Side;
 import org.calx.model.TriggerPrice;
 import org.calx.view.InstrumentView;
 import org.calx.view.OrderView;
-import org.calx.view.PublishedFixing;
 
 /**
  * What a request says of the price that triggers its order: {@code type} stop_limit, stop_market, take_limit, take_market or
@@ -56,14 +56,17 @@ final class StopParameters {
         if (trails && trailTicks < 1) {
             throw RpcException.invalid(OFFSET, "must be above 0");
         }
+        long triggerTicks =
+                trails && !params.has(PRICE) ? OrderRequest.NO_TRIGGER : OrderNumbers.ticks(params, PRICE, instrument);
+        OrderProblem problem = OrderMeaning.checkTrigger(triggerTicks, instrument);
+        if (problem != null) {
+            throw RpcException.invalid(problem.parameter, problem.text);
+        }
         return order.with(order.terms()
                 .withTriggerPrice(triggerPrice(params))
                 .withTakesProfit(given(params).startsWith(TAKE))
                 .withTrailTicks(trailTicks)
-                .withTriggerTicks(
-                        trails && !params.has(PRICE)
-                                ? OrderRequest.NO_TRIGGER
-                                : OrderNumbers.ticks(params, PRICE, instrument)));
+                .withTriggerTicks(triggerTicks));
     }
 
     private static TriggerPrice triggerPrice(Params params) {
@@ -74,35 +77,6 @@ final class StopParameters {
             }
         }
         throw RpcException.invalid("trigger", "must be last_price, mark_price or index_price");
-    }
-
-    /** Whether the order is to follow the market from where that is now. */
-    static boolean beginsAtMarket(OrderRequest order) {
-        return order.terms().trailTicks() != 0 && order.triggerTicks() == OrderRequest.NO_TRIGGER;
-    }
-
-    /** The order with a trigger at its distance from the price that it follows, or from the mark where there is none yet. */
-    static OrderRequest fromMarket(OrderRequest order, InstrumentView instrument) {
-        long tickMicros = instrument.product.spec.tickMicros();
-        long markTicks = Math.floorDiv(instrument.markMicros(), tickMicros);
-        long ticks =
-                switch (order.terms().triggerPrice()) {
-                    case LAST_TRADE ->
-                        instrument.tape.last() == null
-                                ? markTicks
-                                : instrument.tape.last().priceTicks();
-                    case MARK -> markTicks;
-                    case INDEX ->
-                        instrument
-                                .product
-                                .fixings
-                                .last()
-                                .map(PublishedFixing::fixing)
-                                .map(fixing -> Math.floorDiv(fixing.priceMicros(), tickMicros))
-                                .orElse(markTicks);
-                };
-        long away = order.terms().trailTicks();
-        return order.triggeredAt(order.side() == Side.BUY ? ticks + away : ticks - away);
     }
 
     /** Whether a cancellation is for one kind of waiting orders, and not for all of them. */

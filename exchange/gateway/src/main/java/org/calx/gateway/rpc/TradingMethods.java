@@ -8,15 +8,18 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.OrderOrigin;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.client.OrderTerms;
-import org.calx.gateway.shape.Codes;
+import org.calx.gateway.internal.order.AmendmentMeaning;
+import org.calx.gateway.internal.order.OrderMeaning;
+import org.calx.gateway.internal.order.OrderProblem;
+import org.calx.gateway.internal.order.TrailingStops;
 import org.calx.model.LongLabel;
 import org.calx.model.OrderType;
 import org.calx.model.PositionEffect;
+import org.calx.model.Pricing;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.ShortText;
 import org.calx.model.Side;
-import org.calx.model.TimeInForce;
 import org.calx.view.InstrumentView;
 import org.calx.view.OrderView;
 import tools.jackson.databind.JsonNode;
@@ -44,25 +47,26 @@ final class TradingMethods {
     }
 
     private CompletionStage<? extends JsonNode> enter(Call call, Side side) {
-        OrderRequest order = request(call, side);
-        if (StopParameters.beginsAtMarket(order)) {
+        OrderMeaning meaning = new OrderMeaning();
+        OrderRequest order = request(call, side, meaning);
+        PositionEffect effect = meaning.effect;
+        if (TrailingStops.beginsAtMarket(order)) {
             InstrumentView instrument = call.params().instrument(context.listings());
             return context.loop()
-                    .ask(() -> StopParameters.fromMarket(order, instrument))
-                    .thenCompose(placed -> submit(call, placed));
+                    .ask(() -> TrailingStops.fromMarket(order, instrument))
+                    .thenCompose(placed -> submit(call, placed, effect));
         }
         if (!call.params().has("mmp") && !call.params().has("mmp_group")) {
-            return submit(call, order);
+            return submit(call, order, effect);
         }
         return context.loop()
                 .ask(() -> QuoteGroupMethods.ofOrder(
                         call.params(), call.params().instrument(context.listings()), context.account(call.identity())))
-                .thenCompose(group -> submit(call, order.with(order.terms().withQuoteGroup(group))));
+                .thenCompose(group -> submit(call, order.with(order.terms().withQuoteGroup(group)), effect));
     }
 
-    private CompletionStage<? extends JsonNode> submit(Call call, OrderRequest request) {
-        PositionEffect effect = QualifierParameters.effect(
-                call.params(), request, context.mirror().venue().protocolVersion());
+    private CompletionStage<? extends JsonNode> submit(Call call, OrderRequest request, PositionEffect effect) {
+        QualifierParameters.requireKnown(effect, context.mirror().venue().protocolVersion());
         return OrderCommands.send(() -> context.client().submitOrder(request, effect))
                 .thenCompose(outcome -> outcome.accepted() ? answer(call, outcome) : explain(call, request, outcome));
     }
@@ -87,32 +91,44 @@ final class TradingMethods {
         });
     }
 
-    private OrderRequest request(Call call, Side side) {
+    /** @param meaning gets the resolved terms */
+    private OrderRequest request(Call call, Side side, OrderMeaning meaning) {
         Params params = call.params();
         refuseNotOffered(params);
         InstrumentView instrument = params.instrument(context.listings());
-        OrderType type = type(params);
-        boolean market = type == OrderType.MARKET;
-        boolean hasPrice = !market && !StopParameters.type(params).equals(QualifierParameters.MARKET_LIMIT);
+        resolve(params, instrument, meaning);
         int accountId = call.identity().accountId();
         OrderRequest order = new OrderRequest(
                 accountId,
                 instrument.spec.instrumentId(),
                 side,
-                type,
-                timeInForce(params, market && !QualifierParameters.isForAuction(params)),
+                meaning.type,
+                meaning.timeInForce,
                 params.flag("post_only", false),
-                hasPrice ? OrderNumbers.ticks(params, instrument) : 0,
+                meaning.priceTicks,
                 OrderNumbers.lots(params),
                 clientOrderId(params),
                 label(params));
         long minimumLots = params.has("minimum_amount") ? OrderNumbers.lots(params, "minimum_amount") : 0;
-        OrderTerms terms =
-                QualifierParameters.in(params, attributed(call, order.terms()).withMinimumLots(minimumLots));
+        OrderTerms terms = QualifierParameters.in(
+                params, meaning, attributed(call, order.terms()).withMinimumLots(minimumLots));
         return ExitParameters.withStop(
                         StopParameters.withTrigger(order.with(terms), params, instrument), params, instrument)
                 .inSession(call.session().guards().number(accountId))
                 .linkedWith(linkedOrderId(params));
+    }
+
+    private static void resolve(Params params, InstrumentView instrument, OrderMeaning meaning) {
+        meaning.type = type(params);
+        meaning.timeInForce = QualifierParameters.timeInForce(params);
+        meaning.isStop = StopParameters.areIn(params);
+        QualifierParameters.state(params, meaning);
+        boolean needsPrice = meaning.type == OrderType.LIMIT && meaning.pricing != Pricing.MARKET_TO_LIMIT;
+        meaning.priceTicks = needsPrice || params.has("price") ? OrderNumbers.ticks(params, instrument) : 0;
+        OrderProblem problem = meaning.resolve();
+        if (problem != null) {
+            throw RpcException.invalid(problem.parameter, problem.text);
+        }
     }
 
     /** Who is behind the order, for order records. An older venue would reject an order with an origin. */
@@ -165,19 +181,6 @@ final class TradingMethods {
                         "must be limit, market, market_limit, stop_limit, stop_market, take_limit, take_market or"
                                 + " trailing_stop");
         };
-    }
-
-    private static TimeInForce timeInForce(Params params, boolean atOnce) {
-        boolean endsToday = QualifierParameters.effect(params) == PositionEffect.CLOSE_TODAY;
-        TimeInForce resting = endsToday ? TimeInForce.DAY : TimeInForce.GOOD_TIL_CANCELLED;
-        return params.optionalText("time_in_force")
-                .map(code -> Codes.timeInForce(code)
-                        .orElseThrow(() -> RpcException.invalid(
-                                "time_in_force",
-                                "must be good_til_cancelled, good_til_day, immediate_or_cancel or fill_or_kill")))
-                // Deribit clients send their default with market orders too, which never rest here.
-                .filter(given -> !atOnce || given != TimeInForce.GOOD_TIL_CANCELLED)
-                .orElse(atOnce ? TimeInForce.IMMEDIATE_OR_CANCEL : resting);
     }
 
     private static String clientOrderId(Params params) {
@@ -270,7 +273,9 @@ final class TradingMethods {
         OrderView order = commands.order(call, orderId);
         QualifierParameters.refuseOthers(params, order);
         long lots = hasLots(params) ? OrderNumbers.lots(params) : order.quantityLots();
-        long ticks = params.has("price") ? OrderNumbers.ticks(params, order.instrument) : order.priceTicks();
+        long statedTicks =
+                params.has("price") ? OrderNumbers.ticks(params, order.instrument) : AmendmentMeaning.NO_PRICE;
+        long ticks = AmendmentMeaning.priceTicks(statedTicks, order.type == OrderType.MARKET, order.priceTicks());
         boolean mayNotTrade = params.flag("post_only", false) && !order.postOnly;
         return new Amendment(order.instrument.spec.instrumentId(), ticks, lots, mayNotTrade);
     }

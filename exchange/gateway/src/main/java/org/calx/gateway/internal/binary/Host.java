@@ -24,7 +24,7 @@ final class Host {
     final SessionLog sessions;
     final Lease lease;
     final NoteSender notes;
-    final RequestEncoder encoder = new RequestEncoder();
+    final RequestEncoder encoder;
     final CommandBatch batch = new CommandBatch();
     final List<Peer> peers = new ArrayList<>();
 
@@ -42,6 +42,7 @@ final class Host {
         this.dispatcher = dispatcher;
         this.clock = clock;
         nowNs = clock.getAsLong();
+        encoder = new RequestEncoder(context.mirror());
         reportJournal = new Journal(historyBytes);
         feedJournal = new Journal(historyBytes);
         reports = new Reports(reportJournal);

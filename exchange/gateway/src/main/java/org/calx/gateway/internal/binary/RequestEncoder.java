@@ -9,9 +9,16 @@ import org.calx.api.codec.MassQuoteEncoder;
 import org.calx.api.codec.MessageHeaderEncoder;
 import org.calx.api.wire.CommandEncoder;
 import org.calx.api.wire.WireCodes;
+import org.calx.gateway.internal.order.AmendmentMeaning;
+import org.calx.gateway.internal.order.OrderMeaning;
+import org.calx.gateway.internal.order.OrderProblem;
+import org.calx.model.PositionEffect;
+import org.calx.model.Pricing;
 import org.calx.model.Quote;
 import org.calx.model.ShortText;
+import org.calx.model.TimeInForce;
 import org.calx.sdk.binary.AmendOrder;
+import org.calx.sdk.binary.AuctionOnly;
 import org.calx.sdk.binary.Block;
 import org.calx.sdk.binary.CancelOrder;
 import org.calx.sdk.binary.Frames;
@@ -20,8 +27,11 @@ import org.calx.sdk.binary.MassQuote;
 import org.calx.sdk.binary.MassQuoteEntry;
 import org.calx.sdk.binary.NewOrder;
 import org.calx.sdk.binary.OrderType;
+import org.calx.view.InstrumentView;
+import org.calx.view.OrderView;
+import org.calx.view.VenueMirror;
 
-/** Checks the form of requests and turns them into commands, without allocation. The exchange checks their meaning. */
+/** Checks the form of requests and turns them into commands, without allocation. {@link OrderMeaning} resolves their terms. */
 final class RequestEncoder {
     private static final long UNCHANGED_LOTS = -1;
     private static final int BLOCK_AT = MessageHeaderEncoder.ENCODED_LENGTH;
@@ -38,7 +48,13 @@ final class RequestEncoder {
     private final MassCancel massCancel = new MassCancel();
     private final MassQuote massQuote = new MassQuote();
     private final MassQuoteEntry entry = new MassQuoteEntry();
+    private final OrderMeaning meaning = new OrderMeaning();
+    private final VenueMirror mirror;
     private int length;
+
+    RequestEncoder(VenueMirror mirror) {
+        this.mirror = mirror;
+    }
 
     /** Who sends requests, for the audit fields. */
     static final class Source {
@@ -89,12 +105,16 @@ final class RequestEncoder {
         if (problem != null) {
             return problem;
         }
+        OrderProblem contradiction = resolve(request);
+        if (contradiction != null) {
+            return contradiction.sentence;
+        }
         // The terms that this protocol does not have are zero, or null where zero is a price.
         buffer.setMemory(BLOCK_AT, EnterOrderEncoder.BLOCK_LENGTH, (byte) 0);
         enter.wrapAndApplyHeader(buffer, 0, header)
                 .accountId(source.accountId)
                 .instrumentId(request.instrumentId())
-                .priceTicks(request.priceTicks())
+                .priceTicks(meaning.priceTicks)
                 .quantityLots(request.quantityLots())
                 .sessionNumber(source.guardNumber)
                 .triggerTicks(isStop(request) ? request.triggerTicks() : EnterOrderEncoder.triggerTicksNullValue())
@@ -111,20 +131,39 @@ final class RequestEncoder {
                 .sentNs(request.sentNs())
                 .receivedNs(source.receivedNs)
                 .nonExecutingBroker(request.nonExecutingBroker())
-                .orderType(
-                        isMarket(request) ? org.calx.api.codec.OrderType.MARKET : org.calx.api.codec.OrderType.LIMIT);
+                .orderType(WireCodes.of(meaning.type))
+                .timeInForce(WireCodes.of(meaning.timeInForce))
+                .reduceOnly(WireCodes.of(meaning.reduceOnly))
+                .positionEffect(WireCodes.of(meaning.effect));
         copyCode(NewOrder.SIDE_AT, EnterOrderEncoder.sideEncodingOffset());
-        copyCode(NewOrder.TIME_IN_FORCE_AT, EnterOrderEncoder.timeInForceEncodingOffset());
         copyCode(NewOrder.POST_ONLY_AT, EnterOrderEncoder.postOnlyEncodingOffset());
-        copyCode(NewOrder.REDUCE_ONLY_AT, EnterOrderEncoder.reduceOnlyEncodingOffset());
         copyCode(NewOrder.SELF_MATCH_AT, EnterOrderEncoder.selfMatchEncodingOffset());
         copyCode(NewOrder.AUCTION_ONLY_AT, EnterOrderEncoder.auctionOnlyEncodingOffset());
-        copyCode(NewOrder.POSITION_EFFECT_AT, EnterOrderEncoder.positionEffectEncodingOffset());
         enter.clientOrderId()
                 .high(Texts.high(request, NewOrder.CLIENT_ORDER_ID_AT))
                 .low(Texts.low(request, NewOrder.CLIENT_ORDER_ID_AT));
         enter.label().high(Texts.high(request, NewOrder.LABEL_AT)).low(Texts.low(request, NewOrder.LABEL_AT));
         return encoded(BLOCK_AT + EnterOrderEncoder.BLOCK_LENGTH);
+    }
+
+    private OrderProblem resolve(NewOrder request) {
+        int timeInForce = request.getByte(NewOrder.TIME_IN_FORCE_AT);
+        meaning.type = isMarket(request) ? org.calx.model.OrderType.MARKET : org.calx.model.OrderType.LIMIT;
+        meaning.pricing = Pricing.AS_GIVEN;
+        meaning.priceTicks = request.priceTicks();
+        // A field that is not needed is zero, so GTC is this protocol's way to state none.
+        meaning.timeInForce = timeInForce == 0 ? null : TimeInForce.of(timeInForce);
+        meaning.reduceOnly = request.reduceOnly();
+        meaning.effect = PositionEffect.of(request.getByte(NewOrder.POSITION_EFFECT_AT));
+        meaning.isStop = isStop(request);
+        meaning.isForAuction = request.auctionOnly() != AuctionOnly.NONE;
+        meaning.hasEndTime = request.goodTilNs() != 0;
+        // Only 0 can depend on the instrument, and other triggers are spared the look-up.
+        InstrumentView instrument = meaning.isStop && request.triggerTicks() == 0
+                ? mirror.listings().byId(request.instrumentId()).orElse(null)
+                : null;
+        OrderProblem problem = instrument == null ? null : OrderMeaning.checkTrigger(0, instrument);
+        return problem == null ? meaning.resolve() : problem;
     }
 
     /** The two schemas give these enums the same codes. */
@@ -144,9 +183,6 @@ final class RequestEncoder {
         }
         if (isStop(request) ? request.triggerTicks() == Long.MIN_VALUE : request.triggerTicks() != 0) {
             return "a stop order needs triggerTicks, and no other may have it";
-        }
-        if (isMarket(request) && request.priceTicks() != 0) {
-            return "priceTicks of a market order must be 0";
         }
         if ((request.decisionMaker() | request.algorithm() | request.nonExecutingBroker() | request.sentNs()) < 0) {
             return "short codes and sentNs must not be negative";
@@ -172,12 +208,19 @@ final class RequestEncoder {
         if (!isBoolean(request, AmendOrder.POST_ONLY_AT)) {
             return "postOnly must be 0 or 1";
         }
+        long priceTicks = request.priceTicks();
+        // Only 0 can depend on the order, and the others are spared the look-up.
+        OrderView current = priceTicks == 0
+                ? mirror.orders().find(accountId, request.orderId()).orElse(null)
+                : null;
+        if (current != null) {
+            boolean isMarket = current.type == org.calx.model.OrderType.MARKET;
+            priceTicks = AmendmentMeaning.priceTicks(priceTicks, isMarket, current.priceTicks());
+        }
         return encoded(
                 request.postOnly()
-                        ? commands.amendPostOnly(
-                                0, accountId, request.orderId(), request.priceTicks(), request.quantityLots())
-                        : commands.amendOrder(
-                                0, accountId, request.orderId(), request.priceTicks(), request.quantityLots()));
+                        ? commands.amendPostOnly(0, accountId, request.orderId(), priceTicks, request.quantityLots())
+                        : commands.amendOrder(0, accountId, request.orderId(), priceTicks, request.quantityLots()));
     }
 
     private String massCancel(MassCancel request, ByteBuffer in, int frame, int accountId) {

@@ -33,6 +33,8 @@ import org.calx.sdk.binary.internal.Wire;
 import org.calx.service.Secrets;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
 import org.junit.jupiter.api.Test;
 
 class BadClientsTest {
@@ -75,7 +77,7 @@ class BadClientsTest {
 
     @Test
     void whateverTheDecoderPassesIsACommandThatTheExchangeAnswers() {
-        RequestEncoder encoder = new RequestEncoder();
+        RequestEncoder encoder = new RequestEncoder(new VenueMirror(Detail.ORDERS));
         RequestEncoder.Source source = new RequestEncoder.Source();
         source.accountId = SmallVenue.TRADER_ACCOUNT;
         CommandBatch batch = new CommandBatch();

@@ -15,6 +15,8 @@ import org.calx.sdk.binary.MessageListener;
 import org.calx.sdk.binary.MessageReader;
 import org.calx.sdk.binary.NewOrder;
 import org.calx.sdk.binary.internal.Wire;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
 import org.junit.jupiter.api.Test;
 
 class JournalTest {
@@ -75,7 +77,7 @@ class JournalTest {
                 .priceTicks(240)
                 .quantityLots(1)
                 .clientOrderId("id");
-        RequestEncoder encoder = new RequestEncoder();
+        RequestEncoder encoder = new RequestEncoder(new VenueMirror(Detail.ORDERS));
         RequestEncoder.Source source = new RequestEncoder.Source();
         CommandBatch batch = new CommandBatch();
         Reports reports = new Reports(journal);

@@ -176,14 +176,16 @@ final class ModelChecks {
         return quantityLots > parameters.maxOrderLots() ? RejectReason.QUANTITY_TOO_LARGE : RejectReason.NONE;
     }
 
-    private static RejectReason checkTimeInForce(ModelInstrument instrument, OrderRequest order) {
+    private RejectReason checkTimeInForce(ModelInstrument instrument, OrderRequest order) {
         if (ModelCallOrders.isOne(order)) {
             return RejectReason.NONE;
         }
         boolean immediate = order.timeInForce() == TimeInForce.IMMEDIATE_OR_CANCEL
                 || order.timeInForce() == TimeInForce.FILL_OR_KILL;
-        boolean wrong =
-                order.type() == OrderType.MARKET ? !immediate || order.postOnly() : immediate && order.postOnly();
+        boolean mayWait = state.isThinVenue && ModelStops.isStop(order);
+        boolean wrong = order.type() == OrderType.MARKET
+                ? !immediate && !mayWait || order.postOnly()
+                : immediate && order.postOnly();
         boolean atOnce = immediate
                 || order.terms().pricing() == Pricing.MARKET_TO_LIMIT
                 || order.terms().minimumLots() > 0;

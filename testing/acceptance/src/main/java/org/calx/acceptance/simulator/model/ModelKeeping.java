@@ -127,6 +127,7 @@ final class ModelKeeping {
         }
         version = next;
         state.gains.areTracked = version >= VERSION_OF_THIN_VENUE;
+        state.isThinVenue = version >= VERSION_OF_THIN_VENUE;
         state.isOpenVenue = version >= VERSION_OF_OPEN_VENUE;
         state.defaulterPaysFirst = version >= VERSION_OF_DEFAULTER_PAYS_FIRST;
         state.markets.values().forEach(market -> market.bandsCountImplied = state.defaulterPaysFirst);

@@ -38,6 +38,9 @@ final class ModelState {
     /** Whether the rules of protocol version 12 apply. */
     boolean defaulterPaysFirst;
 
+    /** Whether the rules of protocol version 13 apply. */
+    boolean isThinVenue;
+
     /** The ids that the exchange gave to the orders that the command at hand has made. */
     Deque<Long> newOrderIds = new ArrayDeque<>();
 

@@ -261,6 +261,9 @@ final class ModelTrading {
         if (order == null) {
             return ModelAnswer.refused(RejectReason.UNKNOWN_ORDER);
         }
+        if (state.isThinVenue && quantityLots > 0 && quantityLots <= order.filledLots()) {
+            return cancel(accountId, orderId);
+        }
         if (order.stopTicks != null && order.side.sign() * (order.stopTicks - givenTicks) <= 0
                 || !ModelBrackets.allows(order, givenTicks)) {
             return ModelAnswer.refused(RejectReason.INVALID_PARAMETER);

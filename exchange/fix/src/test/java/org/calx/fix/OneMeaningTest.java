@@ -1,0 +1,136 @@
+package org.calx.fix;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.calx.testkit.venue.OrderCase;
+import org.calx.testkit.venue.OrderCase.Step;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** JSON-RPC, FIX and the binary protocol give orders the same meaning. */
+class OneMeaningTest {
+    private static final int SEQUENCES = Integer.getInteger("calx.sequences", 8);
+    private static final int STEPS = 25;
+    private static final Map<String, CaseRunner> RUNNERS = new LinkedHashMap<>();
+
+    private Random random;
+
+    @BeforeAll
+    static void connect(@TempDir Path folder) {
+        RUNNERS.put("JSON", new CaseRunner(folder.resolve("json"), (venue, _) -> new JsonPort(venue)));
+        RUNNERS.put("FIX", new CaseRunner(folder.resolve("fix"), (venue, _) -> new FixPort(venue)));
+        RUNNERS.put("binary", new CaseRunner(folder.resolve("binary"), (_, binary) -> new BinaryPort(binary)));
+    }
+
+    @AfterAll
+    static void close() {
+        RUNNERS.values().forEach(CaseRunner::close);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> everyCaseHoldsAtEveryPort() {
+        return OrderCase.all().stream().flatMap(each -> RUNNERS.keySet().stream()
+                .filter(name -> each.steps().stream().allMatch(RUNNERS.get(name).port::canState))
+                .map(name -> DynamicTest.dynamicTest(name + ": " + each.title(), () -> check(name, each))));
+    }
+
+    private static void check(String name, OrderCase orderCase) {
+        CaseRunner runner = RUNNERS.get(name);
+        runner.reset();
+        for (Step step : orderCase.steps()) {
+            String place = name + ", " + orderCase.title() + ": " + step.line();
+            if ("expect".equals(step.verb())) {
+                assertThat(runner.facts().get(step.id())).as(place).containsAllEntriesOf(step.terms());
+            } else {
+                assertThat(runner.run(step)).as(place).isEqualTo(step.isAccepted());
+            }
+        }
+    }
+
+    @Test
+    void randomSequencesHaveTheSameOutcome() {
+        random = Seeds.random();
+        int accepted = 0;
+        for (int sequence = 0; sequence < SEQUENCES; sequence++) {
+            RUNNERS.values().forEach(CaseRunner::reset);
+            List<String> lines = new ArrayList<>();
+            while (lines.size() < STEPS) {
+                Step step = Step.parse(line(sequence, lines.size()));
+                if (RUNNERS.values().stream().allMatch(runner -> runner.port.canState(step))) {
+                    lines.add(step.line());
+                    accepted += compare(step, lines) ? 1 : 0;
+                }
+            }
+            compare(Step.parse(sequence == 0 ? "next_day" : "other side=buy lots=1 price=251"), lines);
+        }
+        assertThat(accepted).isGreaterThan(SEQUENCES);
+    }
+
+    /** @return whether the step was accepted */
+    private static boolean compare(Step step, List<String> lines) {
+        CaseRunner json = RUNNERS.get("JSON");
+        boolean isAccepted = json.run(step);
+        for (String name : List.of("FIX", "binary")) {
+            String place = name + " against JSON after\n" + String.join("\n", lines);
+            assertThat(RUNNERS.get(name).run(step)).as(place).isEqualTo(isAccepted);
+            assertThat(RUNNERS.get(name).facts()).as(place).isEqualTo(json.facts());
+        }
+        return isAccepted;
+    }
+
+    private String line(int sequence, int index) {
+        List<String> ids = List.copyOf(RUNNERS.get("JSON").facts().keySet());
+        int kind = random.nextInt(10);
+        if (kind < 2) {
+            return "other side=" + oneOf("buy", "sell") + " lots=" + random.nextInt(1, 9) + " price=" + ticks();
+        }
+        if (kind < 6 || ids.isEmpty()) {
+            return "order o" + index + " label=s" + sequence + "o" + index + terms();
+        }
+        String id = ids.get(random.nextInt(ids.size()));
+        return kind == 6
+                ? "cancel " + id
+                : "amend " + id + maybe(75, " lots=" + random.nextInt(13)) + maybe(50, " price=" + ticks())
+                        + maybe(15, " post_only=yes");
+    }
+
+    /** The time in force is always stated, because FIX's default is day and the others' is GTC. */
+    private String terms() {
+        String type = oneOf("limit", "limit", "limit", "market", "stop_limit", "stop_market");
+        String timeInForce = oneOf("gtc", "gtc", "day", "day", "ioc", "fok");
+        return " side=" + oneOf("buy", "sell") + " type=" + type + " tif=" + timeInForce
+                + " lots=" + random.nextInt(16)
+                + maybe(type.endsWith("limit") ? 100 : 20, " price=" + ticks())
+                + maybe(type.startsWith("stop") ? 100 : 3, " trigger=" + ticks())
+                + maybe("gtc".equals(timeInForce) ? 15 : 0, " until=future")
+                + maybe(10, " post_only=yes")
+                + maybe(10, " reduce_only=yes")
+                + maybe(25, " effect=" + oneOf("open", "open", "close", "close_today"))
+                + maybe(10, " display=" + random.nextInt(1, 5))
+                + maybe(8, " minimum=" + random.nextInt(5))
+                + maybe(4, " auction=next");
+    }
+
+    private int ticks() {
+        return random.nextInt(247, 254);
+    }
+
+    private String maybe(int percent, String term) {
+        return random.nextInt(100) < percent ? term : "";
+    }
+
+    private String oneOf(String... words) {
+        return words[random.nextInt(words.length)];
+    }
+}

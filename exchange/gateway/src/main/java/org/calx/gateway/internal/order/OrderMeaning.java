@@ -1,0 +1,96 @@
+package org.calx.gateway.internal.order;
+
+import org.calx.model.InstrumentKind;
+import org.calx.model.OrderType;
+import org.calx.model.PositionEffect;
+import org.calx.model.Pricing;
+import org.calx.model.ProductClass;
+import org.calx.model.TimeInForce;
+import org.calx.view.InstrumentView;
+
+/**
+ * The terms of a new order that depend on each other. A port sets every field as its client stated it, calls {@link #resolve}, and
+ * sends the fields as they are then. The exchange checks ranges and all other combinations. Reusable, and allocates nothing.
+ */
+public final class OrderMeaning {
+    /** What the order is once it works. */
+    public OrderType type;
+
+    public Pricing pricing;
+
+    /** The limit. For a market or market-to-limit order, 0 states none. */
+    public long priceTicks;
+
+    /** Null if the client stated none. */
+    public TimeInForce timeInForce;
+
+    public boolean reduceOnly;
+    public PositionEffect effect;
+
+    /** Whether it waits for a trigger. */
+    public boolean isStop;
+
+    /** Whether it takes part in one auction only. */
+    public boolean isForAuction;
+
+    /** Whether it has a good-till-date time. */
+    public boolean hasEndTime;
+
+    /**
+     * Turns the stated terms into those for the exchange.
+     *
+     * @return why the order must be rejected, or null
+     */
+    public OrderProblem resolve() {
+        resolveEffect();
+        timeInForce = type == OrderType.MARKET && !isForAuction ? marketTimeInForce() : restingTimeInForce();
+        resolvePrice();
+        return effect == PositionEffect.CLOSE_TODAY && timeInForce == TimeInForce.GOOD_TIL_CANCELLED
+                ? OrderProblem.CLOSE_TODAY_OUTLIVES_DAY
+                : null;
+    }
+
+    /**
+     * Checks the trigger of a stop. 0 is what a client sends that has left it out, unless the instrument can have that price.
+     *
+     * @return why the order must be rejected, or null
+     */
+    public static OrderProblem checkTrigger(long triggerTicks, InstrumentView instrument) {
+        InstrumentKind kind = instrument.spec.kind();
+        boolean isPower = instrument.product.spec.productClass() == ProductClass.POWER;
+        boolean isPrice = triggerTicks != 0 || kind.hasLegs() || isPower && !kind.isPremiumStyle();
+        return isPrice ? null : OrderProblem.TRIGGER_IS_NO_PRICE;
+    }
+
+    /** Many clients send "open" by default, so reduce-only overrules it. */
+    private void resolveEffect() {
+        if (reduceOnly && effect == PositionEffect.OPEN) {
+            effect = PositionEffect.NONE;
+        }
+        reduceOnly |= effect.closes();
+    }
+
+    private TimeInForce restingTimeInForce() {
+        if (timeInForce != null) {
+            return timeInForce;
+        }
+        return effect == PositionEffect.CLOSE_TODAY ? TimeInForce.DAY : TimeInForce.GOOD_TIL_CANCELLED;
+    }
+
+    /** A market order never rests, so day and GTC can only say how long a stop waits. An IOC stop waits until it is cancelled. */
+    private TimeInForce marketTimeInForce() {
+        if (timeInForce != null && !timeInForce.mayRest()) {
+            return timeInForce;
+        }
+        boolean endsEarlier = isStop && (hasEndTime || timeInForce == TimeInForce.DAY);
+        return endsEarlier ? restingTimeInForce() : TimeInForce.IMMEDIATE_OR_CANCEL;
+    }
+
+    /** No order trades beyond a price that it states. */
+    private void resolvePrice() {
+        if (priceTicks != 0) {
+            type = OrderType.LIMIT;
+            pricing = pricing == Pricing.MARKET_TO_LIMIT ? Pricing.AS_GIVEN : pricing;
+        }
+    }
+}

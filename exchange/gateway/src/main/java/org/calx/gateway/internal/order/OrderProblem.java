@@ -1,0 +1,25 @@
+package org.calx.gateway.internal.order;
+
+/** Why the terms of an order have no meaning, with the name that each port gives the term at fault. */
+public enum OrderProblem {
+    CLOSE_TODAY_OUTLIVES_DAY("time_in_force", 59, "cannot be good_til_cancelled with close_today"),
+    TRIGGER_IS_NO_PRICE("trigger_price", 99, "must be above 0");
+
+    /** The parameter of JSON-RPC. */
+    public final String parameter;
+
+    public final int fixTag;
+
+    /** What is wrong with the term. */
+    public final String text;
+
+    /** The parameter and the text. */
+    public final String sentence;
+
+    OrderProblem(String parameter, int fixTag, String text) {
+        this.parameter = parameter;
+        this.fixTag = fixTag;
+        this.text = text;
+        sentence = parameter + " " + text;
+    }
+}
