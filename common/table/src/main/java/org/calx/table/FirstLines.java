@@ -11,8 +11,9 @@ import java.util.Map;
  *
  * @param form separator and decimal sign
  * @param linesAbove records above the header, such as a title; comments and empty ones do not count
+ * @param below what stands between the header and the data
  */
-record FirstLines(TableForm form, int linesAbove) {
+record FirstLines(TableForm form, int linesAbove, LinesBelow below) {
     private static final char[] SEPARATORS = {',', ';', '\t'};
     private static final int MOST_RECORDS = 200;
 
@@ -32,7 +33,8 @@ record FirstLines(TableForm form, int linesAbove) {
             }
         }
         int header = header(best);
-        return new FirstLines(new TableForm(best.separator, decimalSign(best, header)), header);
+        return new FirstLines(
+                new TableForm(best.separator, decimalSign(best, header)), header, LinesBelow.of(best.records, header));
     }
 
     private static List<String[]> records(String name, char separator, char[] text, int length, boolean isWhole) {

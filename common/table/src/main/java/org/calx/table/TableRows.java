@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.calx.table.internal.ColumnMap;
 
 /**
@@ -27,6 +28,8 @@ public final class TableRows implements AutoCloseable {
     private final List<LeftOut> leftOut = new ArrayList<>();
     private final List<String> titles = new ArrayList<>();
     private final List<String> writtenNames;
+    private final List<String> namesWithoutUnits;
+    private final List<String> units;
     private final long headerLine;
     /** By column, the power of ten that its header gives its numbers. */
     private final int[] scaleDigits;
@@ -52,10 +55,39 @@ public final class TableRows implements AutoCloseable {
         String[] header = header(lines.linesAbove());
         List<String> names = Arrays.asList(header).subList(0, FirstLines.usedWidth(header));
         this.writtenNames = names.stream().map(WideText::unscaled).toList();
-        this.scaleDigits = names.stream().mapToInt(WideText::digitsOfHeader).toArray();
-        this.columns = new Columns(
-                ColumnMap.apply(names).stream().map(WideText::unscaled).toList());
         this.headerLine = scanner.line();
+        LinesBelow below = lines.below();
+        this.units = IntStream.range(0, names.size()).mapToObj(below::unit).toList();
+        this.scaleDigits = new int[names.size()];
+        Arrays.setAll(scaleDigits, at -> {
+            int digits = WideText.digitsOfHeader(names.get(at));
+            return digits != 0 ? digits : below.scaleDigits(at);
+        });
+        List<String> mapped = ColumnMap.apply(names);
+        this.namesWithoutUnits = mapped.stream().map(WideText::unscaled).toList();
+        this.columns = new Columns(below.units().isEmpty() ? namesWithoutUnits : withUnits(names, mapped, below));
+        skipBelow(below.count());
+    }
+
+    /** A column can be mapped by its name with or without the unit. */
+    private static List<String> withUnits(List<String> names, List<String> mapped, LinesBelow below) {
+        List<String> longNames = ColumnMap.apply(IntStream.range(0, names.size())
+                .mapToObj(at -> below.withUnit(names.get(at), at))
+                .toList());
+        return IntStream.range(0, names.size())
+                .mapToObj(at -> mapped.get(at).equals(names.get(at)) ? longNames.get(at) : mapped.get(at))
+                .map(WideText::unscaled)
+                .toList();
+    }
+
+    private void skipBelow(int lines) {
+        int skipped = 0;
+        while (skipped < lines) {
+            if (FirstLines.usedWidth(scanner.next()) > 0) {
+                leaveOut(scanner.line(), "it belongs to the header");
+                skipped++;
+            }
+        }
     }
 
     /**
@@ -95,7 +127,7 @@ public final class TableRows implements AutoCloseable {
 
     /** The rows of a text in memory that has this form and begins with its header. */
     public static TableRows ofText(String name, String text, TableForm form) {
-        return new TableRows(name, text.toCharArray(), text.length(), null, new FirstLines(form, 0));
+        return new TableRows(name, text.toCharArray(), text.length(), null, new FirstLines(form, 0, LinesBelow.NONE));
     }
 
     /** The cells of one line that commas part. */
@@ -213,6 +245,16 @@ public final class TableRows implements AutoCloseable {
     /** The names of the columns before any was mapped to another. */
     public List<String> writtenNames() {
         return writtenNames;
+    }
+
+    /** By column, the unit that a line below the header gives it; empty for none. */
+    public List<String> units() {
+        return units;
+    }
+
+    /** The names of the {@link #columns}, without those {@link #units} that they may end with. */
+    public List<String> namesWithoutUnits() {
+        return namesWithoutUnits;
     }
 
     /** The lines above the header that are not comments, each with blanks between its cells. */

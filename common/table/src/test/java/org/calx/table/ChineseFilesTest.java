@@ -72,6 +72,32 @@ class ChineseFilesTest {
     }
 
     @Test
+    void readsASecondHeaderAndUnitsBelowTheFirst() {
+        TableRows rows = TableRows.ofText(
+                "t",
+                "日期,收盘价,金额,涨跌幅,价格\nDate,Close,Amount,Change,Price\n\n单位,点,亿元,%,元/台/月\n2026-07-08,3500.5,1.5,2,9\n");
+        Row row = rows.next();
+
+        assertThat(row.line()).isEqualTo(5);
+        assertThat(row.number(rows.columns().place("close"))).isEqualTo(3500.5);
+        assertThat(row.number(rows.columns().place("amount"))).isEqualTo(150_000_000);
+        assertThat(row.number(rows.columns().place("涨跌幅(%)"))).isEqualTo(0.02);
+        assertThat(rows.columns().place("price"))
+                .as("a month's rent is no price")
+                .isNegative();
+        assertThat(rows.leftOut()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"USD,", "-,-", ",n/a", "EUR,USD", "total,%"})
+    void aRowWithoutNumbersIsStillData(String row) {
+        assertThat(TableRows.ofText("t", "currency,amount\n" + row + "\nEUR,5\n")
+                        .next()
+                        .line())
+                .isEqualTo(2);
+    }
+
+    @Test
     void findsBilingualColumns() {
         Columns columns = new Columns(List.of("Date (日期)", "前收盘Close", "收盘Close", "样本数量ConsNumber"));
         assertThat(columns.place("date")).isZero();

@@ -16,6 +16,7 @@ import org.calx.table.TableRows;
 final class CsvRows implements Rows {
     private final TableRows rows;
     private long line;
+    private boolean hasUnitsApart;
     /** The columns whose cells are converted; null for all. */
     private int[] needed;
 
@@ -71,7 +72,18 @@ final class CsvRows implements Rows {
 
     @Override
     public List<String> header() {
-        return rows.columns().names();
+        return hasUnitsApart ? rows.namesWithoutUnits() : rows.columns().names();
+    }
+
+    @Override
+    public Rows withUnitsApart() {
+        hasUnitsApart = true;
+        return this;
+    }
+
+    @Override
+    public List<String> units() {
+        return rows.units();
     }
 
     @Override

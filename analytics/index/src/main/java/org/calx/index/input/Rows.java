@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import org.calx.table.LeftOut;
@@ -49,6 +50,16 @@ interface Rows extends AutoCloseable {
     /** The header before any column was mapped to another name. */
     default List<String> writtenHeader() {
         return header();
+    }
+
+    /** For a reader that converts units: the header's names then lack those of {@link #units}. */
+    default Rows withUnitsApart() {
+        return this;
+    }
+
+    /** By column, the unit in a line below the header; empty for none. */
+    default List<String> units() {
+        return Collections.nCopies(header().size(), "");
     }
 
     /** The lines above the header. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +60,7 @@ final class UnpivotedRows implements Rows {
 
     /** Opens a file; one of another layout gives its rows unchanged. */
     static Rows open(Path file) throws IOException {
-        Rows rows = Rows.open(file);
+        Rows rows = Rows.open(file).withUnitsApart();
         Rows result = null;
         try {
             result = unpivoted(rows);
@@ -68,7 +69,7 @@ final class UnpivotedRows implements Rows {
                 rows.close();
             }
         }
-        return result == null ? Rows.open(file) : result;
+        return result == null ? Rows.open(file).withUnitsApart() : result;
     }
 
     /** A header of numbers passes for data, so that a title above it is taken for the header. Null if rows were read in vain. */
@@ -128,6 +129,23 @@ final class UnpivotedRows implements Rows {
     public List<String> writtenHeader() {
         return Stream.concat(header.stream().limit(header.size() - 1L), Stream.of(""))
                 .toList();
+    }
+
+    /** All columns of prices become one, so they must agree. */
+    @Override
+    public List<String> units() {
+        List<String> all = wide.units();
+        List<String> ofPrices = labels.keySet().stream()
+                .filter(at -> at < all.size() && !all.get(at).isEmpty())
+                .map(all::get)
+                .distinct()
+                .toList();
+        if (ofPrices.size() > 1) {
+            throw new IllegalArgumentException("its prices have different units: " + String.join(", ", ofPrices));
+        }
+        List<String> units = new ArrayList<>(Collections.nCopies(header.size() - 1, ""));
+        units.add(String.join("", ofPrices));
+        return units;
     }
 
     @Override

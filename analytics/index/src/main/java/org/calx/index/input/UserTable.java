@@ -90,6 +90,11 @@ public final class UserTable {
         return rows.writtenHeader();
     }
 
+    /** By column, the unit in a line below the header; empty for none. */
+    public List<String> units() {
+        return rows.units();
+    }
+
     /** The lines above the header. */
     public List<String> titles() {
         return rows.titles();

@@ -3,7 +3,6 @@ package org.calx.index.power;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +53,7 @@ final class PriceMeaning {
         names = table.header();
         written = table.writtenHeader();
         title = String.join(" ", table.titles());
-        unitLine = Arrays.equals(top, first) ? Collections.nCopies(top.length, "") : List.of(top);
+        unitLine = Arrays.equals(top, first) ? table.units() : List.of(top);
         marketColumn = source.market().isEmpty() ? -1 : place(at -> PowerMarket.isName(first[at]));
         marketTextColumn = source.market().isEmpty() || marketColumn >= 0
                 ? -1

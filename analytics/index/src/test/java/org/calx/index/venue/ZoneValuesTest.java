@@ -61,6 +61,8 @@ class ZoneValuesTest {
             60 | 日期,时刻,电价(分/度)                  | {day},{start},{cents}
             60 | 单位：元/kWh~日期,时刻,电价            | {day},{start},{kwh}
             60 | time,price~,ct/kWh                     | {day} {start},{cents}
+            60 | 日期,时刻,电价~单位,-,元/千瓦时        | {day},{start},{kwh}
+            60 | 日期,时刻,电价~Date,Time,Price~yyyy-mm-dd,hh:mm,（万元/GWh） | {day},{start},{cents}
             60 | 地区,时间,实时电价,日前预测电价,日前电价 | SD,{day} {start},7,8,{mwh}
             60 | time,RT price,DA price                 | {day} {start},7,{mwh}
             60 | time,market,price                      | {day} {start},RTM,7~{day} {start},DAM,{mwh}
@@ -91,6 +93,8 @@ class ZoneValuesTest {
                 "日期," + periods(minutes, label, ",") + ",平均电价\n" + DAY + "," + periods(minutes, "{mwh}", ",") + ",7";
         assertRight(wide);
         assertRight("日前电价\n" + wide);
+        assertRight("日期," + periods(minutes, label, ",") + "\n单位," + periods(minutes, "元/kWh", ",") + "\n" + DAY + ","
+                + periods(minutes, "{kwh}", ","));
     }
 
     @Test
@@ -125,6 +129,7 @@ class ZoneValuesTest {
             time,market,price         | RTPD,7    | day-ahead prices are needed
             time,Ausgleichsenergiepreis | 7       | imbalance
             time,price,unit           | 7,EUR/MWh | states its prices in EUR
+            time,price~,EUR/MWh       | 7         | states its prices in EUR
             time,value,unit           | 7,MW      | not a price per MWh
             time,price (CNY/MWh),unit | 7,CNY/kWh | contradicts
             """)
