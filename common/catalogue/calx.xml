@@ -190,6 +190,9 @@
             <validValue name="EXPOSURE_LIMIT" description="The venue's gross exposure would exceed its numeric bound.">117</validValue>
             <validValue name="TODAY_LOTS_EXCEEDED" description="The account's close-today orders would exceed the lots that it has opened on this business date.">118</validValue>
             <validValue name="MARK_IN_DOUBT" description="The account's shortfall or its remaining positions depend on a mark that is stale, doubtful or off the index.">119</validValue>
+            <validValue name="CLOSABLE_LOTS_EXCEEDED" description="The account's closing orders would exceed the long or short lots that it holds.">120</validValue>
+            <validValue name="OLDER_LOTS_EXCEEDED" description="The account's close-yesterday orders would exceed the lots that it holds from earlier business dates.">121</validValue>
+            <validValue name="POSITION_MODE_LOCKED" description="The position mode cannot change while the account has working orders, or is both long and short in an instrument.">122</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>
@@ -223,9 +226,10 @@
         </enum>
         <enum name="PositionEffect" encodingType="uint8" description="Whether an order is meant to open or to close a position.">
             <validValue name="NONE" description="Not stated.">0</validValue>
-            <validValue name="OPEN" description="Opens. Positions are net, so it offsets an opposite position first.">1</validValue>
+            <validValue name="OPEN" description="Opens. In an account with net positions, it offsets an opposite position first.">1</validValue>
             <validValue name="CLOSE" description="Closes the oldest lots, and never opens a position.">2</validValue>
             <validValue name="CLOSE_TODAY" description="Closes lots that were opened on this business date.">3</validValue>
+            <validValue name="CLOSE_YESTERDAY" description="Closes lots from earlier business dates.">4</validValue>
         </enum>
         <enum name="Pricing" encodingType="uint8" description="Where the limit of an order comes from.">
             <validValue name="AS_GIVEN" description="The owner says it.">0</validValue>
@@ -2758,5 +2762,26 @@
         <field name="currency" id="3" type="Currency"/>
         <field name="netMicros" id="4" type="int64" description="Less its losses and haircuts; 0 once they are final."/>
         <field name="overdrawn" id="5" type="BooleanType" description="Whether its debt counts against the others' gains."/>
+    </sbe:message>
+    <sbe:message name="SetPositionMode" id="413" sinceVersion="14" description="Sets whether an account keeps long and short lots apart." calx:protocol="THIN_VENUE" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="lotsApart" id="3" type="BooleanType" description="Whether it does; otherwise its positions are net."/>
+    </sbe:message>
+    <sbe:message name="PositionModeSet" id="414" sinceVersion="14" description="An account's position mode has changed. State images have it for accounts that keep their lots apart.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="lotsApart" id="3" type="BooleanType" description="Whether it keeps long and short lots apart."/>
+    </sbe:message>
+    <sbe:message name="SideLotsSet" id="415" sinceVersion="14" description="The long and short lots of a position in an account that keeps them apart, after each change. At a new business date, all become older without an event.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="instrumentId" id="3" type="int32"/>
+        <field name="longLots" id="4" type="int64"/>
+        <field name="longTodayLots" id="5" type="int64" description="Those opened on this business date."/>
+        <field name="longPriceMicros" id="6" type="int64" description="Their average entry price per unit."/>
+        <field name="shortLots" id="7" type="int64" description="Unsigned."/>
+        <field name="shortTodayLots" id="8" type="int64" description="Those opened on this business date."/>
+        <field name="shortPriceMicros" id="9" type="int64" description="Their average entry price per unit."/>
     </sbe:message>
 </sbe:messageSchema>

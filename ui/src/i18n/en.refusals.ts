@@ -30,6 +30,8 @@ export const refusals = {
   KILL_SWITCH: 'The kill switch of your account is on, so new orders are rejected. Orders can be cancelled.',
   NOTHING_TO_REDUCE: 'The order is reduce-only, and you have no position that it would reduce.',
   TODAY_LOTS_EXCEEDED: 'Your close-today orders would exceed the lots that you opened today.',
+  OLDER_LOTS_EXCEEDED: 'Your close-yesterday orders would exceed the lots from earlier days.',
+  CLOSABLE_LOTS_EXCEEDED: 'Your closing orders would exceed the lots that you hold.',
   DATE_PASSED: 'The expiry time of the order has already passed.',
   QUOTE_GROUP_FROZEN: 'Market maker protection has frozen your quotes. Reset it to quote again.',
   TOO_MANY_REQUESTS: 'The limit of open RFQs is reached.',

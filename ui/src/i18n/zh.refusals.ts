@@ -30,6 +30,8 @@ export const refusals: Messages['refusals'] = {
   KILL_SWITCH: '本账户已启用紧急停止，不接受新委托，只能撤单。',
   NOTHING_TO_REDUCE: '该委托只能平仓，而您没有反向持仓。',
   TODAY_LOTS_EXCEEDED: '平今委托数量超过今仓。',
+  OLDER_LOTS_EXCEEDED: '平昨委托数量超过昨仓。',
+  CLOSABLE_LOTS_EXCEEDED: '平仓量超过持仓量。',
   DATE_PASSED: '委托的有效时间已过。',
   QUOTE_GROUP_FROZEN: '报价保护已触发，重置后方可继续。',
   TOO_MANY_REQUESTS: '询价请求已达上限。',

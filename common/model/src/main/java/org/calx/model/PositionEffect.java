@@ -4,12 +4,14 @@ package org.calx.model;
 public enum PositionEffect {
     /** Not stated. */
     NONE,
-    /** Opens. Positions are net, so it offsets an opposite position first. */
+    /** Opens. In an account with net positions, it offsets an opposite position first. */
     OPEN,
     /** Closes the oldest lots, and never opens a position. */
     CLOSE,
     /** Closes lots that were opened on this business date. */
-    CLOSE_TODAY;
+    CLOSE_TODAY,
+    /** Closes lots from earlier business dates. */
+    CLOSE_YESTERDAY;
 
     private static final PositionEffect[] VALUES = values();
 
@@ -20,7 +22,7 @@ public enum PositionEffect {
 
     /** Whether an order with this effect is reduce-only. */
     public boolean closes() {
-        return this == CLOSE || this == CLOSE_TODAY;
+        return this == CLOSE || this == CLOSE_TODAY || this == CLOSE_YESTERDAY;
     }
 
     /**

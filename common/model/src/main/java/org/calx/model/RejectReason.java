@@ -260,7 +260,12 @@ public enum RejectReason {
     TODAY_LOTS_EXCEEDED(
             "The account's close-today orders would exceed the lots that it has opened on this business date."),
     MARK_IN_DOUBT(
-            "The account's shortfall or its remaining positions depend on a mark that is stale, doubtful or off the index.");
+            "The account's shortfall or its remaining positions depend on a mark that is stale, doubtful or off the index."),
+    CLOSABLE_LOTS_EXCEEDED("The account's closing orders would exceed the long or short lots that it holds."),
+    OLDER_LOTS_EXCEEDED(
+            "The account's close-yesterday orders would exceed the lots that it holds from earlier business dates."),
+    POSITION_MODE_LOCKED(
+            "The position mode cannot change while the account has working orders, or is both long and short in an instrument.");
 
     private static final RejectReason[] VALUES = values();
 

@@ -54,6 +54,7 @@ public final class AccountView {
     private Map<Integer, Integer> feeTiers = Collections.emptyMap();
     private KillSwitchView killSwitch = KillSwitchView.LIFTED;
     private AccountStatus status = AccountStatus.ACTIVE;
+    volatile boolean keepsLotsApart;
     private ArrayDeque<long[]> massCancels = Lazy.deque();
     private Map<Long, List<ExchangeEvent.QuoteAnswered>> massQuotes = Collections.emptyMap();
     private OrderTraffic traffic;

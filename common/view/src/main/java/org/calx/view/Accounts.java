@@ -53,6 +53,8 @@ public final class Accounts {
             case ExchangeEvent.PositionEntered e -> positions.setEntryValue(e);
             case ExchangeEvent.PositionRealised e -> positions.setRealised(e);
             case ExchangeEvent.TodayLotsSet e -> positions.setTodayLots(e);
+            case ExchangeEvent.SideLotsSet e -> positions.setSides(e);
+            case ExchangeEvent.PositionModeSet e -> get(e.accountId()).keepsLotsApart = e.lotsApart();
             case ExchangeEvent.Posted e -> posted(e);
             case ExchangeEvent.RequirementChanged e -> requirementChanged(e);
             case ExchangeEvent.MarginCallChanged e -> called(e);

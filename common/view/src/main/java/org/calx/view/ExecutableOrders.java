@@ -82,7 +82,7 @@ public final class ExecutableOrders implements PaperBook.Owners {
                     withHiddenLots ? order.remainingLots() - order.shownLots() : 0,
                     order.displayLots,
                     order.selfMatch != SelfMatch.TRADE,
-                    order.reduceOnly,
+                    order.reduceOnly && !(order.positionEffect.closes() && order.account.keepsLotsApart),
                     order.account.quoteGroups().containsKey(order.quoteGroup) ? order.quoteGroup : 0));
         }
         return paper;

@@ -1,14 +1,18 @@
 package org.calx.view;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.agrona.collections.Long2LongHashMap;
 import org.calx.api.event.ExchangeEvent.DayStepFinished;
 import org.calx.api.event.ExchangeEvent.HaltSet;
+import org.calx.api.event.ExchangeEvent.SideLotsSet;
 import org.calx.model.DayEndStep;
 import org.calx.model.MarketHolidays;
 import org.calx.model.MarketPhase;
 import org.calx.model.MarketSpec;
+import org.calx.model.Side;
 
 /** A market with its phase and business date. */
 public final class MarketView {
@@ -24,6 +28,9 @@ public final class MarketView {
 
     /** By account and instrument. */
     private final Long2LongHashMap todayLots = new Long2LongHashMap(0);
+
+    /** Likewise: the long side, then the short one. */
+    private final Map<Long, List<SideView>> sides = new HashMap<>();
 
     MarketView(MarketSpec spec) {
         this.spec = spec;
@@ -122,6 +129,23 @@ public final class MarketView {
 
     void resetTodayLots() {
         todayLots.clear();
+        sides.replaceAll((_, both) -> both.stream()
+                .map(side -> new SideView(side.lots(), 0, side.entryPriceMicros()))
+                .toList());
+    }
+
+    SideView side(int accountId, int instrumentId, Side side) {
+        List<SideView> both = sides.get(key(accountId, instrumentId));
+        return both == null ? SideView.FLAT : both.get(side.ordinal());
+    }
+
+    void setSides(SideLotsSet event) {
+        long key = key(event.accountId(), event.instrumentId());
+        if ((event.longLots() | event.shortLots()) == 0) {
+            sides.remove(key);
+        } else {
+            sides.put(key, List.of(SideView.of(event, Side.BUY), SideView.of(event, Side.SELL)));
+        }
     }
 
     private static long key(int accountId, int instrumentId) {

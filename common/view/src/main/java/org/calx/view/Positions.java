@@ -61,6 +61,15 @@ final class Positions {
         market.setTodayLots(event.accountId(), event.instrumentId(), event.todayLots());
     }
 
+    /** The account gets a position even where the sides offset each other, so that it is listed. */
+    void setSides(ExchangeEvent.SideLotsSet event) {
+        AccountView account = accounts.get(event.accountId());
+        PositionView position = account.position(listings.instrument(event.instrumentId()));
+        position.instrument().product.market.setSides(event);
+        account.setPosition(position);
+        changes.positions.add(account, position);
+    }
+
     private boolean tellsRealised() {
         return version >= ProtocolVersion.SPREADS_AND_PROTECTIONS.number();
     }

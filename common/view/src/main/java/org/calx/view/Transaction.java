@@ -88,6 +88,7 @@ public final class Transaction {
     ExchangeEvent.Trade trade;
     boolean isAggressor;
     PhysicalLeg physical;
+    SideChange sideChange;
     SettlementView settlement;
     ExchangeEvent.FundingPaid funding;
     long correctedTradeId;
@@ -123,6 +124,11 @@ public final class Transaction {
         this.timestampNs = timestampNs;
         this.eventSequence = eventSequence;
         balanceMicros = account.balanceMicros(currency);
+    }
+
+    /** What it closed and opened in an account that keeps long and short lots apart; null in any other. */
+    public SideChange sideChange() {
+        return sideChange;
     }
 
     /** The account that a {@link Kind#TRANSFER} came from or went to; 0 for any other kind. */

@@ -24,6 +24,7 @@ public final class TransactionRows {
             Side aggressorSide,
             boolean isAggressor,
             PhysicalLeg physical,
+            SideChange sideChange,
             SettlementView settlement,
             ExchangeEvent.FundingPaid funding,
             JournalKind entryKind,
@@ -37,6 +38,7 @@ public final class TransactionRows {
                     from.trade == null ? null : from.trade.aggressorSide(),
                     from.isAggressor,
                     from.physical,
+                    from.sideChange,
                     from.settlement,
                     from.funding,
                     from.entryKind,
@@ -87,6 +89,7 @@ public final class TransactionRows {
                 shape.kind, account, shape.instrument, shape.currency, (int) in.get(), in.get(), in.get());
         to.isAggressor = shape.isAggressor;
         to.physical = shape.physical;
+        to.sideChange = shape.sideChange;
         to.settlement = shape.settlement;
         to.funding = shape.funding;
         to.entryKind = shape.entryKind;

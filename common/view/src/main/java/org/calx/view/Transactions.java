@@ -51,6 +51,7 @@ final class Transactions {
             case ExchangeEvent.TradeBusted e -> correct(e.tradeId(), e.instrumentId(), e.priceTicks());
             case ExchangeEvent.TradeAdjusted e -> correct(e.tradeId(), e.instrumentId(), e.newPriceTicks());
             case ExchangeEvent.PositionChanged e -> positionChanged(e, sequence, timestampNs);
+            case ExchangeEvent.SideLotsSet e -> sidesChanged(e);
             case ExchangeEvent.Posted e -> {
                 long amount = e.amountMicros();
                 move(e, e.debitAccountId(), -amount, e.debitBalanceMicros(), sequence, timestampNs);
@@ -87,6 +88,24 @@ final class Transactions {
         last.takenPriceMicros = move.priceMicros();
         last.lots = move.changeLots();
         last.positionLots = last.account.position(last.instrument).lots() + move.changeLots();
+    }
+
+    /** The sides follow the change of the net position that began the last transaction. */
+    private void sidesChanged(ExchangeEvent.SideLotsSet event) {
+        if (last != null
+                && last.lots != 0
+                && last.sideChange == null
+                && last.account.accountId == event.accountId()
+                && last.instrument == listings.instrument(event.instrumentId())) {
+            Side opened = last.lots > 0 ? Side.BUY : Side.SELL;
+            SideView before = SideView.of(last.account, last.instrument, opened.opposite());
+            SideView after = SideView.of(event, opened.opposite());
+            last.sideChange = new SideChange(
+                    Math.max(0, before.olderLots() - after.olderLots()),
+                    Math.max(0, before.todayLots() - after.todayLots()),
+                    SideView.of(event, opened).todayLots()
+                            - SideView.of(last.account, last.instrument, opened).todayLots());
+        }
     }
 
     private void correct(long tradeId, int instrumentId, long priceTicks) {

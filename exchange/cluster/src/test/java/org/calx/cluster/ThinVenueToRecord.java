@@ -13,6 +13,7 @@ final class ThinVenueToRecord {
     static void run(DayToRecord day) {
         day.both(c -> c.setPriceWidths(1, 2_500, 300));
         day.both(c -> c.setStressMargin(1, 350, 300, 1_000_000));
+        day.both(c -> c.setPositionMode(1, false));
         CurvePrice mark =
                 new CurvePrice(2_520_000, PriceRule.NEIGHBOUR, PriceStatus.UNDER_REVIEW, 3, 1, 2_500_000, 2, 3_000_000);
         done(day.first, c -> c.setCurveMark(1, mark, CurvePrice.of(2_510_000, PriceRule.TRADES)));

@@ -173,6 +173,21 @@ class FixOrderEntryTest {
     }
 
     @Test
+    void longAndShortLotsCloseApart() {
+        venue.done(venue.operator.setPositionMode(SmallVenue.TRADER_ACCOUNT, true));
+        trader.order("long", "54=1|38=2|40=2|44=2.51|77=O").expect("150=0");
+        trader.expect("150=F|39=2");
+        trader.order("short", "54=2|38=2|40=2|44=2.49|77=O").expect("150=0");
+        trader.expect("150=F|39=2");
+        trader.order("five", "54=2|38=5|40=2|44=2.49|77=C").expect("150=8|58=CLOSABLE_LOTS_EXCEEDED*");
+        trader.order("older", "54=2|38=2|40=2|44=2.49|77=Y").expect("150=8|58=OLDER_LOTS_EXCEEDED*");
+        trader.order("exit", "54=2|38=2|40=2|44=2.49|77=C").expect("150=0|77=C");
+        trader.expect("150=F|39=2|14=2");
+        trader.order("cover", "54=1|38=2|40=2|44=2.51|77=T").expect("150=0|77=C");
+        trader.expect("150=F|39=2|14=2");
+    }
+
+    @Test
     void anOrderCarriesItsOriginTimesAndShortCodes() {
         trader.order("a", "54=1|38=1|40=2|44=2.4|453=3|448=7|447=D|452=11|448=Jane Doe|447=D|452=12|448=9|447=D|452=26")
                 .expect("150=0");

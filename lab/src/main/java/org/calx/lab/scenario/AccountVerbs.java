@@ -37,6 +37,17 @@ final class AccountVerbs {
                     exchange.accountDesk().setKillSwitch(header, speaker.getAsInt(), pulled);
                 }
             }
+            case "position-mode" -> {
+                boolean lotsApart = !words.take("net");
+                if (lotsApart) {
+                    words.expect("long-short");
+                }
+                if (exchange.protocolVersion().compareTo(ProtocolVersion.THIN_VENUE) < 0) {
+                    exchange.refuseLater(header);
+                } else {
+                    exchange.accountDesk().setPositionMode(header, speaker.getAsInt(), lotsApart);
+                }
+            }
             case "cancel-orders" -> {
                 OrderSelection selection = selection(words);
                 if (isLater) {

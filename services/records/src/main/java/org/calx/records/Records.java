@@ -64,6 +64,7 @@ final class Records implements Service {
             Bookkeeper books,
             ServiceApi api,
             Path statementFolder,
+            StatementNames names,
             Optional<Path> exportFolder,
             Vat vat,
             ServicePayments payments,
@@ -76,7 +77,7 @@ final class Records implements Service {
         export = exportFolder.map(folder -> new Export(folder, this::read, tiers, payments));
         this.runtime = runtime;
         statements = new Statements(statementFolder, packs);
-        new RecordsApi(runtime, cursor, tiers).declare(api);
+        new RecordsApi(runtime, cursor, tiers, names).declare(api);
         new FeeInvoices(runtime, tiers, vat, () -> storedVenueMs).declare(api);
     }
 

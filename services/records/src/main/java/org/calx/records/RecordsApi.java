@@ -60,8 +60,10 @@ final class RecordsApi {
     private final ServiceRuntime runtime;
     private final Cursor cursor;
     private final Tiers tiers;
+    private final StatementNames names;
 
-    RecordsApi(ServiceRuntime runtime, Cursor cursor, Tiers tiers) {
+    RecordsApi(ServiceRuntime runtime, Cursor cursor, Tiers tiers, StatementNames names) {
+        this.names = names;
         this.tiers = tiers;
         this.runtime = runtime;
         this.cursor = cursor;
@@ -139,7 +141,7 @@ final class RecordsApi {
                                 caller.accountId(),
                                 query.date(),
                                 "zh".equals(query.format()) ? "zh.txt" : query.format()),
-                content);
+                "zh".equals(query.format()) ? names.withName(content) : content);
     }
 
     private <T> T read(Function<Transaction, T> work) {

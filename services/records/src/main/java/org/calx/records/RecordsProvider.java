@@ -92,6 +92,7 @@ public final class RecordsProvider implements ServiceProvider {
                 new Bookkeeper(runtime, api, config),
                 api,
                 statements(config),
+                new StatementNames(config),
                 export(config),
                 Vat.read(config).orElseGet(() -> Vat.none(config.text("venue-name", "Calx"))),
                 new ServicePayments(runtime, config),

@@ -10,8 +10,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.calx.service.internal.SharedFacts;
 import org.calx.testkit.client.TestClient;
+import org.calx.testkit.service.FactOwner;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,6 +57,33 @@ class AccountPapersTest {
             Files.move(corrected, day.resolve("1.csv"), StandardCopyOption.REPLACE_EXISTING);
             assertThat(restarted(venue).result(CONFIRMATION, DATE).has("confirmed_at"))
                     .isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theChineseStatementNamesTheCustomerWhileIdentityAnswers(Engine engine) throws IOException {
+        String stored = "交易结算单（逐日盯市）\n客户号 1  客户名称 c-0123456789abcdef  交易日 2027-01-15\n";
+        Path day = Files.createDirectories(folder.resolve("statements/2027-01-15"));
+        for (String file : List.of("1.txt", "1.csv", "1.zh.txt")) {
+            Files.writeString(day.resolve(file), stored);
+        }
+        Map<String, String> names = Map.of("c-0123456789abcdef", "示例 $1\n公司");
+        try (FactOwner identity = new FactOwner(
+                        SharedFacts.CUSTOMER_NAMES, ids -> ids.resolve(id -> Optional.ofNullable(names.get(id))));
+                RecordedVenue venue = new RecordedVenue(engine, folder)) {
+            venue.config = identity.grant(folder);
+            TestClient user = restarted(venue);
+            String query = "{\"date\":\"2027-01-15\",\"format\":\"zh\"}";
+            assertThat(user.result("private/records.get_statement", query)
+                            .get("content")
+                            .asString())
+                    .isEqualTo("交易结算单（逐日盯市）\n客户号 1  客户名称 示例 $1 公司  交易日 2027-01-15\n");
+            identity.setActive(false);
+            assertThat(user.result("private/records.get_statement", query)
+                            .get("content")
+                            .asString())
+                    .isEqualTo(stored);
         }
     }
 

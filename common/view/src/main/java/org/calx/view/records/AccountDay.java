@@ -10,11 +10,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.model.Currency;
+import org.calx.model.Side;
 import org.calx.view.AccountView;
+import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
 import org.calx.view.MarketView;
 import org.calx.view.PositionView;
 import org.calx.view.ProductView;
+import org.calx.view.SideView;
 import org.calx.view.Transaction;
 import org.calx.view.TransactionRows;
 import org.calx.view.margin.AccountMargin;
@@ -31,7 +34,7 @@ final class AccountDay {
     private final Map<Currency, Long> laterFundMicros = new EnumMap<>(Currency.class);
     private final Map<ProductView, Result> dayResults = new HashMap<>();
     private final Map<ProductView, Result> monthResults = new HashMap<>();
-    private final Map<Integer, HeldPosition> positions = new TreeMap<>();
+    private final Map<Integer, List<HeldPosition>> positions = new TreeMap<>();
     final ClearingDetails details = new ClearingDetails(
             new EnumMap<>(Currency.class),
             new EnumMap<>(Currency.class),
@@ -99,12 +102,28 @@ final class AccountDay {
             details.collateralMicros().put(currency, account.coverMicros(currency) - account.equityMicros(currency));
         }
         for (PositionView position : account.positions()) {
-            if (position.lots() != 0 && position.instrument().product.market == market) {
-                positions.put(position.instrument().spec.instrumentId(), HeldPosition.of(position, day));
+            if ((position.lots() != 0 || SideView.areHeld(account, position.instrument()))
+                    && position.instrument().product.market == market) {
+                positions.put(position.instrument().spec.instrumentId(), rows(position));
                 details.positionMarginMicros()
                         .put(position.instrument(), AccountMargin.aloneMicros(account, position.instrument()));
             }
         }
+    }
+
+    private List<HeldPosition> rows(PositionView position) {
+        if (!SideView.areKeptBy(account)) {
+            return List.of(HeldPosition.of(position, day));
+        }
+        InstrumentView instrument = position.instrument();
+        return Stream.of(Side.values())
+                .map(side -> HeldPosition.of(instrument, side, SideView.of(account, instrument, side), day))
+                .filter(held -> held.lots() != 0)
+                .toList();
+    }
+
+    private List<HeldPosition> allRows() {
+        return positions.values().stream().flatMap(List::stream).toList();
     }
 
     /** @param indexMicros each product's last fixing at the end of the date */
@@ -118,7 +137,7 @@ final class AccountDay {
                 hasEnded,
                 cash(transactions),
                 defaultFund(transactions),
-                List.copyOf(positions.values()),
+                allRows(),
                 results(indexMicros));
     }
 
@@ -153,7 +172,7 @@ final class AccountDay {
 
     private List<ProductResult> results(Map<ProductView, Long> indexMicros) {
         Map<ProductView, Long> held = new HashMap<>();
-        for (HeldPosition position : positions.values()) {
+        for (HeldPosition position : allRows()) {
             if (!position.instrument().spec.kind().isPremiumStyle()) {
                 held.merge(position.instrument().product, position.units(), Math::addExact);
             }

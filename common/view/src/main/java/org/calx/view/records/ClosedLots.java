@@ -4,10 +4,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.calx.view.InstrumentView;
+import org.calx.view.SideChange;
 import org.calx.view.Transaction;
 
 /**
@@ -19,16 +19,42 @@ import org.calx.view.Transaction;
  */
 public record ClosedLots(Transaction by, long lots, long costMicros, boolean isOfToday) {
 
-    /** Lots that are still held. */
+    /** Lots of today that are still held. */
     private static final class Parcel {
         private final long priceMicros;
-        private final boolean isOfToday;
         private long lots;
 
-        Parcel(long lots, long priceMicros, boolean isOfToday) {
+        Parcel(long lots, long priceMicros) {
             this.lots = lots;
             this.priceMicros = priceMicros;
-            this.isOfToday = isOfToday;
+        }
+    }
+
+    /** The long or the short lots that were opened in an instrument today, oldest first. */
+    private static final class Parcels {
+        private final Deque<Parcel> oldestFirst = new ArrayDeque<>();
+        private long lots;
+
+        void add(long moreLots, long priceMicros) {
+            if (moreLots > 0) {
+                oldestFirst.add(new Parcel(moreLots, priceMicros));
+                lots += moreLots;
+            }
+        }
+
+        void take(Transaction by, long wantedLots, List<ClosedLots> closed) {
+            long leftLots = Math.min(wantedLots, lots);
+            lots -= leftLots;
+            while (leftLots > 0) {
+                Parcel parcel = oldestFirst.getFirst();
+                long taken = Math.min(leftLots, parcel.lots);
+                closed.add(new ClosedLots(by, taken, parcel.priceMicros, true));
+                parcel.lots -= taken;
+                leftLots -= taken;
+                if (parcel.lots == 0) {
+                    oldestFirst.removeFirst();
+                }
+            }
         }
     }
 
@@ -47,46 +73,33 @@ public record ClosedLots(Transaction by, long lots, long costMicros, boolean isO
 
     /** What a date's trades have closed, in their order. The oldest lots go first, unless the order was close-today. */
     public static List<ClosedLots> of(List<Transaction> transactions, ClearingDetails details) {
-        Map<InstrumentView, Deque<Parcel>> held = new HashMap<>();
+        Map<InstrumentView, Parcels> longs = new HashMap<>();
+        Map<InstrumentView, Parcels> shorts = new HashMap<>();
         List<ClosedLots> closed = new ArrayList<>();
         for (Transaction each :
                 transactions.stream().filter(ClosedLots::changesPosition).toList()) {
-            long beforeLots = each.positionLots() - each.lots();
-            Deque<Parcel> parcels = held.computeIfAbsent(
-                    each.instrument,
-                    instrument -> new ArrayDeque<>(List.of(new Parcel(
-                            Math.abs(beforeLots), details.previousPriceMicros().get(instrument), false))));
-            long leftLots = Math.abs(each.lots());
-            if (Long.signum(beforeLots) == -Long.signum(each.lots())) {
-                if (details.closeTodayOrderIds().contains(each.orderId())) {
-                    leftLots = take(parcels, each, leftLots, true, closed);
-                }
-                leftLots = take(parcels, each, leftLots, false, closed);
+            Parcels opened = (each.lots() > 0 ? longs : shorts).computeIfAbsent(each.instrument, _ -> new Parcels());
+            Parcels held = (each.lots() > 0 ? shorts : longs).computeIfAbsent(each.instrument, _ -> new Parcels());
+            SideChange change = each.sideChange() != null ? each.sideChange() : netChange(each, held.lots, details);
+            if (change.closedOlderLots() != 0) {
+                long costMicros = details.previousPriceMicros().get(each.instrument);
+                closed.add(new ClosedLots(each, change.closedOlderLots(), costMicros, false));
             }
-            if (leftLots > 0) {
-                parcels.add(new Parcel(leftLots, each.priceMicros(), true));
-            }
+            held.take(each, change.closedTodayLots(), closed);
+            opened.add(change.openedTodayLots(), each.priceMicros());
         }
         return closed.stream().filter(each -> isTrade(each.by)).toList();
     }
 
-    /** @return the lots that found nothing to close */
-    private static long take(
-            Deque<Parcel> parcels, Transaction by, long lots, boolean isTodayOnly, List<ClosedLots> closed) {
-        long leftLots = lots;
-        for (Iterator<Parcel> oldestFirst = parcels.iterator(); leftLots > 0 && oldestFirst.hasNext(); ) {
-            Parcel parcel = oldestFirst.next();
-            long taken = isTodayOnly && !parcel.isOfToday ? 0 : Math.min(leftLots, parcel.lots);
-            if (taken > 0) {
-                closed.add(new ClosedLots(by, taken, parcel.priceMicros, parcel.isOfToday));
-            }
-            parcel.lots -= taken;
-            leftLots -= taken;
-            if (parcel.lots == 0) {
-                oldestFirst.remove();
-            }
-        }
-        return leftLots;
+    /** What a transaction does to a net position, of which so many lots on the other side are of today. */
+    private static SideChange netChange(Transaction by, long todayLots, ClearingDetails details) {
+        long lots = Math.abs(by.lots());
+        long heldLots = Math.max(0, -Long.signum(by.lots()) * (by.positionLots() - by.lots()));
+        long closedLots = Math.min(lots, heldLots);
+        long olderLots = details.closeTodayOrderIds().contains(by.orderId())
+                ? Math.max(0, closedLots - todayLots)
+                : Math.clamp(heldLots - todayLots, 0, closedLots);
+        return new SideChange(olderLots, closedLots - olderLots, lots - closedLots);
     }
 
     /** The gain since the previous settlement; 0 for an option, whose premium is paid instead. */

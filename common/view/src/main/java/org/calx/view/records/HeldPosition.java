@@ -1,10 +1,12 @@
 package org.calx.view.records;
 
+import org.calx.model.Side;
 import org.calx.view.InstrumentView;
 import org.calx.view.PositionView;
+import org.calx.view.SideView;
 
 /**
- * A position at the end of a business date.
+ * A position at the end of a business date. An account that keeps long and short lots apart has one for each side.
  *
  * @param lots signed
  * @param entryPriceMicros average price per unit at which its lots were entered
@@ -16,8 +18,7 @@ public record HeldPosition(
 
     static HeldPosition of(PositionView position, int day) {
         InstrumentView instrument = position.instrument();
-        boolean settled = instrument.settledDay() == day;
-        long price = settled ? instrument.settlementMicros() : instrument.valuationMicros();
+        long price = priceMicros(instrument, day);
         long worth = Math.multiplyExact(position.units(), price);
         return new HeldPosition(
                 instrument,
@@ -25,6 +26,18 @@ public record HeldPosition(
                 position.averagePriceMicros(),
                 price,
                 Math.subtractExact(worth, position.entryValueMicros()));
+    }
+
+    /** One side of a position whose long and short lots are kept apart. */
+    static HeldPosition of(InstrumentView instrument, Side side, SideView held, int day) {
+        long price = priceMicros(instrument, day);
+        long lots = side.sign() * held.lots();
+        long gain = Math.multiplyExact(lots * instrument.spec.unitsPerLot(), price - held.entryPriceMicros());
+        return new HeldPosition(instrument, lots, held.entryPriceMicros(), price, gain);
+    }
+
+    private static long priceMicros(InstrumentView instrument, int day) {
+        return instrument.settledDay() == day ? instrument.settlementMicros() : instrument.valuationMicros();
     }
 
     /** Signed units of the product that its lots hold. */

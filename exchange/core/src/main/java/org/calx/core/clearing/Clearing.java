@@ -82,15 +82,13 @@ public final class Clearing {
         defaultFund = new DefaultFund(ledger, funds);
         payments = new Payments(accounts, ledger, funds, events);
         fees = new Fees(limits.maxAccounts(), products, instruments, accounts, events);
-        variation = new Variation(instruments, positions, margins, funds, ledger, events);
-        corrections = new Corrections(instruments, positions, margins, funds.terms, ledger, events);
         transfers = new Transfers(instruments, positions, margins, funds, ledger, events);
+        variation = new Variation(instruments, positions, transfers.sides(), margins, funds, ledger, events);
+        corrections = new Corrections(instruments, positions, transfers.sides(), margins, funds.terms, ledger, events);
         takeovers = new Takeovers(instruments, positions, transfers, ledger);
         audit = new ClearingAudit(limits.maxAccounts(), instruments, positions, ledger, margins, funds, payments);
         snapshot = new ClearingSnapshot(instruments, positions, margins, ledger, events);
     }
-
-    // Cash
 
     /** Checks and books a deposit. */
     public RejectReason deposit(int accountId, Currency currency, long amountMicros) {
@@ -201,6 +199,7 @@ public final class Clearing {
             holdings.fill(row, side, limitTicks, lots, value);
         }
         events.positionChanged(accountId, instrument.id(), positions.lots(row), positions.openValueMicros(row));
+        transfers.sides().fill(row, side.sign() * lots, side.sign() * value);
         if (instrument.isPremiumStyle()) {
             long premium = -side.sign() * value;
             ledger.postSigned(JournalKind.PREMIUM, HouseAccount.CLEARING, accountId, instrument.currency(), premium);

@@ -1,5 +1,6 @@
 package org.calx.core.clearing;
 
+import org.calx.core.clearing.internal.SideLots;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
 import org.calx.core.ledger.Ledger;
@@ -25,6 +26,7 @@ public final class Corrections {
     private final Instruments instruments;
     private final InstrumentPrices prices;
     private final Positions positions;
+    private final SideLots sides;
     private final Holdings holdings;
     private final PositionHistory history;
     private final ContractRates rates;
@@ -38,12 +40,14 @@ public final class Corrections {
     Corrections(
             Instruments instruments,
             Positions positions,
+            SideLots sides,
             Margins margins,
             PaymentTerms terms,
             Ledger ledger,
             ExchangeEvents events) {
         this.instruments = instruments;
         this.positions = positions;
+        this.sides = sides;
         this.terms = terms;
         this.ledger = ledger;
         this.events = events;
@@ -102,8 +106,8 @@ public final class Corrections {
                 trade.buyerAccountId(),
                 trade.sellerAccountId());
         if (!isRemembered(trade)) {
-            offset(trade, buyer(trade));
-            offset(trade, seller(trade));
+            offset(trade, buyer(trade), today);
+            offset(trade, seller(trade), today);
             return;
         }
         Party buyer = buyer(trade);
@@ -116,16 +120,16 @@ public final class Corrections {
         emitResults(trade);
     }
 
-    private void offset(ErrorTrade trade, Party party) {
+    private void offset(ErrorTrade trade, Party party, int today) {
         long cost = costMicros(trade, party, prices.settledDay(trade.instrumentId()) >= trade.businessDay());
         history.recordMove(holdings.obtainRow(party.accountId, trade.instrumentId()), -party.lots, -cost);
-        takeBack(trade, party, cost);
+        takeBack(trade, party, cost, today);
     }
 
     private void remove(ErrorTrade trade, Party party, int today) {
         int id = trade.instrumentId();
         long cost = costMicros(trade, party, history.isSettledSince(party.change));
-        long paid = takeBack(trade, party, cost);
+        long paid = takeBack(trade, party, cost, today);
         positions.setEntryValue(positions.find(party.accountId, id), history.restate(party.change, 0, 0));
         long funding = rates.valueMicros(id, party.lots, history.fundingSinceMicros(party.change));
         ledger.postSigned(JournalKind.FUNDING, HouseAccount.CLEARING, party.accountId, rates.currency(id), funding);
@@ -140,11 +144,12 @@ public final class Corrections {
     }
 
     /** Returns lots, variation or premium, and fee. @return the variation or premium paid to the account */
-    private long takeBack(ErrorTrade trade, Party party, long costMicros) {
+    private long takeBack(ErrorTrade trade, Party party, long costMicros, int today) {
         int id = trade.instrumentId();
         long value = valueMicros(trade, party.lots, trade.priceTicks());
         long paid = instruments.isPremiumStyle(id) ? value : value - costMicros;
         change(party.accountId, id, -party.lots, -costMicros);
+        sides.bust(trade, party.accountId, party.lots, today);
         pay(party.accountId, id, paid);
         ledger.postSigned(
                 JournalKind.TRADING_FEE, HouseAccount.FEES, party.accountId, rates.currency(id), party.feeMicros);
@@ -191,6 +196,7 @@ public final class Corrections {
         boolean isSettled = history.isSettledSince(party.change);
         long paid = isSettled || instruments.isPremiumStyle(id) ? -more : 0;
         change(party.accountId, id, 0, isSettled ? 0 : more);
+        sides.adjust(trade, party.accountId, party.lots, newPriceTicks);
         pay(party.accountId, id, paid);
         long entry = history.restate(party.change, party.lots, valueMicros(trade, party.lots, newPriceTicks));
         positions.setEntryValue(positions.find(party.accountId, id), entry);

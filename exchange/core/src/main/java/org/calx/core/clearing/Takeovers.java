@@ -8,6 +8,7 @@ import org.calx.core.position.Positions;
 import org.calx.core.reference.Instruments;
 import org.calx.model.Currency;
 import org.calx.model.JournalKind;
+import org.calx.model.PositionEffect;
 
 /**
  * Lets one account take all positions of another at their valuation prices, for an amount that was agreed. Every lot goes from the one to the
@@ -67,8 +68,8 @@ public final class Takeovers {
     /** Moves the positions, each told of the old holder first, then the amount. */
     public void move(int fromId, int toId, Currency currency, long amountMicros) {
         for (Leg leg : legsOf(fromId)) {
-            transfers.book(fromId, leg.opposite());
-            transfers.book(toId, leg);
+            transfers.book(fromId, leg.opposite(), PositionEffect.NONE);
+            transfers.book(toId, leg, PositionEffect.OPEN);
         }
         ledger.postSigned(JournalKind.AUCTION_PAYMENT, toId, fromId, currency, amountMicros);
     }

@@ -2,6 +2,7 @@ package org.calx.core.clearing;
 
 import java.util.BitSet;
 import java.util.function.IntPredicate;
+import org.calx.core.clearing.internal.SideLots;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Instruments;
@@ -14,9 +15,11 @@ public final class TodayLots {
 
     private final Positions positions;
     private final Instruments instruments;
+    private final SideLots sides;
     private final ExchangeEvents events;
 
-    TodayLots(Positions positions, Instruments instruments, ExchangeEvents events) {
+    TodayLots(Positions positions, Instruments instruments, SideLots sides, ExchangeEvents events) {
+        this.sides = sides;
         this.positions = positions;
         this.instruments = instruments;
         this.events = events;
@@ -40,6 +43,7 @@ public final class TodayLots {
             int first = instruments.exists(id) && instrumentIds.test(id) ? positions.first(id) : Positions.NONE;
             for (int row = first; row != Positions.NONE; row = positions.next(row)) {
                 positions.setTodayLots(row, 0);
+                sides.beginDay(row);
             }
         }
     }

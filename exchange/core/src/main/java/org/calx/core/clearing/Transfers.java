@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.calx.core.clearing.internal.SideLots;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
 import org.calx.core.ledger.Ledger;
@@ -16,6 +17,7 @@ import org.calx.core.reference.Instruments;
 import org.calx.model.Currency;
 import org.calx.model.JournalKind;
 import org.calx.model.MoveReason;
+import org.calx.model.PositionEffect;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
 
@@ -25,6 +27,7 @@ public final class Transfers {
     private final Instruments instruments;
     private final Positions positions;
     private final TodayLots todayLots;
+    private final SideLots sides;
     private final Margins margins;
     private final Funds funds;
     private final Ledger ledger;
@@ -60,12 +63,18 @@ public final class Transfers {
         this.funds = funds;
         this.ledger = ledger;
         this.events = events;
-        todayLots = new TodayLots(positions, instruments, events);
+        sides = new SideLots(instruments, positions, margins.holdings(), events);
+        todayLots = new TodayLots(positions, instruments, sides, events);
     }
 
     /** The lots that were opened on the present business date, which move with their positions. */
     public TodayLots todayLots() {
         return todayLots;
+    }
+
+    /** The long and short lots of the accounts that keep them apart. */
+    public SideLots sides() {
+        return sides;
     }
 
     /** Who may not give value away. */
@@ -103,19 +112,26 @@ public final class Transfers {
 
     /** Books a leg, and tells why; nothing for one without lots. */
     public void move(int accountId, Leg leg, MoveReason reason) {
+        move(accountId, leg, reason, PositionEffect.NONE);
+    }
+
+    /** The same, with what the leg does in an account that keeps long and short lots apart. */
+    public void move(int accountId, Leg leg, MoveReason reason, PositionEffect effect) {
         if (leg.lots != 0) {
             events.positionMoved(accountId, leg.instrumentId, leg.lots, leg.priceMicros, reason);
-            book(accountId, leg);
+            book(accountId, leg, effect);
             listener.moved(accountId, leg.instrumentId);
         }
     }
 
     /** Books it: the position, then an option's premium. */
-    void book(int accountId, Leg leg) {
+    void book(int accountId, Leg leg, PositionEffect effect) {
         int row = margins.holdings().obtainRow(accountId, leg.instrumentId);
         margins.holdings().history().recordMove(row, leg.lots, valueMicros(leg));
         margins.holdings().addPosition(row, leg.lots, valueMicros(leg));
         events.positionChanged(accountId, leg.instrumentId, positions.lots(row), positions.openValueMicros(row));
+        sides.expect(accountId, leg.instrumentId, leg.lots, effect);
+        sides.move(row, leg.lots, leg.priceMicros);
         ledger.postSigned(JournalKind.PREMIUM, HouseAccount.CLEARING, accountId, currency(leg), -premiumMicros(leg));
         positions.addPaid(row, -premiumMicros(leg));
     }

@@ -3,6 +3,7 @@ package org.calx.core.clearing;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.core.clearing.internal.SettledGains;
+import org.calx.core.clearing.internal.SideLots;
 import org.calx.core.contract.ContractKind;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
@@ -29,6 +30,7 @@ import org.calx.model.SettlementTier;
 public final class Variation {
     private final Instruments instruments;
     private final Positions positions;
+    private final SideLots sides;
     private final Margins margins;
     private final ContractRates rates;
     private final Funds funds;
@@ -41,12 +43,14 @@ public final class Variation {
     Variation(
             Instruments instruments,
             Positions positions,
+            SideLots sides,
             Margins margins,
             Funds funds,
             Ledger ledger,
             ExchangeEvents events) {
         this.instruments = instruments;
         this.positions = positions;
+        this.sides = sides;
         this.margins = margins;
         this.funds = funds;
         this.ledger = ledger;
@@ -203,6 +207,7 @@ public final class Variation {
                     hold(positions.accountId(row), successors[i], lots, priceMicros);
                 }
             }
+            sides.expire(row, successors, priceMicros);
         }
         checkBalanced(instrumentId, before);
         margins.holdings().drop(instrumentId);

@@ -13,6 +13,7 @@ import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.MoveReason;
+import org.calx.model.PositionEffect;
 import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 
@@ -67,7 +68,7 @@ public final class Backstops {
                     tables.instruments().row(id).cappedMicros(priceMicros - Long.signum(lots) * discountMicros));
             if (lots != 0 && risk.checkTaken(offer.accountId, leg) == RejectReason.NONE) {
                 tables.transfers().move(order.accountId(), leg.opposite(), MoveReason.BACKSTOP);
-                tables.transfers().move(offer.accountId, leg, MoveReason.BACKSTOP);
+                tables.transfers().move(offer.accountId, leg, MoveReason.BACKSTOP, PositionEffect.OPEN);
                 reason = set(offer.accountId, productId, offer.lots - Math.abs(lots), offer.discountBps);
             }
         }

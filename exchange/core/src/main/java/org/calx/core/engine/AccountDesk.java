@@ -124,6 +124,13 @@ public final class AccountDesk {
         }
     }
 
+    /** Sets whether an account keeps long and short lots apart. */
+    public void setPositionMode(CommandHeader header, int accountId, boolean lotsApart) {
+        if (envelope.beginOrders(header, accountId)) {
+            end.finish(trading.setPositionMode(accountId, lotsApart), 0);
+        }
+    }
+
     /** Pulls an account's kill switch, by which all its orders are cancelled and no others taken, or lifts it. */
     public void setKillSwitch(CommandHeader header, int accountId, boolean pulled) {
         Privilege ofVenue = pulled ? Privilege.PULL_KILL_SWITCH : Privilege.LIFT_KILL_SWITCH;

@@ -331,7 +331,8 @@ final class ImageRows {
         if (!venue.accounts.exists(accountId)) {
             return 0;
         }
-        int rows = venue.clearing.snapshot().writeAccountImage(accountId, venue.protocol.version());
+        int rows = venue.clearing.snapshot().writeAccountImage(accountId, venue.protocol.version())
+                + venue.clearing.transfers().sides().writeImage(accountId);
         return venue.protocol.has(ProtocolVersion.DEFAULTER_PAYS_FIRST)
                 ? rows + venue.clearing.transfers().todayLots().writeImage(accountId)
                 : rows;

@@ -213,6 +213,7 @@ final class Venue {
             marks.writeTo(writer);
             clearing.variation().writeGainsTo(writer);
             house.priceShares.writeTo(writer);
+            clearing.transfers().sides().writeTo(writer);
         }
     }
 
@@ -295,6 +296,7 @@ final class Venue {
             marks.readFrom(reader);
             clearing.variation().readGainsFrom(reader);
             house.priceShares.readFrom(reader);
+            clearing.transfers().sides().readFrom(reader);
         }
     }
 

@@ -13,6 +13,7 @@ import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.Decimals;
 import org.calx.model.MoveReason;
+import org.calx.model.PositionEffect;
 import org.calx.model.RejectReason;
 
 /**
@@ -115,7 +116,7 @@ public final class GiveUps {
         }
         if (reason == RejectReason.NONE) {
             tables.transfers().move(offer.giverId, offer.leg.opposite(), MoveReason.GIVE_UP);
-            tables.transfers().move(offer.takerId, offer.leg, MoveReason.GIVE_UP);
+            tables.transfers().move(offer.takerId, offer.leg, MoveReason.GIVE_UP, PositionEffect.OPEN);
         }
         return reason;
     }

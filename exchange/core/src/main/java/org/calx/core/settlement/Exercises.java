@@ -22,6 +22,7 @@ import org.calx.model.InstrumentSpec;
 import org.calx.model.MoveReason;
 import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
+import org.calx.model.PositionEffect;
 import org.calx.model.RejectReason;
 
 /** Options that are exercised into their future: holder and writer each lose the option for nothing, and get the future at the strike. */
@@ -190,13 +191,12 @@ public final class Exercises {
 
     private void move(int accountId, int optionId, long lots, boolean isInCash, MoveReason reason) {
         Leg[] legs = legs(optionId, lots);
-        for (Leg leg : legs) {
-            tables.transfers().move(accountId, leg, reason);
-        }
+        tables.transfers().move(accountId, legs[0], reason);
+        tables.transfers().move(accountId, legs[1], reason, PositionEffect.OPEN);
         if (isInCash) {
             int futureId = legs[1].instrumentId();
             Leg closing = new Leg(futureId, -legs[1].lots(), cashPriceMicros(futureId));
-            tables.transfers().move(accountId, closing, reason);
+            tables.transfers().move(accountId, closing, reason, PositionEffect.CLOSE_TODAY);
         }
     }
 

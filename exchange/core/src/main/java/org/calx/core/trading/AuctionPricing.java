@@ -76,7 +76,7 @@ final class AuctionPricing {
                 table.hiddenLots(slot),
                 terms.get(slot, RareTerms.DISPLAY_LOTS),
                 terms.get(slot, RareTerms.SELF_MATCH) != 0,
-                terms.get(slot, RareTerms.REDUCE_ONLY) != 0,
+                terms.reducesNet(slot),
                 quoteGroups.numberOf(slot));
     }
 

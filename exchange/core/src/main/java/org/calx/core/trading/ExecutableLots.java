@@ -49,7 +49,7 @@ final class ExecutableLots implements ProRata.Weights {
         if (quoteGroups.isSupposedOut(slot)) {
             return 0;
         }
-        if (terms.get(slot, RareTerms.REDUCE_ONLY) == 0 || !tables.isOpenVenue()) {
+        if (!terms.reducesNet(slot) || !tables.isOpenVenue()) {
             return lots;
         }
         return Math.clamp(cuts.reducibleLots(slot) - filledLots(orders.accountId(slot)), 0, lots);

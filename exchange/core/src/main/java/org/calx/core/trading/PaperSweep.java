@@ -182,7 +182,7 @@ final class PaperSweep {
 
     private boolean isGone(PaperQueue queue) {
         int slot = queue.slot;
-        if (tables.orders().rareTerms().get(slot, RareTerms.REDUCE_ONLY) != 0) {
+        if (tables.orders().rareTerms().reducesNet(slot)) {
             queue.cutTo(positions.reducibleLots(
                     orders.accountId(slot),
                     orders.instrumentId(slot),

@@ -33,26 +33,27 @@ public final class PositionCuts extends RareAttribute {
 
     @Override
     RejectReason check(OrderEntry order, long nowNs) {
-        boolean reducesNothing =
-                order.reduceOnly && reducibleLots(order.accountId, order.instrumentId, order.side) == 0;
+        boolean reducesNothing = order.reduceOnly
+                && !closesOneSide(order)
+                && reducibleLots(order.accountId, order.instrumentId, order.side) == 0;
         return reducesNothing ? RejectReason.NOTHING_TO_REDUCE : RejectReason.NONE;
     }
 
     @Override
     void accept(int slot, OrderEntry order) {
         if (order.reduceOnly) {
-            terms.set(slot, RareTerms.REDUCE_ONLY, 1);
+            terms.set(slot, RareTerms.REDUCE_ONLY, closesOneSide(order) ? RareTerms.ONE_SIDE : RareTerms.NET_POSITION);
             table.reducing().add(order.accountId, orders.orderId(slot));
         }
     }
 
-    private boolean isReduceOnly(int slot) {
-        return terms.get(slot, RareTerms.REDUCE_ONLY) != 0;
+    private boolean closesOneSide(OrderEntry order) {
+        return order.positionEffect.closes() && clearing.transfers().sides().areApart(order.accountId);
     }
 
     /** Cuts an order that is about to meet the book. @return lots that it has left, {@link OrderRemoval#ENDED} if none */
     long cutIncoming(int slot, long remainingLots, OrderRemoval removal) {
-        long excess = isReduceOnly(slot) ? remainingLots - reducibleLots(slot) : 0;
+        long excess = terms.reducesNet(slot) ? remainingLots - reducibleLots(slot) : 0;
         return excess > 0 ? removal.cutIncoming(slot, remainingLots, excess, CancelReason.REDUCE_ONLY) : remainingLots;
     }
 
@@ -71,7 +72,10 @@ public final class PositionCuts extends RareAttribute {
         ReducingOrders reducing = table.reducing();
         for (int i = reducing.count(accountId) - 1; i >= 0; i--) {
             int slot = orders.slotOf(reducing.orderId(accountId, i));
-            if (orders.instrumentId(slot) == instrumentId && orders.isResting(slot) && !table.isWaiting(slot)) {
+            if (orders.instrumentId(slot) == instrumentId
+                    && terms.reducesNet(slot)
+                    && orders.isResting(slot)
+                    && !table.isWaiting(slot)) {
                 long excess = table.remainingLots(slot) - reducibleLots(slot);
                 if (excess > 0) {
                     removal.cut(slot, excess, CancelReason.REDUCE_ONLY);

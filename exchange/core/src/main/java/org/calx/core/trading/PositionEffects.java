@@ -2,10 +2,13 @@ package org.calx.core.trading;
 
 import org.calx.core.book.Orders;
 import org.calx.core.clearing.TodayLots;
+import org.calx.core.clearing.internal.SideLots;
 import org.calx.core.event.ExchangeEvents;
+import org.calx.core.reference.Spreads;
+import org.calx.model.AccountStatus;
 import org.calx.model.PositionEffect;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
-import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 
 /**
@@ -13,19 +16,30 @@ import org.calx.model.TimeInForce;
  *
  * <p>An account's close-today orders together never exceed today's lots when they are entered or amended. They need no cuts of their own:
  * every other reduction takes the older lots first, and once those are gone the whole position is of today.
+ *
+ * <p>Where an account keeps {@link SideLots long and short lots} apart, a close may enlarge the net position. There {@link FrozenLots}
+ * alone keep it from opening.
  */
 final class PositionEffects extends RareAttribute {
+    private final TradingTables tables;
     private final OrderTable table;
     private final Orders orders;
     private final RareTerms terms;
     private final TodayLots todayLots;
+    private final SideLots sides;
+    private final FrozenLots frozen;
+    private final KillSwitches killSwitches;
     private final ExchangeEvents events;
 
-    PositionEffects(TradingTables tables) {
+    PositionEffects(TradingTables tables, FrozenLots frozen, KillSwitches killSwitches) {
+        this.tables = tables;
+        this.frozen = frozen;
+        this.killSwitches = killSwitches;
         table = tables.orders();
         orders = table.orders();
         terms = table.rareTerms();
         todayLots = tables.clearing().transfers().todayLots();
+        sides = tables.clearing().transfers().sides();
         events = tables.events();
     }
 
@@ -40,33 +54,37 @@ final class PositionEffects extends RareAttribute {
 
     @Override
     RejectReason check(OrderEntry order, long nowNs) {
-        return order.positionEffect == PositionEffect.CLOSE_TODAY
-                ? checkMore(order.accountId, order.instrumentId, order.side, order.quantityLots)
-                : RejectReason.NONE;
+        PositionEffect effect = order.positionEffect;
+        boolean isApart = sides.areApart(order.accountId);
+        if (!effect.closes()) {
+            // An entry's exit reduces the net position, so it would be missing where the other side offsets the entry.
+            return isApart && effect == PositionEffect.OPEN && Brackets.isEntry(order)
+                    ? RejectReason.INVALID_PARAMETER
+                    : RejectReason.NONE;
+        }
+        if (effect == PositionEffect.CLOSE_YESTERDAY
+                && tables.version().get().compareTo(ProtocolVersion.THIN_VENUE) < 0) {
+            return RejectReason.LATER_PROTOCOL_VERSION;
+        }
+        if (isApart && killSwitches.status(order.accountId) == AccountStatus.RESTRICTED && !reducesNet(order)) {
+            return RejectReason.ACCOUNT_FROZEN;
+        }
+        return frozen.check(order.accountId, order.instrumentId, order.side, effect, order.quantityLots);
+    }
+
+    private boolean reducesNet(OrderEntry order) {
+        long netLots = -order.side.sign() * tables.clearing().positionLots(order.accountId, order.instrumentId);
+        long frozenLots = frozen.of(order.accountId, order.instrumentId, order.side, PositionEffect.NONE);
+        return order.quantityLots <= netLots - frozenLots;
     }
 
     @Override
     RejectReason checkReplacement(int slot, long newRemainingLots) {
-        long moreLots = closesToday(slot) ? newRemainingLots - table.remainingLots(slot) : 0;
+        PositionEffect effect = terms.effect(slot);
+        long moreLots = effect.closes() ? newRemainingLots - table.remainingLots(slot) : 0;
         return moreLots > 0
-                ? checkMore(orders.accountId(slot), orders.instrumentId(slot), table.sideOf(slot), moreLots)
+                ? frozen.check(orders.accountId(slot), orders.instrumentId(slot), table.sideOf(slot), effect, moreLots)
                 : RejectReason.NONE;
-    }
-
-    private RejectReason checkMore(int accountId, int instrumentId, Side side, long lots) {
-        long freeLots = todayLots.of(accountId, instrumentId);
-        ReducingOrders reducing = table.reducing();
-        for (int i = 0; i < reducing.count(accountId); i++) {
-            int slot = orders.slotOf(reducing.orderId(accountId, i));
-            if (closesToday(slot) && orders.instrumentId(slot) == instrumentId && table.sideOf(slot) == side) {
-                freeLots -= table.remainingLots(slot);
-            }
-        }
-        return lots > freeLots ? RejectReason.TODAY_LOTS_EXCEEDED : RejectReason.NONE;
-    }
-
-    private boolean closesToday(int slot) {
-        return terms.get(slot, RareTerms.POSITION_EFFECT) == PositionEffect.CLOSE_TODAY.ordinal();
     }
 
     @Override
@@ -79,14 +97,30 @@ final class PositionEffects extends RareAttribute {
 
     @Override
     void noteFill(int slot, long lots) {
-        if (closesToday(slot)) {
-            todayLots.close(orders.accountId(slot), orders.instrumentId(slot), lots);
+        PositionEffect effect = terms.effect(slot);
+        int accountId = orders.accountId(slot);
+        if (sides.areApart(accountId)) {
+            expect(accountId, orders.instrumentId(slot), table.sideOf(slot).sign() * lots, effect);
+        } else if (effect == PositionEffect.CLOSE_TODAY) {
+            todayLots.close(accountId, orders.instrumentId(slot), lots);
+        }
+    }
+
+    private void expect(int accountId, int instrumentId, long signedLots, PositionEffect effect) {
+        Spreads spreads = tables.instruments().spreads();
+        if (spreads.isSpread(instrumentId)) {
+            int firstId = spreads.firstLeg(instrumentId);
+            int secondId = spreads.secondLeg(instrumentId);
+            sides.expect(accountId, firstId, spreads.legLots(instrumentId, firstId, signedLots), effect);
+            sides.expect(accountId, secondId, -spreads.legLots(instrumentId, secondId, signedLots), effect);
+        } else {
+            sides.expect(accountId, instrumentId, signedLots, effect);
         }
     }
 
     @Override
     void tell(int slot) {
-        PositionEffect effect = PositionEffect.of((int) terms.get(slot, RareTerms.POSITION_EFFECT));
+        PositionEffect effect = terms.effect(slot);
         if (effect != PositionEffect.NONE) {
             events.positionEffectSet(orders.accountId(slot), orders.orderId(slot), effect);
         }

@@ -4,6 +4,7 @@ import org.calx.core.book.Orders;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.AuctionOnly;
+import org.calx.model.PositionEffect;
 import org.calx.model.Pricing;
 import org.calx.model.SelfMatch;
 
@@ -30,8 +31,13 @@ final class RareTerms {
     /** Lots that an order in the book has besides those that the book knows. */
     static final int HIDDEN_LOTS = 10;
 
-    /** 1 for an order that may only reduce the account's position. */
+    /** What the order may only reduce: {@link #NET_POSITION} or {@link #ONE_SIDE}. */
     static final int REDUCE_ONLY = 11;
+
+    static final long NET_POSITION = 1;
+
+    /** The long or the short lots of an account that keeps them apart. No fill of another order cuts such an order. */
+    static final long ONE_SIDE = 2;
 
     /** Venue time at which what is left of the order is cancelled. */
     static final int GOOD_TIL_NS = 12;
@@ -72,7 +78,7 @@ final class RareTerms {
     /** Which of the exits that are due is the entry's, from 1. */
     static final int DUE_EXIT = 24;
 
-    /** Whether the order opens or closes: the ordinal of a {@link org.calx.model.PositionEffect}. */
+    /** Whether the order opens or closes: the ordinal of a {@link PositionEffect}. */
     static final int POSITION_EFFECT = 25;
 
     private static final int TERM_BITS = 5;
@@ -101,6 +107,15 @@ final class RareTerms {
     long get(int slot, int term) {
         long[] page = pages[slot >>> PAGE_BITS];
         return page == null ? 0 : page[(slot & PAGE_MASK) << TERM_BITS | term];
+    }
+
+    /** Whether the order is cut as the net position shrinks. */
+    boolean reducesNet(int slot) {
+        return get(slot, REDUCE_ONLY) == NET_POSITION;
+    }
+
+    PositionEffect effect(int slot) {
+        return PositionEffect.of((int) get(slot, POSITION_EFFECT));
     }
 
     void set(int slot, int term, long value) {

@@ -2,7 +2,9 @@ package org.calx.core.trading;
 
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
+import org.calx.core.clearing.internal.SideLots;
 import org.calx.core.liveness.Liveness;
+import org.calx.model.RejectReason;
 
 /** Puts the parts of trading together, one for each thing that can happen to an order. */
 public final class Trading {
@@ -13,6 +15,7 @@ public final class Trading {
     private final OrderLabels labels;
     private final OrderTriggers triggers;
     private final PositionCuts cuts;
+    private final FrozenLots frozenLots;
     private final GoodTilDates dates;
     private final KillSwitches killSwitches;
     private final QuoteGroups groups;
@@ -67,8 +70,10 @@ public final class Trading {
         BookPrices prices = new BookPrices(tables, implied);
         auctionOrders = new AuctionOrders(tables, triggers, calls, dailyLimits);
         brackets = new Brackets(tables);
-        RareAttributes attributes = rareAttributes(links, qualifiers, prices, exits);
         killSwitches = new KillSwitches(tables.limits().maxAccounts(), tables.events());
+        frozenLots = new FrozenLots(tables);
+        tables.clearing().transfers().sides().setFrozen(frozenLots);
+        RareAttributes attributes = rareAttributes(links, qualifiers, prices, exits);
         OrderChecks checks = new OrderChecks(
                 tables, killSwitches, attributes, links, triggers, stopPrices, prices, implied, dailyLimits, calls);
         Refusals refusals = new Refusals(tables);
@@ -103,7 +108,7 @@ public final class Trading {
                 labels,
                 links,
                 cuts,
-                new PositionEffects(tables),
+                new PositionEffects(tables, frozenLots, killSwitches),
                 dates,
                 groups,
                 qualifiers,
@@ -303,6 +308,22 @@ public final class Trading {
     /** Cuts those of one account. */
     public void cutToPositions(int accountId, int instrumentId) {
         cuts.cut(accountId, instrumentId, removal);
+        frozenLots.cut(accountId, instrumentId, removal);
+    }
+
+    /** Lets an account keep long and short lots apart, or net them. Asking for its present mode changes nothing. */
+    public RejectReason setPositionMode(int accountId, boolean lotsApart) {
+        if (!tables.accounts().exists(accountId)) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        SideLots sides = tables.clearing().transfers().sides();
+        if (sides.areApart(accountId) != lotsApart) {
+            if (tables.orders().count(accountId) != 0 || sides.hasBothSides(accountId)) {
+                return RejectReason.POSITION_MODE_LOCKED;
+            }
+            sides.setApart(accountId, lotsApart);
+        }
+        return RejectReason.NONE;
     }
 
     /** Whether an uncrossing or a trigger is still to be processed in the instrument. */

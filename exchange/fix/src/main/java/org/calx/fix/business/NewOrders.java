@@ -83,7 +83,9 @@ final class NewOrders implements Handler {
 
     /** An older venue gets O as a plain order and C as a reduce-only one. */
     private PositionEffect effect(PositionEffect effect) {
-        boolean isKnown = desk.mirror().venue().protocolVersion() >= ProtocolVersion.DEFAULTER_PAYS_FIRST.number();
+        int version = desk.mirror().venue().protocolVersion();
+        OrderTermsReader.rejectIfAny(OrderMeaning.checkEffect(effect, version));
+        boolean isKnown = version >= ProtocolVersion.DEFAULTER_PAYS_FIRST.number();
         return isKnown || effect == PositionEffect.CLOSE_TODAY ? effect : PositionEffect.NONE;
     }
 

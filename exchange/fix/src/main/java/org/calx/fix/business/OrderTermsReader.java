@@ -90,8 +90,8 @@ final class OrderTermsReader {
         if (!Set.of("6", "E", "a").containsAll(instructions)) {
             throw unsupported(Tag.EXEC_INST, "6 (post-only), E (reduce-only) or a (trailing)");
         }
-        if (!Set.of("O", "C", "T").contains(body.text(Tag.POSITION_EFFECT, "O"))) {
-            throw unsupported(Tag.POSITION_EFFECT, "O (open), C (close) or T (close today)");
+        if (!Set.of("O", "C", "T", "Y").contains(body.text(Tag.POSITION_EFFECT, "O"))) {
+            throw unsupported(Tag.POSITION_EFFECT, "O (open), C (close), T (close today) or Y (close yesterday)");
         }
     }
 
@@ -117,7 +117,7 @@ final class OrderTermsReader {
         return meaning;
     }
 
-    private static void rejectIfAny(OrderProblem problem) {
+    static void rejectIfAny(OrderProblem problem) {
         if (problem != null) {
             throw Rejection.invalid(problem.fixTag, problem.text);
         }
@@ -154,6 +154,7 @@ final class OrderTermsReader {
             case "O" -> PositionEffect.OPEN;
             case "C" -> PositionEffect.CLOSE;
             case "T" -> PositionEffect.CLOSE_TODAY;
+            case "Y" -> PositionEffect.CLOSE_YESTERDAY;
             default -> PositionEffect.NONE;
         };
     }

@@ -42,8 +42,8 @@ final class Reports {
                         switch (order.effect) {
                             case NONE -> "";
                             case OPEN -> "O";
-                            // A drop copy with a standard dictionary would reject a report with T.
-                            case CLOSE, CLOSE_TODAY -> "C";
+                            // A drop copy with a standard dictionary would reject a report with T or Y.
+                            case CLOSE, CLOSE_TODAY, CLOSE_YESTERDAY -> "C";
                         })
                 .set(Tag.MULTI_LEG_REPORTING_TYPE, order.isSpread ? "3" : "");
         if (order.type != Order.MARKET) {

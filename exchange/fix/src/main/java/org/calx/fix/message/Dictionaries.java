@@ -94,12 +94,17 @@ public final class Dictionaries {
         children(section(document, "fields")).stream()
                 .filter(field -> field.getAttribute("number").equals(Integer.toString(Tag.POSITION_EFFECT)))
                 .forEach(field -> {
-                    Element value = document.createElement("value");
-                    value.setAttribute("enum", "T");
-                    value.setAttribute("description", "CLOSE_TODAY");
-                    field.appendChild(value);
+                    addValue(field, "T", "CLOSE_TODAY");
+                    addValue(field, "Y", "CLOSE_YESTERDAY");
                 });
         return document;
+    }
+
+    private static void addValue(Element field, String code, String description) {
+        Element value = field.getOwnerDocument().createElement("value");
+        value.setAttribute("enum", code);
+        value.setAttribute("description", description);
+        field.appendChild(value);
     }
 
     private static Element addField(Element parent, CustomField custom) {

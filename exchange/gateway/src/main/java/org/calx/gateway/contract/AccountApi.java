@@ -6,6 +6,7 @@ import org.calx.gateway.contract.AccountTypes.Balances;
 import org.calx.gateway.contract.AccountTypes.ExtendedSummary;
 import org.calx.gateway.contract.AccountTypes.OrderToTradeRatio;
 import org.calx.gateway.contract.AccountTypes.Position;
+import org.calx.gateway.contract.AccountTypes.PositionMode;
 import org.calx.gateway.contract.AccountTypes.SummaryQuery;
 import org.calx.gateway.contract.FundsTypes.ByWithdrawal;
 import org.calx.gateway.contract.FundsTypes.DepositAddress;
@@ -42,6 +43,15 @@ final class AccountApi {
                     .params(ByInstrument.class)
                     .returns(Position.class)
                     .errors(Errors.NOT_FOUND),
+            MethodSpec.query("private/get_position_mode", Access.READ, "Returns the account's position mode.")
+                    .returns(PositionMode.class),
+            MethodSpec.command(
+                            "private/set_position_mode",
+                            Access.TRADE,
+                            "Sets whether the account keeps long and short lots apart.")
+                    .params(PositionMode.class)
+                    .returns(PositionMode.class)
+                    .errors(Errors.of(ErrorCode.NOT_IMPLEMENTED, RejectReason.POSITION_MODE_LOCKED)),
             MethodSpec.query("private/get_account_summary", Access.READ, "Returns balances and margin in one currency.")
                     .params(SummaryQuery.class)
                     .returns(ExtendedSummary.class),

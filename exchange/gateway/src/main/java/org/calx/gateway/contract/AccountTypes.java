@@ -31,6 +31,10 @@ final class AccountTypes {
                     unit = Units.LOTS)
             Optional<Long> todaySize,
 
+            @Field(
+                    "The long lots, then the short ones, if the position mode is `long_short`. All other fields are net.")
+            Optional<List<PositionSide>> sides,
+
             @Field(value = "The margin of this position if the account had no other and no orders.", unit = Units.MONEY)
             BigDecimal initialMargin,
 
@@ -78,6 +82,33 @@ final class AccountTypes {
 
             @Field(value = "Perpetuals only: the last funding payment.", unit = Units.MONEY, nullable = true)
             Optional<BigDecimal> realizedFunding) {}
+
+    record PositionSide(
+            @Field(
+                    value = "Long or short.",
+                    values = {"buy", "sell"})
+            String direction,
+
+            @Field(value = "Lots held; never negative.", unit = Units.LOTS)
+            long size,
+
+            @Field(value = "Those opened on this business date.", unit = Units.LOTS)
+            long todaySize,
+
+            @Field(value = "Those that working orders would close.", unit = Units.LOTS)
+            long frozenSize,
+
+            @Field(value = "Average cost of the lots.", unit = Units.PRICE)
+            BigDecimal averageEntryPrice,
+
+            @Field(value = "Unrealised P&L against the average cost.", unit = Units.MONEY)
+            BigDecimal profitLossSinceEntry) {}
+
+    record PositionMode(
+            @Field(
+                    value = "Whether buys and sells offset each other, or long and short lots are kept apart.",
+                    values = {"net", "long_short"})
+            String mode) {}
 
     record Balances(
             @Field("Currency.") String currency,

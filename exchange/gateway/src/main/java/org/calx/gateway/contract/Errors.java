@@ -37,6 +37,8 @@ final class Errors {
             RejectReason.TOO_MANY_ORDERS,
             RejectReason.NOTHING_TO_REDUCE,
             RejectReason.TODAY_LOTS_EXCEEDED,
+            RejectReason.OLDER_LOTS_EXCEEDED,
+            RejectReason.CLOSABLE_LOTS_EXCEEDED,
             RejectReason.NOT_LINKABLE,
             RejectReason.QUOTE_GROUP_FROZEN);
 

@@ -72,7 +72,7 @@ final class OrderEntryTypes {
             @Field(
                     value =
                             "`close` is reduce-only. `close_today` takes only lots opened on this business date, and ends with it.",
-                    values = {"open", "close", "close_today"})
+                    values = {"open", "close", "close_today", "close_yesterday"})
             Optional<String> positionEffect,
 
             @Field(value = "The least that must trade on entry.", unit = Units.LOTS)

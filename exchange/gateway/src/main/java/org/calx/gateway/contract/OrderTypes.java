@@ -65,7 +65,7 @@ final class OrderTypes {
 
             @Field(
                     value = "Whether it opens or closes, if it states that.",
-                    values = {"open", "close", "close_today"})
+                    values = {"open", "close", "close_today", "close_yesterday"})
             Optional<String> positionEffect,
 
             @Field("Always false.") boolean isLiquidation,

@@ -15,6 +15,7 @@ import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.OrderTraffic;
 import org.calx.view.PositionView;
+import org.calx.view.SideView;
 import org.calx.view.duty.DutyDay;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -74,7 +75,8 @@ final class AccountMethods {
         return context.readAccount(call.identity(), account -> {
             ArrayNode list = Json.array();
             for (PositionView position : account.positions()) {
-                if (position.lots() != 0 && wanted.test(position.instrument())) {
+                if ((position.lots() != 0 || SideView.areHeld(account, position.instrument()))
+                        && wanted.test(position.instrument())) {
                     list.add(AccountShape.position(
                             account, position, context.mirror().estimatedLogNs()));
                 }

@@ -3,6 +3,7 @@ package org.calx.gateway.rpc;
 import org.calx.api.client.OrderTerms;
 import org.calx.gateway.internal.order.AmendmentMeaning;
 import org.calx.gateway.internal.order.OrderMeaning;
+import org.calx.gateway.internal.order.OrderProblem;
 import org.calx.gateway.shape.Codes;
 import org.calx.model.AuctionOnly;
 import org.calx.model.OrderType;
@@ -71,7 +72,10 @@ final class QualifierParameters {
                     case "open" -> PositionEffect.OPEN;
                     case "close" -> PositionEffect.CLOSE;
                     case "close_today" -> PositionEffect.CLOSE_TODAY;
-                    default -> throw RpcException.invalid(POSITION_EFFECT, "must be open, close or close_today");
+                    case "close_yesterday" -> PositionEffect.CLOSE_YESTERDAY;
+                    default ->
+                        throw RpcException.invalid(
+                                POSITION_EFFECT, "must be open, close, close_today or close_yesterday");
                 })
                 .orElse(PositionEffect.NONE);
         if (effect.closes() && !params.flag(REDUCE_ONLY, true)) {
@@ -84,6 +88,10 @@ final class QualifierParameters {
     static void requireKnown(PositionEffect effect, int protocolVersion) {
         if (effect != PositionEffect.NONE && protocolVersion < ProtocolVersion.DEFAULTER_PAYS_FIRST.number()) {
             throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, POSITION_EFFECT, "this venue does not have it yet");
+        }
+        OrderProblem problem = OrderMeaning.checkEffect(effect, protocolVersion);
+        if (problem != null) {
+            throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, problem.parameter, problem.text);
         }
     }
 

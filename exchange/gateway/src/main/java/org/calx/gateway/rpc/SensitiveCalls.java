@@ -9,6 +9,7 @@ import org.calx.gateway.json.Json;
 import org.calx.model.ApiKey;
 import org.calx.service.method.Access;
 import org.calx.service.method.Wire;
+import org.calx.view.SideView;
 
 /**
  * Asks the identity service before a person's session takes money out, gives others access or approves something. The service may want a
@@ -128,7 +129,19 @@ final class SensitiveCalls {
         }
         return call.identity().followsRecovery()
                 && !ADDS_NO_RISK.matcher(method.name()).matches()
-                && !(ORDERS.contains(method.name()) && QualifierParameters.isReduceOnly(call.params()));
+                && !(ORDERS.contains(method.name())
+                        && QualifierParameters.isReduceOnly(call.params())
+                        && !closesOneSide(call));
+    }
+
+    /** Closing the long or the short lots alone may enlarge the net position. An account that is not seen yet may have both. */
+    private boolean closesOneSide(Call call) {
+        return call.params().has("position_effect")
+                && context.mirror()
+                        .accounts()
+                        .find(call.identity().accountId())
+                        .map(SideView::areKeptBy)
+                        .orElse(true);
     }
 
     /** An older service has neither passkeys nor recovery. One that has not answered yet may have both. */

@@ -19,6 +19,7 @@ final class StandardMethods {
         new TradingMethods(context).register(methods);
         new CancelMethods(context).register(methods);
         new KillSwitchMethods(context).register(methods);
+        new PositionModeMethods(context).register(methods);
         new BlockMethods(context).register(methods);
         new QuoteRequestMethods(context).register(methods);
         new QuoteGroupMethods(context).register(methods);

@@ -6,13 +6,16 @@ import java.time.LocalDate;
 import java.util.OptionalLong;
 import org.calx.gateway.json.Json;
 import org.calx.model.Currency;
+import org.calx.model.Side;
 import org.calx.view.AccountView;
 import org.calx.view.CollateralKindView;
 import org.calx.view.CollateralView;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarginCallView;
 import org.calx.view.OrderTraffic;
+import org.calx.view.OrderView;
 import org.calx.view.PositionView;
+import org.calx.view.SideView;
 import org.calx.view.margin.AccountMargin;
 import org.calx.view.margin.Withdrawable;
 import tools.jackson.databind.node.ArrayNode;
@@ -46,6 +49,9 @@ public final class AccountShape {
                 .put("delta", instrument.spec.kind().isPremiumStyle() ? null : position.units());
         long todayLots = instrument.product.market.todayLots(account.accountId, instrument.spec.instrumentId());
         json.put("today_size", Long.signum(position.lots()) * todayLots);
+        if (SideView.areKeptBy(account)) {
+            json.putArray("sides").add(side(account, instrument, Side.BUY)).add(side(account, instrument, Side.SELL));
+        }
         if (instrument.spec.perpetual() != null) {
             OptionalLong funding = account.lastFundingMicros(instrument);
             json.put("realized_funding", funding.isEmpty() ? null : Json.micros(funding.getAsLong()));
@@ -57,6 +63,25 @@ public final class AccountShape {
                 .ifPresent(last ->
                         json.put("index_price", Json.micros(last.fixing().priceMicros())));
         return json;
+    }
+
+    private static ObjectNode side(AccountView account, InstrumentView instrument, Side side) {
+        SideView held = SideView.of(account, instrument, side);
+        long frozenLots = account.openOrders().stream()
+                .filter(order -> order.instrument == instrument
+                        && order.side != side
+                        && order.positionEffect().closes())
+                .mapToLong(OrderView::remainingLots)
+                .sum();
+        long units = side.sign() * held.lots() * instrument.spec.unitsPerLot();
+        long gainMicros = Math.multiplyExact(units, instrument.valuationMicros() - held.entryPriceMicros());
+        return Json.object()
+                .put("direction", direction(side.sign()))
+                .put("size", held.lots())
+                .put("today_size", held.todayLots())
+                .put("frozen_size", frozenLots)
+                .put("average_entry_price", Json.micros(held.entryPriceMicros()))
+                .put("profit_loss_since_entry", Json.micros(gainMicros));
     }
 
     /** The same with the evidence of its mark, which may be stale at this log time. */

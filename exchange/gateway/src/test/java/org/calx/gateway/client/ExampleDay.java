@@ -229,6 +229,8 @@ final class ExampleDay {
     private void account() {
         api.call("private/get_positions", USD);
         api.call("private/get_position", DEC);
+        api.each("private/get_position_mode");
+        api.call("private/set_position_mode", "'mode':'net'");
         api.call("private/get_account_summary", USD + ",'extended':true");
         api.each("private/get_account_summaries", "private/calx.get_order_to_trade");
         api.call("private/get_margins", DEC + ",'amount':10,'price':2.50");

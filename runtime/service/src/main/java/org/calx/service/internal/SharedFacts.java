@@ -40,8 +40,8 @@ public final class SharedFacts {
             new Fact<>("supervision", "customer_countries", Set.of("grid"), new NoParams(), new Countries(List.of()));
 
     /** The names behind customer ids. */
-    public static final Fact<Ids, Texts> CUSTOMER_NAMES =
-            new Fact<>("identity", "customer_names", Set.of("supervision"), new Ids(List.of()), new Texts(List.of()));
+    public static final Fact<Ids, Texts> CUSTOMER_NAMES = new Fact<>(
+            "identity", "customer_names", Set.of("supervision", "records"), new Ids(List.of()), new Texts(List.of()));
 
     /** The bank accounts behind withdrawals' addresses, including removed ones. */
     public static final Fact<Ids, Texts> BANK_ACCOUNTS = new Fact<>(

@@ -19,6 +19,16 @@ public final class AccountApi {
         return Request.of("private/get_position", Position.class).with("instrument_name", instrumentName);
     }
 
+    /** Returns the account's position mode. */
+    public static Request<PositionMode> getPositionMode() {
+        return Request.of("private/get_position_mode", PositionMode.class);
+    }
+
+    /** Sets whether the account keeps long and short lots apart. */
+    public static Request<PositionMode> setPositionMode(String mode) {
+        return Request.of("private/set_position_mode", PositionMode.class).with("mode", mode);
+    }
+
     /** Returns balances and margin in one currency. Optional: extended. */
     public static Request<ExtendedSummary> getAccountSummary(String currency) {
         return Request.of("private/get_account_summary", ExtendedSummary.class).with("currency", currency);

@@ -5,12 +5,14 @@ package org.calx.sdk.binary;
 public enum PositionEffect {
     /** Not stated. */
     NONE,
-    /** Opens. Positions are net, so it offsets an opposite position first. */
+    /** Opens. In an account with net positions, it offsets an opposite position first. */
     OPEN,
     /** Closes the oldest lots, and never opens a position. */
     CLOSE,
     /** Closes lots that were opened on this business date. */
-    CLOSE_TODAY;
+    CLOSE_TODAY,
+    /** Closes lots from earlier business dates. */
+    CLOSE_YESTERDAY;
 
     private static final PositionEffect[] VALUES = values();
 

@@ -60,9 +60,10 @@
         </enum>
         <enum name="PositionEffect" encodingType="uint8" description="Whether an order is meant to open or to close a position.">
             <validValue name="NONE" description="Not stated.">0</validValue>
-            <validValue name="OPEN" description="Opens. Positions are net, so it offsets an opposite position first.">1</validValue>
+            <validValue name="OPEN" description="Opens. In an account with net positions, it offsets an opposite position first.">1</validValue>
             <validValue name="CLOSE" description="Closes the oldest lots, and never opens a position.">2</validValue>
             <validValue name="CLOSE_TODAY" description="Closes lots that were opened on this business date.">3</validValue>
+            <validValue name="CLOSE_YESTERDAY" description="Closes lots from earlier business dates.">4</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>

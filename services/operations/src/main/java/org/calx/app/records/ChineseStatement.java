@@ -220,7 +220,14 @@ public final class ChineseStatement {
                 Words.price(held.entryPriceMicros()),
                 Words.price(held.priceMicros()),
                 money(held.sinceEntryMicros()),
-                money(details.positionMarginMicros().get(held.instrument())));
+                money(isNetSide(held) ? details.positionMarginMicros().get(held.instrument()) : 0));
+    }
+
+    /** Margin is on the net position, so it is shown with the larger side. */
+    private boolean isNetSide(HeldPosition held) {
+        return statement.positions().stream()
+                .noneMatch(other ->
+                        other.instrument() == held.instrument() && Math.abs(other.lots()) > Math.abs(held.lots()));
     }
 
     private static String side(Transaction trade) {

@@ -24,12 +24,15 @@ import org.calx.model.MarketPhase;
 import org.calx.model.MarketSpec;
 import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
+import org.calx.model.OrderType;
+import org.calx.model.PositionEffect;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProductSpec;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.SenderRole;
 import org.calx.model.Side;
+import org.calx.model.TimeInForce;
 import org.calx.model.VenueLimits;
 import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.Statement;
@@ -45,6 +48,7 @@ class StatementPageTest {
     private static final int FUTURE = 1;
     private static final int CALL = 2;
     private static final int FORWARD = 3;
+    private static final int JANUARY = 4;
     private static final int GATEWAY = 2;
     private static final int LAB = 1;
     private static final int CLOUD = 2;
@@ -184,8 +188,56 @@ class StatementPageTest {
         return String.join("\n", lines).replaceAll(" +", " ");
     }
 
+    /**
+     * On the 4th the lab opens 2 long at 2.60 and 2 short at 2.62, and settles at 2.61. On the 5th it opens 1 long at 2.63, closes that
+     * at 2.66 for 730 × 0.03, and closes 1 short at 2.60 for 730 × 0.01.
+     */
+    @Test
+    void longAndShortLotsAreListedApart() {
+        int monday = day("2027-01-04");
+        int last = day("2027-01-29");
+        done(client.listInstrument(
+                new InstrumentSpec(JANUARY, "H100-29JAN27", 1, monday, last, last, UNITS, 2_610_000)));
+        done(client.setRiskArray(JANUARY, 1, ScenarioArray.ofFuture(300_000L * UNITS)));
+        done(client.setMark(JANUARY, 2_610_000));
+        done(client.setPositionMode(LAB, true));
+        tradeJanuary(Side.BUY, 260, 2, PositionEffect.OPEN);
+        tradeJanuary(Side.SELL, 262, 2, PositionEffect.OPEN);
+        long imageAfter = exchange.lastEventSequence();
+        done(client.requestImage());
+        close(monday, 2_610_000);
+        done(client.settleInstrument(JANUARY, monday));
+        done(client.setMarketPhase(1, monday + 1, MarketPhase.OPEN));
+        tradeJanuary(Side.BUY, 263, 1, PositionEffect.OPEN);
+        tradeJanuary(Side.SELL, 266, 1, PositionEffect.CLOSE_TODAY);
+        tradeJanuary(Side.BUY, 260, 1, PositionEffect.CLOSE_YESTERDAY);
+        close(monday + 1, 2_610_000);
+        done(client.settleInstrument(JANUARY, monday + 1));
+
+        assertThat(chinese(monday))
+                .contains("买 开仓 2.60 2", "卖 开仓 2.62 2", "H100-29JAN27 2 0 2.60 2.61 14.60 0.00")
+                .contains("H100-29JAN27 0 2 2.62 2.61 14.60 0.00", "持仓盯市盈亏 29.20")
+                .doesNotContain("平仓明细");
+        // The long side's average stays (2 × 2.60 + 2.63) / 3 = 2.61 after a close.
+        assertThat(chinese(monday + 1))
+                .contains("卖 平今 2.66 1 2.63 21.90", "买 平昨 2.60 1 2.61 7.30", "平仓盈亏 29.20", "持仓盯市盈亏 0.00")
+                .contains("H100-29JAN27 2 0 2.61 2.61 0.00 219.00", "H100-29JAN27 0 1 2.62 2.61 7.30 0.00");
+        assertThat(chinese(monday + 1, imageAfter)).as("from a state image").isEqualTo(chinese(monday + 1));
+    }
+
+    private void tradeJanuary(Side side, long ticks, long lots, PositionEffect effect) {
+        done(client.submitOrder(OrderRequest.limit(CLOUD, JANUARY, side.opposite(), ticks, lots)));
+        OrderRequest order =
+                new OrderRequest(LAB, JANUARY, side, OrderType.LIMIT, TimeInForce.DAY, false, ticks, lots, "", "");
+        done(client.submitOrder(order.with(order.terms().withReduceOnly(effect.closes())), effect));
+    }
+
     private String chinese(int day) {
-        StatementReader reader = read("ai-lab", day, 0);
+        return chinese(day, 0);
+    }
+
+    private String chinese(int day, long afterEvent) {
+        StatementReader reader = read("ai-lab", day, afterEvent);
         Statement statement = reader.finish();
         List<String> lines = new ArrayList<>();
         ChineseStatement.lines(statement, reader.details(statement), lines::add);

@@ -40,6 +40,7 @@ public final class OrderFlow {
                 || event instanceof ExchangeEvent.PositionEntered
                 || event instanceof ExchangeEvent.PositionRealised
                 || event instanceof ExchangeEvent.TodayLotsSet
+                || event instanceof ExchangeEvent.SideLotsSet
                 || event instanceof ExchangeEvent.SpreadOrderFilled;
     }
 

@@ -163,6 +163,9 @@ final class RequestEncoder {
                 ? mirror.listings().byId(request.instrumentId()).orElse(null)
                 : null;
         OrderProblem problem = instrument == null ? null : OrderMeaning.checkTrigger(0, instrument);
+        problem = problem == null
+                ? OrderMeaning.checkEffect(meaning.effect, mirror.venue().protocolVersion())
+                : problem;
         return problem == null ? meaning.resolve() : problem;
     }
 

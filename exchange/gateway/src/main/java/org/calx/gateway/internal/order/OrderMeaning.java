@@ -5,6 +5,7 @@ import org.calx.model.OrderType;
 import org.calx.model.PositionEffect;
 import org.calx.model.Pricing;
 import org.calx.model.ProductClass;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.TimeInForce;
 import org.calx.view.InstrumentView;
 
@@ -60,6 +61,17 @@ public final class OrderMeaning {
         boolean isPower = instrument.product.spec.productClass() == ProductClass.POWER;
         boolean isPrice = triggerTicks != 0 || kind.hasLegs() || isPower && !kind.isPremiumStyle();
         return isPrice ? null : OrderProblem.TRIGGER_IS_NO_PRICE;
+    }
+
+    /**
+     * Checks that the venue's nodes know an effect. One of an earlier release would ignore the command, and answer nothing.
+     *
+     * @return why the order must be rejected, or null
+     */
+    public static OrderProblem checkEffect(PositionEffect effect, int protocolVersion) {
+        return effect == PositionEffect.CLOSE_YESTERDAY && protocolVersion < ProtocolVersion.THIN_VENUE.number()
+                ? OrderProblem.CLOSE_YESTERDAY_IS_LATER
+                : null;
     }
 
     /** Many clients send "open" by default, so reduce-only overrules it. */

@@ -3,6 +3,7 @@ package org.calx.gateway.internal.order;
 /** Why the terms of an order have no meaning, with the name that each port gives the term at fault. */
 public enum OrderProblem {
     CLOSE_TODAY_OUTLIVES_DAY("time_in_force", 59, "cannot be good_til_cancelled with close_today"),
+    CLOSE_YESTERDAY_IS_LATER("position_effect", 77, "cannot be close_yesterday at this venue yet"),
     TRIGGER_IS_NO_PRICE("trigger_price", 99, "must be above 0");
 
     /** The parameter of JSON-RPC. */

@@ -20,6 +20,8 @@ import org.calx.sdk.BinaryLogon;
 import org.calx.sdk.Credentials;
 import org.calx.sdk.binary.CancelOnDisconnect;
 import org.calx.sdk.binary.OrderType;
+import org.calx.sdk.binary.PositionEffect;
+import org.calx.sdk.binary.Side;
 import org.calx.sdk.binary.TimeInForce;
 import org.calx.testkit.client.SelfSigned;
 import org.calx.testkit.process.Poll;
@@ -83,6 +85,24 @@ class OrderEntryTest {
                     .contains("triggered")
                     .filteredOn(line -> line.startsWith("TAKER"))
                     .hasSize(2);
+        }
+    }
+
+    @Test
+    void longAndShortLotsCloseApart() {
+        try (BinaryVenue venue = new BinaryVenue();
+                Trader trader = venue.trader()) {
+            venue.done(venue.operator.setPositionMode(SmallVenue.TRADER_ACCOUNT, true));
+            trader.bid(251, 2).positionEffect(PositionEffect.OPEN);
+            trader.call();
+            trader.bid(249, 2).side(Side.SELL).positionEffect(PositionEffect.OPEN);
+            trader.call();
+            trader.bid(251, 5).positionEffect(PositionEffect.CLOSE).reduceOnly(true);
+            assertThat(trader.call()).singleElement().asString().endsWith(" CLOSABLE_LOTS_EXCEEDED");
+            trader.bid(251, 2).positionEffect(PositionEffect.CLOSE_YESTERDAY).reduceOnly(true);
+            assertThat(trader.call()).singleElement().asString().endsWith(" OLDER_LOTS_EXCEEDED");
+            trader.bid(251, 2).positionEffect(PositionEffect.CLOSE).reduceOnly(true);
+            assertThat(trader.call()).contains("TAKER BUY 2 at 251, 0 left");
         }
     }
 

@@ -48,6 +48,7 @@ final class JavaSources {
             "Offer.disk_gib",
             "Order.position_effect",
             "Position.today_size",
+            "Position.sides",
             "Position.mark_evidence",
             "Settlement.settlement_evidence",
             "OrderMargin.buy_stress_margin",
