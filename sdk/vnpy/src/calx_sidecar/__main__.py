@@ -60,8 +60,8 @@ def _read_requests(inbox: queue.SimpleQueue[Any]) -> None:
 
 
 def _serve(session: Any, inbox: queue.SimpleQueue[Any]) -> None:
-    deadline_s = float("inf")
-    while time.monotonic() < deadline_s and not (session.is_stopping and session.is_idle()):
+    deadline_s = left = float("inf")
+    while time.monotonic() < deadline_s and left:
         with contextlib.suppress(queue.Empty):
             for count in range(_MAX_BATCH):
                 item = inbox.get(block=count == 0, timeout=_STEP_S)
@@ -70,8 +70,10 @@ def _serve(session: Any, inbox: queue.SimpleQueue[Any]) -> None:
                 else:
                     session.take(item, time.monotonic())
         session.step(time.monotonic())
-        if session.is_stopping:
-            deadline_s = min(deadline_s, time.monotonic() + (_CANCEL_AFTER_FAILURE_S if session.failure else _CANCEL_S))
+        # At a low rate limit the cancels take a while, so the deadline moves while they succeed.
+        if session.is_stopping and session.open_orders() < left:
+            left = session.open_orders()
+            deadline_s = time.monotonic() + (_CANCEL_AFTER_FAILURE_S if session.failure else _CANCEL_S)
 
 
 def _run(arguments: argparse.Namespace, output: Output) -> None:

@@ -72,8 +72,8 @@ class Session:
         self.is_stopping = False
         self.failure = ""
 
-    def is_idle(self) -> bool:
-        return not self._desk.active()
+    def open_orders(self) -> int:
+        return len(self._desk.active())
 
     def stop(self, failure: str) -> None:
         """Takes no more orders, and cancels those that are open."""
@@ -125,7 +125,7 @@ class Session:
                     "cancelled", symbol=order.symbol, buy=order.is_buy, lots=lots, price=order.price_micros
                 )
         self._query()
-        is_settled = now_s - self._quiet_s >= self._options.settle_s and self.is_idle()
+        is_settled = now_s - self._quiet_s >= self._options.settle_s and not self.open_orders()
         if is_settled and self._contracts and not self._is_ready and not self.is_stopping:
             self._become_ready()
 

@@ -17,7 +17,7 @@ import org.calx.maker.port.Link;
 
 /** A child process, with a line for each message. The end of its input tells it to cancel its orders and exit. */
 final class ProcessLink implements Link {
-    /** The sidecar takes up to 4 s for its cancels and 2 s to log out. */
+    /** The sidecar waits up to 4 s for the next cancel to succeed, and 2 s to log out. */
     private static final Duration EXIT_WAIT = Duration.ofSeconds(8);
 
     private final Queue<Told> received = new ConcurrentLinkedQueue<>();
@@ -80,8 +80,11 @@ final class ProcessLink implements Link {
     public void close() {
         unsent.add(Optional.empty());
         try {
-            if (process != null && !process.waitFor(EXIT_WAIT)) {
-                abort();
+            for (int lines = received.size(); process != null && !process.waitFor(EXIT_WAIT); lines = received.size()) {
+                if (lines == received.size()) {
+                    abort();
+                    return;
+                }
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

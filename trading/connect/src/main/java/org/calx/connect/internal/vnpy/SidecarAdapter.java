@@ -197,7 +197,7 @@ public final class SidecarAdapter implements AutoCloseable {
         }
     }
 
-    /** Waits a few seconds for the sidecar to cancel its orders. */
+    /** Waits while the sidecar cancels its orders. */
     @Override
     public void close() {
         if (link != null) {
