@@ -65,10 +65,14 @@ final class VnpyVenue implements Port, SidecarAdapter.Listener {
 
     private void check() {
         months.check(listings.all(), notices);
-        listings.all().stream()
-                .filter(each -> each.expiryMs() == 0)
-                .forEach(each ->
-                        notices.state(each.symbol(), each.symbol() + " is not quoted: its symbol names no month"));
+        List<Listed> undated =
+                listings.all().stream().filter(each -> each.expiryMs() == 0).toList();
+        if (!undated.isEmpty()) {
+            notices.state(
+                    "undated",
+                    undated.size() + " futures, such as " + undated.getFirst().symbol()
+                            + ", are not quoted: their symbols name no month");
+        }
     }
 
     @Override
