@@ -2784,4 +2784,17 @@
         <field name="shortTodayLots" id="8" type="int64" description="Those opened on this business date."/>
         <field name="shortPriceMicros" id="9" type="int64" description="Their average entry price per unit."/>
     </sbe:message>
+    <sbe:message name="NoteBatch" id="416" sinceVersion="14" description="Describes the sender's next commands to all readers. It changes no state, is not remembered, and its result has epoch and sequence 0." calx:protocol="THIN_VENUE" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="subject" id="2" type="int32" description="The sender's own; a gateway names the session and the kind of note."/>
+        <field name="detail" id="3" type="int64" description="The sender's own; a gateway names the requests."/>
+        <field name="firstCommand" id="4" type="int64" description="The sequence of the batch's first command."/>
+    </sbe:message>
+    <sbe:message name="BatchNoted" id="417" sinceVersion="14" description="A sender's note on its next commands, by which all gateways follow a binary session. A resend repeats it.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="senderId" id="2" type="int32"/>
+        <field name="subject" id="3" type="int32" description="The sender's own; a gateway names the session and the kind of note."/>
+        <field name="detail" id="4" type="int64" description="The sender's own; a gateway names the requests."/>
+        <field name="firstCommand" id="5" type="int64" description="The sequence of the batch's first command."/>
+    </sbe:message>
 </sbe:messageSchema>

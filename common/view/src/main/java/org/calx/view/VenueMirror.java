@@ -140,8 +140,10 @@ public final class VenueMirror implements EventReader {
      * its later rows make up for them.
      */
     private void apply(long sequence, long timestampNs, ExchangeEvent event) {
-        // Each order has these two, and every part would be asked in vain.
-        if (event instanceof ExchangeEvent.CommandResult || event instanceof ExchangeEvent.OrderAttributed) {
+        // Each order has these, and every part would be asked in vain.
+        if (event instanceof ExchangeEvent.CommandResult
+                || event instanceof ExchangeEvent.OrderAttributed
+                || event instanceof ExchangeEvent.BatchNoted) {
             return;
         }
         try {

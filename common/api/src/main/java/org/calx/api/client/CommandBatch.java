@@ -8,8 +8,8 @@ import org.calx.model.RejectReason;
 /**
  * Encoded commands that get consecutive numbers, behind a note that all readers of the event stream see. It is reused, and not thread-safe.
  *
- * <p>The note travels as the envelope of a query. The exchange remembers no query and repeats its envelope in the result, so a note changes no
- * state. Its epoch is negative, which no sender has.
+ * <p>The note is a {@code NoteBatch} command. Before protocol version 13 it travels as the envelope of a query, which the exchange repeats
+ * in the result and does not remember. Its epoch is then negative, which no sender has; the static methods here read that form.
  */
 public final class CommandBatch {
     /** The most commands of a batch. */
@@ -65,8 +65,8 @@ public final class CommandBatch {
         return ~subject;
     }
 
-    long noteSequence(long firstCommand) {
-        return firstCommand << DETAIL_BITS | detail;
+    long noteDetail() {
+        return detail;
     }
 
     /** Whether a result is a note. After a resend, the same note may come again. */

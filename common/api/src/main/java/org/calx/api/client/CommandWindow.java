@@ -12,6 +12,7 @@ import org.calx.api.codec.CommandEnvelopeEncoder;
 import org.calx.api.codec.EnterOrderEncoder;
 import org.calx.api.codec.MessageHeaderEncoder;
 import org.calx.api.wire.CommandEncoder;
+import org.calx.model.ProtocolVersion;
 
 /**
  * A sender's commands that have no answer yet, by sequence. They span at most {@link ExchangeClient#MAX_UNANSWERED}
@@ -43,8 +44,15 @@ final class CommandWindow {
     /** Whether the oldest command has been answered since the last poll, with others still waiting. */
     private boolean hasAdvanced;
 
+    /** Whether the venue has a command for notes. */
+    private boolean hasNotes;
+
     CommandWindow(long resendAfterNs) {
         this.resendAfterNs = resendAfterNs;
+    }
+
+    void venueIsAt(int protocolVersion) {
+        hasNotes = protocolVersion >= ProtocolVersion.THIN_VENUE.number();
     }
 
     /** The sequence that the next command gets. */
@@ -86,7 +94,8 @@ final class CommandWindow {
             command.doublings = 0;
             command.senderId = senderId;
             command.noteEpoch = i == 0 ? batch.noteEpoch() : 0;
-            command.noteSequence = batch.noteSequence(next);
+            command.noteDetail = batch.noteDetail();
+            command.sequence = next;
             command.expires = batch.expires[i];
             command.deadlineNs = batch.deadlineNs;
             commands[slot] = command;
@@ -227,11 +236,17 @@ final class CommandWindow {
     }
 
     private boolean offerNote(CommandLog log, Unanswered command) {
-        int length = encoder.queryOutcome(0, 0, 0);
-        envelope.wrap(encoder.buffer(), ENVELOPE_AT)
-                .senderId(command.senderId)
-                .epoch(command.noteEpoch)
-                .sequence(command.noteSequence);
+        int length;
+        if (hasNotes) {
+            length = encoder.noteBatch(0, ~command.noteEpoch, command.noteDetail, command.sequence);
+            envelope.wrap(encoder.buffer(), ENVELOPE_AT).senderId(command.senderId);
+        } else {
+            length = encoder.queryOutcome(0, 0, 0);
+            envelope.wrap(encoder.buffer(), ENVELOPE_AT)
+                    .senderId(command.senderId)
+                    .epoch(command.noteEpoch)
+                    .sequence(command.sequence << CommandBatch.DETAIL_BITS | command.noteDetail);
+        }
         return log.offer(encoder.buffer(), 0, length);
     }
 
@@ -257,7 +272,8 @@ final class CommandWindow {
         /** 0 unless a note goes before it. */
         int noteEpoch;
 
-        long noteSequence;
+        long noteDetail;
+        long sequence;
         boolean expires;
         long deadlineNs;
 

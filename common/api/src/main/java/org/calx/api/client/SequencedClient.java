@@ -268,6 +268,7 @@ public final class SequencedClient extends CommandSender {
         if (event instanceof ExchangeEvent.ProtocolVersionSet set) {
             synchronized (window) {
                 encoder.venueIsAt(set.version());
+                window.venueIsAt(set.version());
             }
         }
         if (event instanceof ExchangeEvent.OrderRefused refused) {

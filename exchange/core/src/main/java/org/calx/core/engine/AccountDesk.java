@@ -52,6 +52,11 @@ public final class AccountDesk {
         payments = venue.clearing.payments();
     }
 
+    /** Repeats a sender's note on an account's next commands in the event stream. Takes no place in the window of commands. */
+    public void noteBatch(CommandHeader header, int subject, long detail, long firstCommand) {
+        envelope.repeatNote(header, subject, detail, firstCommand);
+    }
+
     /** Sets, makes or takes away the account's quote group of this name. */
     public void setQuoteGroup(CommandHeader header, int accountId, QuoteGroupLimits limits, String name) {
         setVegaQuoteGroup(header, accountId, limits, 0, name);

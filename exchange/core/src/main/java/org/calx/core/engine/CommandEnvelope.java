@@ -12,7 +12,7 @@ import org.calx.model.SenderRole;
  * found, a command that came before gets its first answer again, who must sign has signed, and the answer to a new one is
  * remembered. What is not the sender's own is not remembered either: it could take the place of what is.
  *
- * <p>Queries for an outcome take no place in the window: they change nothing and are answered anew each time.
+ * <p>Queries for an outcome and notes take no place in the window: they change nothing and are answered anew each time.
  */
 final class CommandEnvelope {
     private final ExchangeEvents events;
@@ -158,6 +158,17 @@ final class CommandEnvelope {
                     window.reference(remembered));
         }
         tell(remembered == CommandWindow.NONE ? RejectReason.OUTCOME_UNKNOWN : RejectReason.NONE, 0, false);
+    }
+
+    /** Emits a note. Its numbers are not checked, so its result has none: a reader could take them for a command's. */
+    void repeatNote(CommandHeader header, int subject, long detail, long firstCommand) {
+        take(header);
+        epoch = 0;
+        sequence = 0;
+        if (isKnownSender()) {
+            events.batchNoted(senderId, subject, detail, firstCommand);
+            tell(RejectReason.NONE, 0, false);
+        }
     }
 
     /** Takes in the command that opens the venue, from a sender that cannot be known yet. */

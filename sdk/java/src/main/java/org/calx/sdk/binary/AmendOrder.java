@@ -34,6 +34,7 @@ public final class AmendOrder extends Message<AmendOrder> {
         return this;
     }
 
+    /** 0 keeps the limit of a market order. */
     public long priceTicks() {
         return getLong(PRICE_TICKS_AT);
     }
@@ -43,7 +44,7 @@ public final class AmendOrder extends Message<AmendOrder> {
         return this;
     }
 
-    /** The new total, including fills. */
+    /** The new total, including fills. If that much has filled, the order ends. */
     public long quantityLots() {
         return getLong(QUANTITY_LOTS_AT);
     }

@@ -12,7 +12,6 @@ public final class Frames {
     public static final int MAX_LENGTH = 4_096;
 
     private static final int SCHEMA_ID = 1_202;
-    private static final short VERSION = 0;
     private static final int ENCODING_TYPE = 0xCAFE;
     private static final int ENCODING_TYPE_AT = 2;
     private static final int BLOCK_LENGTH_AT = 4;
@@ -32,7 +31,7 @@ public final class Frames {
      *
      * @param end where the received bytes end
      * @return its length, or 0 if it is not complete yet
-     * @throws ProtocolException if these bytes are no frame, or too few for its message
+     * @throws ProtocolException if these bytes are no frame, or too few for its message in its version
      */
     public static int check(ByteBuffer buffer, int frame, int end) throws ProtocolException {
         if (end - frame < HEADER_LENGTH) {
@@ -47,7 +46,7 @@ public final class Frames {
         int templateId = templateId(buffer, frame);
         if (length > MAX_LENGTH
                 || length < HEADER_LENGTH + blockLength
-                || blockLength < MessageReader.blockLength(templateId)) {
+                || blockLength < MessageReader.blockLength(templateId, version(buffer, frame))) {
             throw new ProtocolException("frame length " + length + " and block length " + blockLength
                     + " do not fit template " + templateId);
         }
@@ -66,6 +65,11 @@ public final class Frames {
         return buffer.getChar(frame + TEMPLATE_ID_AT);
     }
 
+    /** The version of the schema that the frame was written with. */
+    public static int version(ByteBuffer buffer, int frame) {
+        return buffer.getChar(frame + VERSION_AT);
+    }
+
     /** The first field of a message: the number of a request, or the sequence of a report or a message of the feed. */
     public static long number(ByteBuffer buffer, int frame) {
         return buffer.getLong(frame + HEADER_LENGTH);
@@ -77,6 +81,6 @@ public final class Frames {
                 .putChar(frame + BLOCK_LENGTH_AT, (char) blockLength)
                 .putChar(frame + TEMPLATE_ID_AT, (char) templateId)
                 .putChar(frame + SCHEMA_ID_AT, (char) SCHEMA_ID)
-                .putShort(frame + VERSION_AT, VERSION);
+                .putShort(frame + VERSION_AT, MessageReader.SCHEMA_VERSION);
     }
 }

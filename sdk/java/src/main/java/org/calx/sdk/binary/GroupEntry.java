@@ -20,16 +20,21 @@ public abstract class GroupEntry<T extends GroupEntry<T>> extends Block {
         return message;
     }
 
-    /** How many entries a message has; -1 if its group does not fill the frame exactly, or has another layout. */
+    /** How many entries a message has; -1 if its group does not fit the frame, or its entries are too short. */
     public final int count(Message<?> message) {
-        int bytes = Frames.length(message.buffer, message.offset - Frames.HEADER_LENGTH)
-                - (Frames.HEADER_LENGTH + messageLength + GROUP_HEADER_LENGTH);
-        int header = message.offset + messageLength;
-        if (bytes < 0 || message.buffer.getChar(header) != entryLength) {
+        int frame = message.offset - Frames.HEADER_LENGTH;
+        int header = headerAt(message);
+        int bytes = frame + Frames.length(message.buffer, frame) - (header + GROUP_HEADER_LENGTH);
+        if (bytes < 0 || message.buffer.getChar(header) < entryLength) {
             return -1;
         }
         int count = message.buffer.getChar(header + Character.BYTES);
-        return count * entryLength == bytes ? count : -1;
+        return (long) count * message.buffer.getChar(header) <= bytes ? count : -1;
+    }
+
+    /** A later version may have a longer block before the group, and longer entries. */
+    private static int headerAt(Message<?> message) {
+        return message.offset + Frames.blockLength(message.buffer, message.offset - Frames.HEADER_LENGTH);
     }
 
     /** Views one of a message's entries, from 0. */
@@ -39,7 +44,8 @@ public abstract class GroupEntry<T extends GroupEntry<T>> extends Block {
             throw new IndexOutOfBoundsException(index);
         }
         buffer = message.buffer;
-        offset = message.offset + messageLength + GROUP_HEADER_LENGTH + index * entryLength;
+        int header = headerAt(message);
+        offset = header + GROUP_HEADER_LENGTH + index * buffer.getChar(header);
         return (T) this;
     }
 }

@@ -20,6 +20,11 @@ public abstract class Message<T extends Message<T>> extends Block {
         return (T) this;
     }
 
+    /** The schema version of the frame's writer. A later field reads as null, false, empty or the lowest number of its type. */
+    public final int version() {
+        return Frames.version(buffer, offset - Frames.HEADER_LENGTH);
+    }
+
     /** Adds a frame whose fields are all zero, and views it. */
     public final T append(FrameSink sink) {
         return append(sink, 0);

@@ -58,4 +58,8 @@ public interface MessageListener {
     default void onOrderUpdate(OrderUpdate message) {}
 
     default void onTrade(Trade message) {}
+
+    default void onTradeBust(TradeBust message) {}
+
+    default void onTradeAdjustment(TradeAdjustment message) {}
 }

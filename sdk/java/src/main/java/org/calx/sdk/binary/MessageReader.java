@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 
 /** Hands frames to a listener without allocation. Not thread-safe. */
 public final class MessageReader {
+    static final short SCHEMA_VERSION = 1;
+
     private final Logon logon = new Logon();
     private final LogonAccepted logonAccepted = new LogonAccepted();
     private final Logout logout = new Logout();
@@ -33,9 +35,16 @@ public final class MessageReader {
     private final Instrument instrument = new Instrument();
     private final OrderUpdate orderUpdate = new OrderUpdate();
     private final Trade trade = new Trade();
+    private final TradeBust tradeBust = new TradeBust();
+    private final TradeAdjustment tradeAdjustment = new TradeAdjustment();
 
     /** The bytes of a message's fields in this version, or -1 for a template that it does not know. */
     public static int blockLength(int templateId) {
+        return blockLength(templateId, SCHEMA_VERSION);
+    }
+
+    /** The same in an earlier version. A later one has at least the fields of this. */
+    static int blockLength(int templateId, int version) {
         return switch (templateId) {
             case Logon.TEMPLATE_ID -> Logon.BLOCK_LENGTH;
             case LogonAccepted.TEMPLATE_ID -> LogonAccepted.BLOCK_LENGTH;
@@ -48,7 +57,7 @@ public final class MessageReader {
             case MassQuote.TEMPLATE_ID -> MassQuote.BLOCK_LENGTH;
             case Applied.TEMPLATE_ID -> Applied.BLOCK_LENGTH;
             case Rejected.TEMPLATE_ID -> Rejected.BLOCK_LENGTH;
-            case OrderAccepted.TEMPLATE_ID -> OrderAccepted.BLOCK_LENGTH;
+            case OrderAccepted.TEMPLATE_ID -> version < 1 ? 86 : OrderAccepted.BLOCK_LENGTH;
             case OrderAmended.TEMPLATE_ID -> OrderAmended.BLOCK_LENGTH;
             case OrderCancelled.TEMPLATE_ID -> OrderCancelled.BLOCK_LENGTH;
             case OrderTriggered.TEMPLATE_ID -> OrderTriggered.BLOCK_LENGTH;
@@ -65,6 +74,8 @@ public final class MessageReader {
             case Instrument.TEMPLATE_ID -> Instrument.BLOCK_LENGTH;
             case OrderUpdate.TEMPLATE_ID -> OrderUpdate.BLOCK_LENGTH;
             case Trade.TEMPLATE_ID -> Trade.BLOCK_LENGTH;
+            case TradeBust.TEMPLATE_ID -> TradeBust.BLOCK_LENGTH;
+            case TradeAdjustment.TEMPLATE_ID -> TradeAdjustment.BLOCK_LENGTH;
             default -> -1;
         };
     }
@@ -100,6 +111,8 @@ public final class MessageReader {
             case Instrument.TEMPLATE_ID -> listener.onInstrument(instrument.wrap(buffer, frame));
             case OrderUpdate.TEMPLATE_ID -> listener.onOrderUpdate(orderUpdate.wrap(buffer, frame));
             case Trade.TEMPLATE_ID -> listener.onTrade(trade.wrap(buffer, frame));
+            case TradeBust.TEMPLATE_ID -> listener.onTradeBust(tradeBust.wrap(buffer, frame));
+            case TradeAdjustment.TEMPLATE_ID -> listener.onTradeAdjustment(tradeAdjustment.wrap(buffer, frame));
             default -> {}
         }
     }

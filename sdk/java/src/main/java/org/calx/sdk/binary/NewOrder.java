@@ -43,7 +43,7 @@ public final class NewOrder extends Message<NewOrder> {
         return this;
     }
 
-    /** 0 for a market order. */
+    /** 0 for a market order; any other price limits it. */
     public long priceTicks() {
         return getLong(PRICE_TICKS_AT);
     }
@@ -179,6 +179,7 @@ public final class NewOrder extends Message<NewOrder> {
         return this;
     }
 
+    /** If it is zero, a market order is IOC and a close-today order is for the day. */
     public TimeInForce timeInForce() {
         return TimeInForce.of(getByte(TIME_IN_FORCE_AT));
     }
@@ -197,6 +198,7 @@ public final class NewOrder extends Message<NewOrder> {
         return this;
     }
 
+    /** An order that closes is reduce-only without it. */
     public boolean reduceOnly() {
         return getByte(REDUCE_ONLY_AT) == 1;
     }

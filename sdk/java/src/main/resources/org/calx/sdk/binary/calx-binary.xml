@@ -3,9 +3,14 @@
   Calx's public binary protocol: order entry and the order-by-order feed. docs/trading/binary.md describes it.
 
   A frame is a framingHeader, a messageHeader and a message. Text is ASCII, padded with zero bytes. Prices are ticks and quantities are lots.
-  Append only: later versions add messages, enum values, and fields at the end of a message. Clients skip what they do not know.
+  Append only, as in SBE 1.0's "Schema Extension Mechanism": later versions add messages, enum values, and fields at the end of a block,
+  each with sinceVersion. A reader takes block lengths from the headers, and skips what it does not know. A field that the writer's
+  version lacks is null.
+
+  A later field of a request states nothing if it is zero, and a later request starts with its number. Templates 20 to 39 are reports and
+  start with their sequence. Those from 45 on that a gateway sends are the feed, and start with the first four fields of Trade.
 -->
-<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="calx" id="1202" version="0" semanticVersion="1"
+<sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="calx" id="1202" version="1" semanticVersion="1"
                    description="Calx order entry and market data" byteOrder="littleEndian">
     <types>
         <composite name="framingHeader" description="Starts every frame.">
@@ -63,7 +68,12 @@
             <validValue name="OPEN" description="Opens. In an account with net positions, it offsets an opposite position first.">1</validValue>
             <validValue name="CLOSE" description="Closes the oldest lots, and never opens a position.">2</validValue>
             <validValue name="CLOSE_TODAY" description="Closes lots that were opened on this business date.">3</validValue>
-            <validValue name="CLOSE_YESTERDAY" description="Closes lots from earlier business dates.">4</validValue>
+            <validValue name="CLOSE_YESTERDAY" sinceVersion="1" description="Closes lots from earlier business dates.">4</validValue>
+        </enum>
+        <enum name="TriggerSource" encodingType="uint8" sinceVersion="1" description="The price that triggers a stop.">
+            <validValue name="LAST_TRADE" description="A trade in its instrument.">0</validValue>
+            <validValue name="MARK" description="Its instrument's mark.">1</validValue>
+            <validValue name="INDEX" description="The latest fixing of its product's index.">2</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>
@@ -150,7 +160,7 @@
     <!-- Requests. Each gets one Applied or Rejected. -->
     <sbe:message name="NewOrder" id="10" description="Enters an order. Fields that it does not need are zero.">
         <field name="request" id="1" type="int64" description="Above every earlier request of the session, and below 2^40. Gaps are allowed."/>
-        <field name="priceTicks" id="2" type="int64" description="0 for a market order."/>
+        <field name="priceTicks" id="2" type="int64" description="0 for a market order; any other price limits it."/>
         <field name="quantityLots" id="3" type="int64"/>
         <field name="triggerTicks" id="4" type="int64" description="For a stop order."/>
         <field name="displayLots" id="5" type="int64" description="The visible part of an iceberg."/>
@@ -164,9 +174,9 @@
         <field name="nonExecutingBroker" id="13" type="int32" description="A short code for order records."/>
         <field name="side" id="14" type="Side"/>
         <field name="orderType" id="15" type="OrderType"/>
-        <field name="timeInForce" id="16" type="TimeInForce"/>
+        <field name="timeInForce" id="16" type="TimeInForce" description="If it is zero, a market order is IOC and a close-today order is for the day."/>
         <field name="postOnly" id="17" type="BooleanType"/>
-        <field name="reduceOnly" id="18" type="BooleanType"/>
+        <field name="reduceOnly" id="18" type="BooleanType" description="An order that closes is reduce-only without it."/>
         <field name="selfMatch" id="19" type="SelfMatch"/>
         <field name="auctionOnly" id="20" type="AuctionOnly"/>
         <field name="positionEffect" id="21" type="PositionEffect"/>
@@ -176,8 +186,8 @@
     <sbe:message name="AmendOrder" id="11" description="Changes an order's price and quantity.">
         <field name="request" id="1" type="int64" description="Above every earlier request of the session, and below 2^40. Gaps are allowed."/>
         <field name="orderId" id="2" type="int64"/>
-        <field name="priceTicks" id="3" type="int64"/>
-        <field name="quantityLots" id="4" type="int64" description="The new total, including fills."/>
+        <field name="priceTicks" id="3" type="int64" description="0 keeps the limit of a market order."/>
+        <field name="quantityLots" id="4" type="int64" description="The new total, including fills. If that much has filled, the order ends."/>
         <field name="postOnly" id="5" type="BooleanType" description="Reject the change if the order would trade at once."/>
     </sbe:message>
     <sbe:message name="CancelOrder" id="12" description="Cancels an order.">
@@ -228,6 +238,21 @@
         <field name="timeInForce" id="9" type="TimeInForce"/>
         <field name="clientOrderId" id="10" type="Text16"/>
         <field name="label" id="11" type="Text16" description="Its first 16 characters."/>
+        <field name="triggerTicks" id="12" type="int64" sinceVersion="1" description="Of a stop order; else 0."/>
+        <field name="trailTicks" id="13" type="int64" sinceVersion="1" description="The distance of a trailing stop; else 0."/>
+        <field name="displayLots" id="14" type="int64" sinceVersion="1" description="The visible part of an iceberg; else 0."/>
+        <field name="minimumLots" id="15" type="int64" sinceVersion="1" description="Lots that had to trade at once. 0 in the list of open orders."/>
+        <field name="goodTilNs" id="16" type="int64" sinceVersion="1" description="Venue time at which the rest is cancelled; 0 for none."/>
+        <field name="quoteGroup" id="17" type="int32" sinceVersion="1" description="The number of its MMP group; 0 for none."/>
+        <field name="orderType" id="18" type="OrderType" sinceVersion="1"/>
+        <field name="triggerSource" id="19" type="TriggerSource" sinceVersion="1"/>
+        <field name="takesProfit" id="20" type="BooleanType" sinceVersion="1" description="A price on the better side triggers it."/>
+        <field name="waiting" id="21" type="BooleanType" sinceVersion="1" description="It waits outside the book for its trigger or its auction."/>
+        <field name="postOnly" id="22" type="BooleanType" sinceVersion="1"/>
+        <field name="reduceOnly" id="23" type="BooleanType" sinceVersion="1"/>
+        <field name="selfMatch" id="24" type="SelfMatch" sinceVersion="1"/>
+        <field name="auctionOnly" id="25" type="AuctionOnly" sinceVersion="1"/>
+        <field name="positionEffect" id="26" type="PositionEffect" sinceVersion="1"/>
     </sbe:message>
     <sbe:message name="OrderAmended" id="23" description="An order's price or quantity changed.">
         <field name="sequence" id="1" type="int64" description="Position among the reports. It rises with gaps, and is the same at every gateway."/>
@@ -346,5 +371,24 @@
         <field name="priceTicks" id="6" type="int64"/>
         <field name="quantityLots" id="7" type="int64"/>
         <field name="aggressorSide" id="8" type="Side"/>
+    </sbe:message>
+    <sbe:message name="TradeBust" id="48" sinceVersion="1" description="An erroneous trade was busted. No order returns to the book.">
+        <field name="sequence" id="1" type="int64" description="Position in the feed. It rises with gaps, and is the same at every gateway."/>
+        <field name="previousSequence" id="2" type="int64" description="That of the preceding message in the whole feed."/>
+        <field name="timestampNs" id="3" type="int64" description="Log time, in nanoseconds since 1970."/>
+        <field name="instrumentId" id="4" type="int32"/>
+        <field name="tradeId" id="5" type="int64"/>
+        <field name="priceTicks" id="6" type="int64" description="The price that it had."/>
+        <field name="quantityLots" id="7" type="int64"/>
+    </sbe:message>
+    <sbe:message name="TradeAdjustment" id="49" sinceVersion="1" description="An erroneous trade was repriced.">
+        <field name="sequence" id="1" type="int64" description="Position in the feed. It rises with gaps, and is the same at every gateway."/>
+        <field name="previousSequence" id="2" type="int64" description="That of the preceding message in the whole feed."/>
+        <field name="timestampNs" id="3" type="int64" description="Log time, in nanoseconds since 1970."/>
+        <field name="instrumentId" id="4" type="int32"/>
+        <field name="tradeId" id="5" type="int64"/>
+        <field name="priceTicks" id="6" type="int64" description="The price that it had."/>
+        <field name="quantityLots" id="7" type="int64"/>
+        <field name="newPriceTicks" id="8" type="int64"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.AccountOpened;
+import org.calx.api.event.ExchangeEvent.BatchNoted;
 import org.calx.api.event.ExchangeEvent.CommandResult;
 import org.calx.api.event.ExchangeEvent.EventsRetained;
 import org.calx.api.event.ExchangeEvent.TimerFired;
@@ -111,7 +112,10 @@ final class Supervision implements Service {
 
     /** Whether an event says nothing about the venue, unless it ends a command that has done something. */
     private static boolean isEmpty(ExchangeEvent event) {
-        return event instanceof CommandResult || event instanceof TimerFired || event instanceof EventsRetained;
+        return event instanceof CommandResult
+                || event instanceof TimerFired
+                || event instanceof EventsRetained
+                || event instanceof BatchNoted;
     }
 
     @Override

@@ -18,6 +18,7 @@ public final class OrderFlow {
     private static boolean isOfOrder(ExchangeEvent event) {
         return event instanceof ExchangeEvent.OrderAccepted
                 || event instanceof ExchangeEvent.OrderAttributed
+                || event instanceof ExchangeEvent.BatchNoted
                 || event instanceof ExchangeEvent.RequirementChanged
                 || event instanceof ExchangeEvent.OrderRested
                 || event instanceof ExchangeEvent.OrderCancelled

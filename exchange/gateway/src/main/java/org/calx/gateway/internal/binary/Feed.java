@@ -14,6 +14,8 @@ import org.calx.sdk.binary.Instrument;
 import org.calx.sdk.binary.Message;
 import org.calx.sdk.binary.OrderUpdate;
 import org.calx.sdk.binary.Trade;
+import org.calx.sdk.binary.TradeAdjustment;
+import org.calx.sdk.binary.TradeBust;
 import org.calx.sdk.binary.TradingStatus;
 import org.calx.view.Changes;
 import org.calx.view.InstrumentView;
@@ -21,7 +23,7 @@ import org.calx.view.Listings;
 import org.calx.view.TradeView;
 import org.calx.view.VisibleChange;
 
-/** Turns the changes of the view into the public feed. It has only what {@code calx.orders} and the trades of JSON-RPC show. */
+/** Turns the changes of the view into the public feed. It has only what {@code calx.orders} and the trades of JSON-RPC show, and their corrections. */
 final class Feed {
     /** A command's messages are numbered from its first event, with this many bits to count them. */
     private static final int INDEX_BITS = 16;
@@ -35,6 +37,7 @@ final class Feed {
     private final OrderUpdate update = new OrderUpdate();
     private final Trade trade = new Trade();
     private final BookDigest digest = new BookDigest();
+    private final List<ExchangeEvent> corrections = new ArrayList<>();
     private InstrumentView[] changed = {};
     private boolean touchesAll;
     private long firstOfCommand;
@@ -92,12 +95,33 @@ final class Feed {
             touched.addInt(e.instrumentId());
         } else if (event instanceof ExchangeEvent.MarketPhaseChanged || event instanceof ExchangeEvent.HaltSet) {
             touchesAll = true;
+        } else if (event instanceof ExchangeEvent.TradeBusted || event instanceof ExchangeEvent.TradeAdjusted) {
+            corrections.add(event);
         }
         if (lastOfCommand) {
             if (touchesAll || !touched.isEmpty()) {
                 publishStatuses(timestampNs);
             }
+            // They come last, so that a gateway of an earlier release gives the other messages the same numbers.
+            while (!corrections.isEmpty()) {
+                publishCorrection(corrections.removeFirst(), timestampNs);
+            }
             firstOfCommand = sequence + 1 << INDEX_BITS;
+        }
+    }
+
+    private void publishCorrection(ExchangeEvent event, long timestampNs) {
+        if (event instanceof ExchangeEvent.TradeBusted e) {
+            add(new TradeBust(), listings.instrument(e.instrumentId()), timestampNs)
+                    .tradeId(e.tradeId())
+                    .priceTicks(e.priceTicks())
+                    .quantityLots(e.quantityLots());
+        } else if (event instanceof ExchangeEvent.TradeAdjusted e) {
+            add(new TradeAdjustment(), listings.instrument(e.instrumentId()), timestampNs)
+                    .tradeId(e.tradeId())
+                    .priceTicks(e.priceTicks())
+                    .quantityLots(e.quantityLots())
+                    .newPriceTicks(e.newPriceTicks());
         }
     }
 

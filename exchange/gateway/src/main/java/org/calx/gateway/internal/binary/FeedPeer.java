@@ -65,6 +65,9 @@ final class FeedPeer extends Peer {
         }
     }
 
+    @Override
+    void onUnknownFrame(ByteBuffer in, int frame) {}
+
     private void subscribe(Subscribe request) {
         try {
             host.dispatcher.admit(caller.session, "public/get_order_book");

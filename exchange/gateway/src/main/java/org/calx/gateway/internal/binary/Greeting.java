@@ -67,7 +67,6 @@ final class Greeting {
                 wire.read();
             }
             int frame = wire.peek();
-            Peer.requireKnown(wire.in(), frame);
             if (Frames.templateId(wire.in(), frame) == Subscribe.TEMPLATE_ID) {
                 return Optional.empty();
             }

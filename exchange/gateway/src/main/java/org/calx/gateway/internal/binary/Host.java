@@ -25,6 +25,7 @@ final class Host {
     final Lease lease;
     final NoteSender notes;
     final RequestEncoder encoder;
+    final UnknownFields unknownFields = new UnknownFields();
     final CommandBatch batch = new CommandBatch();
     final List<Peer> peers = new ArrayList<>();
 
@@ -65,14 +66,19 @@ final class Host {
         boolean isStarted = reportJournal.isStarted();
         if (isStarted) {
             reports.onEvent(sequence, timestampNs, event);
+            if (lastOfCommand) {
+                reports.releaseAccepted();
+            }
             feed.onEvent(sequence, timestampNs, lastOfCommand, event);
         }
         if (event instanceof ExchangeEvent.CommandResult result) {
             sessions.onResult(sequence, result);
+        } else if (event instanceof ExchangeEvent.BatchNoted note) {
+            sessions.onNote(note.senderId(), note);
         }
-        if (isStarted) {
+        if (isStarted && !reports.holdsAccepted()) {
             reportJournal.advance(Reports.sequenceAfter(sequence));
-        } else if (lastOfCommand && context.mirror().isReady()) {
+        } else if (!isStarted && lastOfCommand && context.mirror().isReady()) {
             reportJournal.start(Reports.sequenceAfter(sequence));
             feed.start(sequence);
         }

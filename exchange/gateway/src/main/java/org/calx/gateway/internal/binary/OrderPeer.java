@@ -12,6 +12,7 @@ import org.calx.gateway.rpc.RpcException;
 import org.calx.sdk.binary.Frames;
 import org.calx.sdk.binary.LogonAccepted;
 import org.calx.sdk.binary.LogoutReason;
+import org.calx.sdk.binary.NewOrder;
 import org.calx.sdk.binary.Rejected;
 import org.calx.sdk.binary.internal.Wire;
 import org.calx.view.InstrumentView;
@@ -221,8 +222,20 @@ final class OrderPeer extends Peer {
         }
         if (session == null) {
             reject(request, ErrorCode.FORBIDDEN.code(), "session 0 only reads reports");
+        } else if (host.unknownFields.areStated(in, frame)) {
+            reject(request, ErrorCode.NOT_IMPLEMENTED.code(), "it has a field of a later schema version");
         } else {
             add(request, in, frame);
+        }
+    }
+
+    /** What may be a request gets an answer. Its number stays free, in case it is none. */
+    @Override
+    void onUnknownFrame(ByteBuffer in, int frame) {
+        int template = Frames.templateId(in, frame);
+        boolean hasNumber = template >= NewOrder.TEMPLATE_ID && Frames.blockLength(in, frame) >= Long.BYTES;
+        if (stage == Stage.ACCEPTED && hasNumber && Frames.number(in, frame) > lastReceived) {
+            reject(Frames.number(in, frame), ErrorCode.METHOD_NOT_FOUND.code(), "template " + template + " is unknown");
         }
     }
 

@@ -13,7 +13,6 @@ import org.calx.sdk.binary.Frames;
 import org.calx.sdk.binary.Heartbeat;
 import org.calx.sdk.binary.Logout;
 import org.calx.sdk.binary.LogoutReason;
-import org.calx.sdk.binary.MassQuote;
 import org.calx.sdk.binary.MessageReader;
 import org.calx.sdk.binary.internal.Wire;
 
@@ -62,6 +61,9 @@ abstract class Peer {
 
     /** Takes a message other than a heartbeat or a logout. */
     abstract void onFrame(ByteBuffer in, int frame) throws ProtocolException;
+
+    /** Takes a message of a later schema, which is skipped. */
+    abstract void onUnknownFrame(ByteBuffer in, int frame);
 
     /** The messages of this round have been taken. */
     abstract void endFrames();
@@ -162,8 +164,11 @@ abstract class Peer {
     }
 
     private boolean take(ByteBuffer in, int frame) throws ProtocolException {
-        requireKnown(in, frame);
         int template = Frames.templateId(in, frame);
+        if (MessageReader.blockLength(template) < 0) {
+            onUnknownFrame(in, frame);
+            return false;
+        }
         if (template == Logout.TEMPLATE_ID) {
             endFrames();
             logout(LogoutReason.REQUESTED, "", SessionEnd.CLOSED);
@@ -171,17 +176,6 @@ abstract class Peer {
             onFrame(in, frame);
         }
         return template != Heartbeat.TEMPLATE_ID;
-    }
-
-    /** A longer message is from a newer schema, and to skip its last fields would change its meaning. */
-    static void requireKnown(ByteBuffer in, int frame) throws ProtocolException {
-        int template = Frames.templateId(in, frame);
-        int blockLength = MessageReader.blockLength(template);
-        boolean isExact =
-                template == MassQuote.TEMPLATE_ID || Frames.length(in, frame) == Frames.HEADER_LENGTH + blockLength;
-        if (Frames.blockLength(in, frame) != blockLength || !isExact) {
-            throw new ProtocolException("template " + template + " is unknown, or longer than this gateway knows it");
-        }
     }
 
     /** Reads it more slowly while it is above its rate, as the other protocols do. */

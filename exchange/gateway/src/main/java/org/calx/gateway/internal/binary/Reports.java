@@ -6,14 +6,12 @@ import org.calx.api.client.CommandBatch;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.gateway.rpc.ErrorCode;
 import org.calx.gateway.rpc.RejectCode;
-import org.calx.model.LongLabel;
 import org.calx.model.RejectReason;
 import org.calx.sdk.binary.Applied;
 import org.calx.sdk.binary.Execution;
 import org.calx.sdk.binary.FrameSink;
 import org.calx.sdk.binary.Liquidity;
 import org.calx.sdk.binary.Message;
-import org.calx.sdk.binary.OrderAccepted;
 import org.calx.sdk.binary.OrderAmended;
 import org.calx.sdk.binary.OrderCancelled;
 import org.calx.sdk.binary.OrderTriggered;
@@ -24,7 +22,6 @@ import org.calx.sdk.binary.Rejected;
 import org.calx.sdk.binary.Side;
 import org.calx.sdk.binary.TradeCorrected;
 import org.calx.view.AccountView;
-import org.calx.view.OrderView;
 import org.calx.view.QuoteGroupView;
 
 /** Turns events into the reports of all accounts. It reads no view, so that the same event gives the same report at every gateway. */
@@ -35,7 +32,7 @@ final class Reports {
     private final Journal journal;
     private final Applied applied = new Applied();
     private final Rejected rejected = new Rejected();
-    private final OrderAccepted accepted = new OrderAccepted();
+    private final Acknowledgement accepted = new Acknowledgement();
     private final OrderAmended amended = new OrderAmended();
     private final OrderCancelled cancelled = new OrderCancelled();
     private final OrderTriggered triggered = new OrderTriggered();
@@ -63,7 +60,8 @@ final class Reports {
         timestampNs = newTimestampNs;
         // A pattern switch would search its cases through a method handle, for each of several events an order.
         if (event instanceof ExchangeEvent.OrderAccepted e) {
-            accepted(e);
+            releaseAccepted();
+            accepted.hold(e, ++sequence, timestampNs);
         } else if (event instanceof ExchangeEvent.Trade e) {
             traded(e);
         } else if (event instanceof ExchangeEvent.OrderCancelled e) {
@@ -81,8 +79,21 @@ final class Reports {
                     .instrumentId(e.instrumentId())
                     .priorityKept(e.priorityKept());
         } else {
+            if (accepted.isHeld()) {
+                accepted.complete(event);
+            }
             onRareEvent(event);
         }
+    }
+
+    /** Whether an order's first report waits for its terms, so that the journal is not complete up to the event at hand. */
+    boolean holdsAccepted() {
+        return accepted.isHeld();
+    }
+
+    /** An order's terms are complete before the next report, and at the end of its command. */
+    void releaseAccepted() {
+        accepted.release(journal);
     }
 
     private void onRareEvent(ExchangeEvent event) {
@@ -149,31 +160,7 @@ final class Reports {
                 frozen.append(out).quoteGroup(each.number()).untilNs(each.frozenUntilNs());
             }
         }
-        for (OrderView order : account.openOrders()) {
-            accepted.append(out)
-                    .timestampNs(order.enteredNs)
-                    .orderId(order.orderId)
-                    .priceTicks(order.priceTicks())
-                    .quantityLots(order.quantityLots())
-                    .filledLots(order.filledLots())
-                    .instrumentId(order.instrument.spec.instrumentId())
-                    .clientOrderId(order.clientOrderId)
-                    .label(LongLabel.beginning(order.label));
-            accepted.putByte(OrderAccepted.SIDE_AT, code(order.side));
-            accepted.putByte(OrderAccepted.TIME_IN_FORCE_AT, code(order.timeInForce));
-        }
-    }
-
-    private void accepted(ExchangeEvent.OrderAccepted event) {
-        add(accepted, event.accountId())
-                .orderId(event.orderId())
-                .priceTicks(event.priceTicks())
-                .quantityLots(event.quantityLots())
-                .instrumentId(event.instrumentId());
-        accepted.putByte(OrderAccepted.SIDE_AT, code(event.side()));
-        accepted.putByte(OrderAccepted.TIME_IN_FORCE_AT, code(event.timeInForce()));
-        Texts.put(accepted, OrderAccepted.CLIENT_ORDER_ID_AT, event.clientOrderIdHigh(), event.clientOrderIdLow());
-        Texts.put(accepted, OrderAccepted.LABEL_AT, event.labelHigh(), event.labelLow());
+        account.openOrders().forEach(order -> Acknowledgement.write(order, out));
     }
 
     private void traded(ExchangeEvent.Trade e) {
@@ -229,6 +216,7 @@ final class Reports {
 
     /** All reports start with the same two fields. */
     private <T extends Message<T>> T add(T report, int accountId, int session) {
+        releaseAccepted();
         report.append(journal.entry(++sequence, accountId, session));
         report.putLong(Applied.SEQUENCE_AT, sequence);
         report.putLong(Applied.TIMESTAMP_NS_AT, timestampNs);

@@ -250,7 +250,7 @@ final class RequestEncoder {
     private String massQuote(MassQuote request, Source source) {
         int count = entry.count(request);
         if (count < 1 || count > org.calx.model.MassQuote.MAX_QUOTES) {
-            return "quotes must have 1 to 100 entries that fill the frame";
+            return "quotes must have 1 to 100 entries that fit the frame";
         }
         if (!isBoolean(request, MassQuote.POST_ONLY_AT)) {
             return "postOnly must be 0 or 1";

@@ -2,6 +2,8 @@ package org.calx.gateway.internal.binary;
 
 import org.agrona.collections.Int2ObjectHashMap;
 import org.calx.api.client.CommandBatch;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.api.event.ExchangeEvent.BatchNoted;
 import org.calx.api.event.ExchangeEvent.CommandResult;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
@@ -19,7 +21,9 @@ final class SessionLog {
 
     /** A gateway's latest batch. Its commands reach the log in order, so one is enough. */
     private static final class Sender {
-        CommandResult waitingNote;
+        /** A {@link BatchNoted}, or before protocol version 13 a {@link CommandResult}. */
+        ExchangeEvent waitingNote;
+
         long gateway;
         long firstCommand;
         int subject;
@@ -37,16 +41,21 @@ final class SessionLog {
         return sessions.computeIfAbsent(key, SessionState::new);
     }
 
+    void onNote(int senderId, ExchangeEvent note) {
+        Sender sender = senders.get(senderId);
+        if (sender == null && isGateway(senderId)) {
+            sender = new Sender();
+            senders.put(senderId, sender);
+        }
+        if (sender != null) {
+            sender.waitingNote = note;
+        }
+    }
+
     void onResult(long eventSequence, CommandResult result) {
         Sender sender = senders.get(result.senderId());
         if (CommandBatch.isNote(result)) {
-            if (sender == null && isGateway(result.senderId())) {
-                sender = new Sender();
-                senders.put(result.senderId(), sender);
-            }
-            if (sender != null) {
-                sender.waitingNote = result;
-            }
+            onNote(result.senderId(), result);
         } else if (sender != null && result.sequence() > 0) {
             boolean isNew = sender.waitingNote != null && begin(sender, result);
             long index = result.sequence() - sender.firstCommand;
@@ -72,18 +81,22 @@ final class SessionLog {
 
     /** Starts the batch of the waiting note, unless it is a resend of an earlier one. */
     private static boolean begin(Sender sender, CommandResult first) {
-        CommandResult note = sender.waitingNote;
+        ExchangeEvent note = sender.waitingNote;
         sender.waitingNote = null;
         long gateway = SessionState.gateway(first);
         boolean isLater =
                 gateway > sender.gateway || gateway == sender.gateway && first.sequence() > sender.firstCommand;
-        if (!isLater || !CommandBatch.isFirst(note, first)) {
+        if (isLater && note instanceof BatchNoted noted && noted.firstCommand() == first.sequence()) {
+            sender.subject = noted.subject();
+            sender.detail = noted.detail();
+        } else if (isLater && note instanceof CommandResult query && CommandBatch.isFirst(query, first)) {
+            sender.subject = CommandBatch.subject(query);
+            sender.detail = CommandBatch.detail(query);
+        } else {
             return false;
         }
         sender.gateway = gateway;
         sender.firstCommand = first.sequence();
-        sender.subject = CommandBatch.subject(note);
-        sender.detail = CommandBatch.detail(note);
         return true;
     }
 

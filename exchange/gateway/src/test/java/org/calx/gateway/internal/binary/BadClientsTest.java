@@ -28,6 +28,7 @@ import org.calx.sdk.binary.MassCancel;
 import org.calx.sdk.binary.MassQuote;
 import org.calx.sdk.binary.MassQuoteEntry;
 import org.calx.sdk.binary.NewOrder;
+import org.calx.sdk.binary.Subscribe;
 import org.calx.sdk.binary.TimeInForce;
 import org.calx.sdk.binary.internal.Wire;
 import org.calx.service.Secrets;
@@ -105,12 +106,14 @@ class BadClientsTest {
             if (Frames.check(frame.buffer(), 0, frame.size()) == 0) {
                 return "incomplete";
             }
-            Peer.requireKnown(frame.buffer(), 0);
         } catch (ProtocolException e) {
             return "garbled";
         }
         if (RequestEncoder.method(Frames.templateId(frame.buffer(), 0)) == null) {
             return "no request";
+        }
+        if (new UnknownFields().areStated(frame.buffer(), 0)) {
+            return "later";
         }
         return encoder.encode(frame.buffer(), 0, source, batch.with(0, 0, System.nanoTime() + Lease.DURATION_NS))
                         == null
@@ -126,6 +129,10 @@ class BadClientsTest {
                 Wire wire = i % 2 == 0 ? logOn(venue) : connect(venue);
                 for (int request = 1; request <= 20; request++) {
                     addMutant(wire.out(), request);
+                }
+                if (Frames.templateId(wire.out().buffer(), 0) == Subscribe.TEMPLATE_ID) {
+                    // That would be a subscription of a later schema, and not garbled.
+                    wire.out().clear();
                 }
                 // Enough to complete any frame, and no frame itself.
                 wire.out().claim(2 * Frames.MAX_LENGTH);
@@ -168,7 +175,7 @@ class BadClientsTest {
                 null);
     }
 
-    private static Wire logOn(BinaryVenue venue) throws IOException {
+    static Wire logOn(BinaryVenue venue) throws IOException {
         Wire wire = connect(venue);
         new Logon()
                 .append(wire.out())
@@ -181,7 +188,7 @@ class BadClientsTest {
         return wire;
     }
 
-    private static int next(Wire wire, int templateId) throws IOException {
+    static int next(Wire wire, int templateId) throws IOException {
         while (true) {
             int frame = wire.peek();
             if (frame == Wire.NONE) {

@@ -6,6 +6,8 @@ import java.util.function.UnaryOperator;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.gateway.rate.Rate;
 import org.calx.gateway.session.GatewayLimits;
+import org.calx.model.ErrorTrade;
+import org.calx.model.ProtocolVersion;
 import org.calx.sdk.BinaryEndpoint;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
@@ -23,6 +25,11 @@ final class BinaryVenue extends SmallVenue {
     }
 
     BinaryVenue(BinarySettings settings, UnaryOperator<GatewayLimits> limits) {
+        this(ProtocolVersion.newest(), settings, limits);
+    }
+
+    BinaryVenue(ProtocolVersion version, BinarySettings settings, UnaryOperator<GatewayLimits> limits) {
+        super(version);
         first = start(GATEWAY, 0, settings, limits);
     }
 
@@ -55,6 +62,27 @@ final class BinaryVenue extends SmallVenue {
             }
         });
         return found;
+    }
+
+    /** The latest trade, in which the trader has bought from the maker's resting order. */
+    ErrorTrade lastPurchase() {
+        List<ErrorTrade> trades = new ArrayList<>();
+        tell((_, timestampNs, _, event) -> {
+            if (event instanceof ExchangeEvent.Trade t) {
+                trades.add(new ErrorTrade(
+                        t.tradeId(),
+                        t.instrumentId(),
+                        t.priceTicks(),
+                        t.quantityLots(),
+                        TRADER_ACCOUNT,
+                        MAKER_ACCOUNT,
+                        t.aggressorFeeMicros(),
+                        t.restingFeeMicros(),
+                        FIRST_DAY,
+                        timestampNs));
+            }
+        });
+        return trades.getLast();
     }
 
     /** The limits of all orders that the exchange has accepted from the trader. */

@@ -27,6 +27,9 @@ final class CodecGenerator {
     private final Map<String, Integer> textLengths = new HashMap<>();
     private final List<String> messages = new ArrayList<>();
 
+    /** For a class that has grown, the start of an expression that gives its length in earlier versions. */
+    private final Map<String, String> earlierLengths = new HashMap<>();
+
     private CodecGenerator() {}
 
     /** Writes the classes into the repository at this path. */
@@ -51,7 +54,7 @@ final class CodecGenerator {
                 .filter(type -> !"BooleanType".equals(type.getAttribute("name")))
                 .forEach(generator::enumeration);
         children(schema, "sbe:message").forEach(generator::message);
-        generator.listener();
+        generator.listener(schema.getAttribute("version"));
         return generator.files;
     }
 
@@ -104,7 +107,12 @@ final class CodecGenerator {
         StringBuilder offsets = new StringBuilder();
         StringBuilder methods = new StringBuilder();
         int offset = 0;
+        String version = "";
         for (Element field : children(block, "field")) {
+            if (!field.getAttribute("sinceVersion").equals(version)) {
+                version = field.getAttribute("sinceVersion");
+                earlierLengths.merge(name, "version < %s ? %d : ".formatted(version, offset), String::concat);
+            }
             String constant =
                     field.getAttribute("name").replaceAll("[A-Z]", "_$0").toUpperCase(Locale.ROOT) + "_AT";
             offsets.append("    public static final int %s = %d;\n".formatted(constant, offset));
@@ -127,8 +135,7 @@ final class CodecGenerator {
     private int field(String owner, Element field, String at, StringBuilder methods) {
         String name = field.getAttribute("name");
         String type = field.getAttribute("type");
-        Accessors add = (readType, read, writeType, write) ->
-                methods.append("""
+        Accessors add = (readType, read, writeType, write) -> methods.append("""
 
                 %1$s    public %3$s %2$s() {
                         return %4$s;
@@ -138,7 +145,8 @@ final class CodecGenerator {
                         %7$s;
                         return this;
                     }
-                """.formatted(doc(field, "    "), name, readType, read, owner, writeType, write));
+                """.formatted(
+                doc(field, "    "), name, readType, ifPresent(field, readType) + read, owner, writeType, write));
         if (textLengths.containsKey(type)) {
             String place = at + ", " + textLengths.get(type);
             add.pair("String", "getText(" + place + ")", "CharSequence", "putText(" + place + ", value)");
@@ -156,11 +164,28 @@ final class CodecGenerator {
         return "int64".equals(type) ? Long.BYTES : "int32".equals(type) ? Integer.BYTES : 1;
     }
 
+    /** The start of an expression that gives null for a field that the frame's version lacks. */
+    private static String ifPresent(Element field, String readType) {
+        String absent =
+                switch (readType) {
+                    case "long" -> "Long.MIN_VALUE";
+                    case "int" -> "Integer.MIN_VALUE";
+                    case "boolean" -> null;
+                    case "String" -> "\"\"";
+                    default -> "null";
+                };
+        String since = field.getAttribute("sinceVersion");
+        if (since.isEmpty()) {
+            return "";
+        }
+        return absent == null ? "version() >= " + since + " && " : "version() < " + since + " ? " + absent + " : ";
+    }
+
     private interface Accessors {
         void pair(String readType, String read, String writeType, String write);
     }
 
-    private void listener() {
+    private void listener(String version) {
         StringBuilder methods = new StringBuilder();
         StringBuilder fields = new StringBuilder();
         StringBuilder lengths = new StringBuilder();
@@ -169,7 +194,8 @@ final class CodecGenerator {
             String field = Character.toLowerCase(name.charAt(0)) + name.substring(1);
             methods.append("\n    default void on%1$s(%1$s message) {}\n".formatted(name));
             fields.append("    private final %1$s %2$s = new %1$s();\n".formatted(name, field));
-            lengths.append("            case %1$s.TEMPLATE_ID -> %1$s.BLOCK_LENGTH;\n".formatted(name));
+            lengths.append("            case %1$s.TEMPLATE_ID -> %2$s%1$s.BLOCK_LENGTH;\n"
+                    .formatted(name, earlierLengths.getOrDefault(name, "")));
             cases.append("            case %1$s.TEMPLATE_ID -> listener.on%1$s(%2$s.wrap(buffer, frame));\n"
                     .formatted(name, field));
         }
@@ -182,9 +208,16 @@ final class CodecGenerator {
 
                 /** Hands frames to a listener without allocation. Not thread-safe. */
                 public final class MessageReader {
+                    static final short SCHEMA_VERSION = %s;
+
                 %s
                     /** The bytes of a message's fields in this version, or -1 for a template that it does not know. */
                     public static int blockLength(int templateId) {
+                        return blockLength(templateId, SCHEMA_VERSION);
+                    }
+
+                    /** The same in an earlier version. A later one has at least the fields of this. */
+                    static int blockLength(int templateId, int version) {
                         return switch (templateId) {
                 %s            default -> -1;
                         };
@@ -197,6 +230,6 @@ final class CodecGenerator {
                         }
                     }
                 }
-                """.formatted(fields, lengths, cases));
+                """.formatted(version, fields, lengths, cases));
     }
 }

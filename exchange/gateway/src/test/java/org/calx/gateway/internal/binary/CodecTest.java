@@ -40,6 +40,7 @@ class CodecTest {
                 List.of("Side", "TimeInForce", "SelfMatch", "AuctionOnly", "PositionEffect", "CancelReason")) {
             assertThat(names("org.calx.model." + name)).startsWith(names("org.calx.sdk.binary." + name));
         }
+        assertThat(names("org.calx.model.TriggerPrice")).startsWith(names("org.calx.sdk.binary.TriggerSource"));
     }
 
     private static String[] names(String type) throws ClassNotFoundException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.List;
-import org.calx.api.client.CommandBatch;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.sdk.BinaryEndpoint;
 import org.calx.testkit.process.Poll;
@@ -94,9 +93,7 @@ class RecoveryTest {
     }
 
     private static int notes(BinaryVenue venue) {
-        return (int) venue.events(ExchangeEvent.CommandResult.class).stream()
-                .filter(CommandBatch::isNote)
-                .count();
+        return venue.events(ExchangeEvent.BatchNoted.class).size();
     }
 
     @Test
