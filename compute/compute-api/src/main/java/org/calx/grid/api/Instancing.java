@@ -120,7 +120,7 @@ public final class Instancing {
             int gpus,
 
             @Field("The price of a GPU-hour or core-hour.") BigDecimal price,
-            @Field("The price after the first hour.") BigDecimal renewalPrice,
+            @Field("The max price after the first hour.") BigDecimal renewalPrice,
 
             @Field("The most that the machines cost until it stops.")
             BigDecimal budget,

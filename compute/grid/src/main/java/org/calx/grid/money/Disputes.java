@@ -85,6 +85,17 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
         return accountIds;
     }
 
+    /**
+     * Whether all the rent and the fee that a dispute claims would come from this account.
+     *
+     * @deprecated it ignores the damages of firm hours, which the provider owes
+     */
+    @Deprecated
+    public static boolean isAgainst(Lease lease, int accountId) {
+        return (!lease.isFeeDisputed || lease.seller == accountId)
+                && disputedUsage(lease).stream().allMatch(placement -> placement.payee == accountId);
+    }
+
     private static List<Placement> disputedUsage(Lease lease) {
         boolean isFeeAlone = lease.dispute != null && lease.dispute.fromS() == lease.dispute.toS();
         return isFeeAlone ? List.of() : lease.disputed();
