@@ -1,8 +1,5 @@
 package org.calx.app.records;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -10,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.model.JournalKind;
+import org.calx.support.internal.statement.ChineseLayout;
 import org.calx.view.Transaction;
 import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.CashStatement;
@@ -21,9 +19,6 @@ import org.calx.view.records.StatementLine;
 
 /** A statement in the mark-to-market layout of Chinese futures firms: funds, payments, trades, closed lots and positions. */
 public final class ChineseStatement {
-    private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
-    private static final String FUND_PAYMENTS = "违约基金收支";
-
     private final Statement statement;
     private final ClearingDetails details;
     private final CashStatement cash;
@@ -50,9 +45,12 @@ public final class ChineseStatement {
 
     /** The same with cash alone. */
     public static void lines(Statement statement, ClearingDetails details, Consumer<String> out) {
-        out.accept("交易结算单（逐日盯市）" + (statement.hasEnded() ? "" : " 初步"));
-        out.accept("客户号 %d  客户名称 %s  交易日 %s"
-                .formatted(statement.account().accountId, statement.account().name, Words.date(statement.day())));
+        ChineseLayout.heading(
+                        statement.hasEnded(),
+                        Integer.toString(statement.account().accountId),
+                        statement.account().name,
+                        Words.date(statement.day()))
+                .forEach(out);
         Stream.concat(
                         statement.cash().stream().map(CashStatement::currency),
                         statement.positions().stream()
@@ -72,23 +70,20 @@ public final class ChineseStatement {
         table(
                 List.of("资金状况", cash.currency().name()),
                 1,
-                funds().stream().filter(row -> !fund.isEmpty() || !row.contains(FUND_PAYMENTS)));
+                funds().stream().filter(row -> !fund.isEmpty() || !row.contains(ChineseLayout.FUND_PAYMENTS)));
         table(List.of("违约基金", cash.currency().name()), 1, fund.stream().flatMap(ChineseStatement::defaultFund));
         table(
-                List.of("出入金明细", "入金", "出金"),
+                ChineseLayout.PAYMENTS,
                 1,
                 cash.lines().stream().filter(ChineseStatement::isPayment).map(ChineseStatement::payment));
         Map<Transaction, List<ClosedLots>> byTrade = closed.stream().collect(Collectors.groupingBy(ClosedLots::by));
         table(
-                List.of("成交记录", "买卖", "开平", "成交价", "手数", "成交额", "手续费", "平仓盈亏", "成交编号"),
+                ChineseLayout.TRADES,
                 3,
                 transactions.stream()
                         .filter(ClosedLots::isTrade)
                         .map(each -> trade(each, byTrade.getOrDefault(each, List.of()))));
-        table(
-                List.of("平仓明细", "买卖", "开平", "成交价", "手数", "开仓价/昨结算", "平仓盈亏", "成交编号"),
-                3,
-                closed.stream().map(ChineseStatement::closing));
+        table(ChineseLayout.CLOSED, 3, closed.stream().map(ChineseStatement::closing));
         table(
                 List.of("期转现", "租赁", "手数", "数量", "指数", "基差", "租价", "套保价", "综合单价", "综合总额"),
                 2,
@@ -118,33 +113,21 @@ public final class ChineseStatement {
                 cents(line -> line.kind() == JournalKind.TRADING_FEE || line.kind() == JournalKind.SETTLEMENT_FEE);
         long collateralCents = StatementLine.cents(details.collateralMicros().getOrDefault(cash.currency(), 0L));
         long marginCents = StatementLine.cents(details.marginMicros().getOrDefault(cash.currency(), 0L));
-        long equityCents = closingCents + collateralCents;
         long fundCents = cents(line -> line.kind() == JournalKind.FUND_CONTRIBUTION);
-        return List.of(
-                figure("上日结存", openingCents),
-                figure("出入金", paidCents),
-                figure("平仓盈亏", closedCents),
-                figure("持仓盯市盈亏", variationCents - closedCents),
-                figure("权利金收支", premiumCents),
-                figure("手续费", -feeCents),
-                figure(FUND_PAYMENTS, fundCents),
-                figure(
-                        "其他收支",
-                        closingCents - openingCents - paidCents - variationCents - premiumCents - feeCents - fundCents),
-                figure("当日结存", closingCents),
-                figure("质押金", collateralCents),
-                figure("客户权益", equityCents),
-                figure("保证金占用", marginCents),
-                figure("可用资金", equityCents - marginCents),
-                List.of(
-                        "风险度",
-                        equityCents <= 0
-                                ? "-"
-                                : BigDecimal.valueOf(marginCents)
-                                                .multiply(PERCENT)
-                                                .divide(BigDecimal.valueOf(equityCents), 2, RoundingMode.HALF_UP)
-                                        + "%"),
-                figure("应追加资金", Math.max(0, marginCents - equityCents)));
+        return ChineseLayout.funds(
+                new ChineseLayout.Cash(
+                        openingCents,
+                        paidCents,
+                        closedCents,
+                        variationCents,
+                        premiumCents,
+                        feeCents,
+                        fundCents,
+                        closingCents),
+                "质押金",
+                collateralCents,
+                marginCents,
+                0);
     }
 
     private static Stream<List<String>> defaultFund(CashStatement part) {
@@ -247,10 +230,6 @@ public final class ChineseStatement {
     }
 
     private void table(List<String> header, int texts, Stream<List<String>> body) {
-        List<List<String>> rows = new ArrayList<>(List.of(header));
-        body.forEach(rows::add);
-        if (rows.size() > 1) {
-            StatementText.table(rows, texts, out);
-        }
+        ChineseLayout.table(header, texts, body, out);
     }
 }

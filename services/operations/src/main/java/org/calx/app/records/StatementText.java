@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.calx.model.JournalKind;
+import org.calx.support.internal.statement.TextTable;
 import org.calx.view.Transaction;
 import org.calx.view.internal.HeldCash;
 import org.calx.view.internal.HeldMoney;
@@ -182,27 +183,6 @@ public final class StatementText {
 
     /** Prints rows under an empty line; the first columns are texts, the others end at the right. */
     static void table(List<List<String>> rows, int texts, Consumer<String> out) {
-        int[] widths = new int[rows.getFirst().size()];
-        for (List<String> row : rows) {
-            for (int i = 0; i < widths.length; i++) {
-                widths[i] = Math.max(widths[i], width(row.get(i)));
-            }
-        }
-        out.accept("");
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < widths.length; i++) {
-                String blanks = " ".repeat(widths[i] - width(row.get(i)));
-                line.append(i < texts ? row.get(i) + blanks : blanks + row.get(i))
-                        .append("  ");
-            }
-            out.accept(line.toString().stripTrailing());
-        }
-    }
-
-    /** A Chinese character takes two columns of a terminal. */
-    private static int width(String text) {
-        return text.length()
-                + (int) text.codePoints().filter(Character::isIdeographic).count();
+        TextTable.write(rows, texts, out);
     }
 }
