@@ -212,6 +212,9 @@ final class InitBrokerCommand implements Runnable {
             text.append("venues.%s {%n  type = calx, follow = true, url = %s%n  key = %s, secret = %s%n"
                     .formatted(venue.name(), quote(venue.url()), quote(venue.key()), quote(venue.secret())));
             text.append(
+                    "  # A key CLIENT.json here gives that client an account of its own at the venue.%n  client-keys = %s%n"
+                            .formatted(quote(keyFolder(venue))));
+            text.append(
                             products.isEmpty()
                                     ? ""
                                     : "  products = "
@@ -222,11 +225,18 @@ final class InitBrokerCommand implements Runnable {
         }
         try {
             Files.createDirectories(folder);
+            for (Venue venue : all) {
+                PrivateFiles.createFolder(folder.resolve(keyFolder(venue)));
+            }
             PrivateFiles.createFile(file);
             Files.writeString(file, text);
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, "cannot write " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    private static String keyFolder(Venue venue) {
+        return "client-keys/" + venue.name();
     }
 
     private static String quote(String text) {

@@ -49,6 +49,12 @@ final class OfficeCommands {
         private Map<String, String> terms = Map.of();
 
         @Option(
+                names = "--full-name",
+                paramLabel = "TEXT",
+                description = "The name on its Chinese statement, in any script.")
+        private String fullName;
+
+        @Option(
                 names = "--deposit",
                 paramLabel = "AMOUNT",
                 description = "Book a payment in the broker's currency; a negative one is a withdrawal.")
@@ -82,6 +88,9 @@ final class OfficeCommands {
             terms.forEach((key, value) -> fields.put(key.replace('-', '_'), value));
             if (fields.putIfAbsent("client", name) != null) {
                 throw new UserError(ExitCode.USAGE, "--set: a client cannot be renamed");
+            }
+            if (fullName != null) {
+                fields.put("full_name", fullName);
             }
             if (login != null) {
                 fields.put("login", login);
@@ -160,9 +169,9 @@ final class OfficeCommands {
 
         @Option(
                 names = "--format",
-                paramLabel = "csv|html|json",
+                paramLabel = "csv|html|json|zh",
                 defaultValue = "csv",
-                description = "The format (default: csv).")
+                description = "The format; zh is the layout of Chinese futures firms (default: csv).")
         private String format;
 
         @Override
@@ -215,6 +224,10 @@ final class OfficeCommands {
                         problems.add("client money in " + row.path("currency").asString() + " is short");
                     }
                 }
+            }
+            JsonNode risk = api.get("house-risk").path("value_at_risk");
+            if (risk.asDecimal().signum() > 0) {
+                System.out.println("house: value at risk " + amount(risk));
             }
             api.get("margin-calls")
                     .forEach(call -> System.out.printf(

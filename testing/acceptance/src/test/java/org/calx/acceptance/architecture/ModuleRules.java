@@ -56,7 +56,7 @@ final class ModuleRules {
             entry("convert", List.of("table", "support")),
             entry("protocols", List.of("model", "support", "connect", "convert", "broker", "kafka")),
             entry("maker", List.of("model", "pricing", "api", "view", "service", "connect")),
-            entry("broker", List.of("model", "margin", "table", "api", "view", "support")),
+            entry("broker", List.of("model", "margin", "pricing", "table", "api", "view", "support", "riskmodels")),
             entry("federation", List.of("model", "table", "api", "support")),
             entry("analytics", List.of("model", "table", "pricing", "api", "view", "service", "index", "computeapi")),
             entry(

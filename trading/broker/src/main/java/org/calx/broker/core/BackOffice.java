@@ -70,6 +70,9 @@ final class BackOffice {
         }
         state.references.put(key, amount);
         state.bankMicros.merge(currency, amount, Long::sum);
+        state.routes.values().stream()
+                .filter(route -> route.accountOf(client).isClients())
+                .forEach(route -> route.askedNs = 0);
         client.account.post(state.nowNs, Statement.Kind.PAYMENT, payment.reference(), currency, amount);
         state.feed
                 .payments()
@@ -108,6 +111,9 @@ final class BackOffice {
         State.require(lots != 0 && client != state.house(), client.name() + " has no position to take over");
         State.require(
                 client.open.stream().noneMatch(open -> open.market == market), "cancel the client's orders first");
+        State.require(
+                !VenueAccounts.hasOwn(client, market),
+                "the lots are in the client's own account at the venue; trade for the client instead");
         move(client, market, -lots, market.markMicros, "taken over");
         move(state.house(), market, lots, market.markMicros, "taken over from " + client.name());
     }
@@ -176,7 +182,7 @@ final class BackOffice {
     }
 
     /** A premium is paid, so the value of options is no floating P&amp;L. */
-    private long optionValueMicros(Client client) {
+    static long optionValueMicros(State state, Client client) {
         long sum = 0;
         for (String held : state.followed.isEmpty()
                 ? Set.<String>of()
@@ -193,7 +199,7 @@ final class BackOffice {
 
     void onTime() {
         for (Client client : state.clients.values()) {
-            long loss = optionValueMicros(client) - credit.floatingMicros(client);
+            long loss = optionValueMicros(state, client) - credit.floatingMicros(client);
             if (loss > 0 && !client.frozen && client != state.house()) {
                 long cash = client.account.cashMicros(state);
                 long funds = state.isLegacy && cash > 0 ? cash : Math.max(0, cash) + client.terms.creditLineMicros();

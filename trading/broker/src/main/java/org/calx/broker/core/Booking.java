@@ -122,7 +122,7 @@ final class Booking {
     }
 
     private static String reference(Parent parent) {
-        return "order " + parent.id;
+        return "order " + parent.id + (parent.closesToday() ? TodaysTrades.CLOSE_TODAY : "");
     }
 
     /** Ends an order that has no live child. */

@@ -22,19 +22,22 @@ public final class Broker {
     private final Booking booking = new Booking(state, costs);
     private final Restatements restatements = new Restatements(state, booking);
     private final Children children = new Children(state, booking, restatements);
-    private final Reconciler reconciler = new Reconciler(state, children);
+
     private final Breaker breaker = new Breaker(state, children);
     private final Router router = new Router(state, children, booking);
     private final Credit credit = new Credit(state, booking);
+    private final VenueAccounts accounts = new VenueAccounts(state, children, credit);
+    private final Reconciler reconciler = new Reconciler(state, children, accounts);
     private final Intake intake = new Intake(state, credit, booking, router);
     private final BackOffice office = new BackOffice(state, credit, intake);
+    private final HouseHedge houseHedge = new HouseHedge(state, intake);
     private final Configurer configurer = new Configurer(state);
     private final Moves moves = new Moves(state);
     private final Expiries expiries = new Expiries(state, moves, configurer);
     private final DayEnd dayEnd = new DayEnd(state, credit, office, expiries);
     private final Exercises exercises = new Exercises(state, credit, moves);
     private final Changes changes = new Changes(
-            state, configurer, breaker, dayEnd, new VenueLedger(state, moves, credit, exercises), exercises);
+            state, configurer, breaker, dayEnd, new VenueLedger(state, moves, credit, exercises), exercises, accounts);
     private final Reports reports = new Reports(state, credit, office, costs);
 
     /**
@@ -110,6 +113,7 @@ public final class Broker {
         }
         costs.onTime();
         office.onTime();
+        houseHedge.onTime();
         dayEnd.onTime();
         exercises.onTime();
         credit.onTime();
@@ -164,6 +168,7 @@ public final class Broker {
             long lots = trade.lots() * listing.contract.lotSize();
             long price = listing.conversion.toCommon(trade.priceMicros());
             listing.countTrade(state.nowNs, price, lots);
+            listing.market.open.forEach(open -> open.onTrade(state.nowNs, price));
             listing.market.volumeLots += lots;
             listing.market.volumeTimesPrice += (double) lots * price;
         }
@@ -228,7 +233,10 @@ public final class Broker {
     /** The first inputs of a new journal file: the {@link #checkpoint} and what goes with it. Empty if there is none. */
     public List<Input> resumption() {
         return checkpoint()
-                .map(saved -> List.<Input>of(new Input.Resume(saved), new Input.Extended(changes.save(saved))))
+                .map(saved -> List.<Input>of(
+                        new Input.Resume(saved),
+                        new Input.Extended(changes.save(saved)),
+                        new Input.Extended(changes.saveClients())))
                 .orElse(List.of());
     }
 }

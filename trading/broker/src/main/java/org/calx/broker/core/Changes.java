@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.broker.client.Series;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.ClientTerm;
@@ -25,6 +26,7 @@ final class Changes {
     private final DayEnd dayEnd;
     private final VenueLedger ledger;
     private final Exercises exercises;
+    private final VenueAccounts accounts;
 
     Changes(
             State state,
@@ -32,7 +34,9 @@ final class Changes {
             Breaker breaker,
             DayEnd dayEnd,
             VenueLedger ledger,
-            Exercises exercises) {
+            Exercises exercises,
+            VenueAccounts accounts) {
+        this.accounts = accounts;
         this.state = state;
         this.configurer = configurer;
         this.breaker = breaker;
@@ -47,6 +51,9 @@ final class Changes {
                 state.isLegacy = false;
                 state.followed = rules.followed();
             }
+            case Change.Policy policy -> state.laterPolicy = policy;
+            case Change.SetFullName named -> setFullName(named.client(), named.fullName());
+            case Change.RestoreClients saved -> restore(saved);
             case Change.News news -> onNews(state.route(news.venue()), news.news());
             case Change.EditClient edit -> edit(edit);
             case Change.SetLogin login -> setLogin(login.name(), login.login());
@@ -94,14 +101,20 @@ final class Changes {
             case VenueNews.Reduced _ -> throw new IllegalArgumentException("it is about an order");
             case VenueNews.NotExercised answer -> exercises.onRejected(answer);
             case VenueNews.Days days -> dayEnd.onDays(route, days);
-            case VenueNews.Ledger log -> log.rows().forEach(row -> ledger.book(route, row));
+            case VenueNews.Ledger log -> log.rows().forEach(row -> ledger.book(route, route.main, row));
+            case VenueNews.AccountState account -> accounts.onState(route, account);
+            case VenueNews.AccountLedger log -> {
+                if (route.accounts.get(log.client()) instanceof VenueAccount account) {
+                    log.rows().forEach(row -> ledger.book(route, account, row));
+                }
+            }
         }
     }
 
     private static void checkName(String name) {
         State.require(
                 name != null && NAME.matcher(name).matches(),
-                "a name must have 1 to 32 letters, digits, dots or hyphens");
+                "a name must have 1 to 32 letters, digits, dots or hyphens of ASCII; a client's full name may have any others");
         State.require(!Setup.HOUSE.equals(name) && !"operator".equals(name), name + " is a reserved name");
     }
 
@@ -134,6 +147,12 @@ final class Changes {
         configurer.refresh();
     }
 
+    private void setFullName(String client, String fullName) {
+        state.client(client);
+        State.require(Change.SetFullName.isValid(fullName), Change.SetFullName.RULE);
+        state.fullNames.compute(client, (_, _) -> fullName.isBlank() ? null : fullName.strip());
+    }
+
     private void setLogin(String name, Directory.Login login) {
         checkName(name);
         if (login.isStaff()) {
@@ -156,11 +175,11 @@ final class Changes {
                         route.series,
                         route.sizeMicros,
                         route.risks,
-                        route.ledgerLots,
+                        route.main.ledgerLots,
                         route.openDay,
                         route.settledDay,
-                        route.ledgerId,
-                        route.ledgerMs)));
+                        route.main.ledgerId,
+                        route.main.ledgerMs)));
         Map<String, List<Long>> bias = new TreeMap<>(state.oddLots.orderBias);
         bias.keySet()
                 .retainAll(checkpoint.orders().stream()
@@ -191,11 +210,11 @@ final class Changes {
             route.series.putAll(venue.series());
             route.sizeMicros.putAll(venue.sizeMicros());
             route.risks.putAll(venue.risks());
-            route.ledgerLots.putAll(venue.ledgerLots());
+            route.main.ledgerLots.putAll(venue.ledgerLots());
             route.openDay = venue.openDay();
             route.settledDay = venue.settledDay();
-            route.ledgerId = venue.ledgerId();
-            route.ledgerMs = venue.ledgerMs();
+            route.main.ledgerId = venue.ledgerId();
+            route.main.ledgerMs = venue.ledgerMs();
         });
         state.editedClients.putAll(saved.clients());
         state.logins.putAll(saved.logins());
@@ -204,5 +223,22 @@ final class Changes {
         state.oddLots.owed.putAll(saved.oddLots());
         state.oddLots.orderBias.putAll(saved.orderBias());
         saved.basisMicros().forEach((name, micros) -> state.market(name).basisMicros = micros);
+    }
+
+    Change.RestoreClients saveClients() {
+        Map<String, Change.Stated> stated = new TreeMap<>(state.stated);
+        stated.keySet()
+                .retainAll(state.clients.values().stream()
+                        .flatMap(client -> Stream.concat(
+                                client.statements.stream(), Stream.of(client.account.statement("", state))))
+                        .flatMap(ChineseText::instruments)
+                        .collect(Collectors.toSet()));
+        return new Change.RestoreClients(state.fullNames, VenueAccounts.save(state), stated);
+    }
+
+    private void restore(Change.RestoreClients saved) {
+        state.fullNames.putAll(saved.fullNames());
+        state.stated.putAll(saved.stated());
+        saved.accounts().forEach(account -> VenueAccounts.restore(state, account));
     }
 }

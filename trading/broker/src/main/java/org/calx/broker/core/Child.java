@@ -19,6 +19,7 @@ final class Child {
 
     final Parent parent;
     final Listing listing;
+    final VenueAccount account;
     final ChildOrder order;
     final Conversion conversion;
     final long lotSize;
@@ -47,6 +48,7 @@ final class Child {
         this.parent = parent;
         this.listing = listing;
         this.order = order;
+        account = listing.route.accountOf(parent.client);
         conversion = listing.conversion;
         lotSize = listing.contract.lotSize();
         lots = order.lots() * lotSize;

@@ -51,11 +51,12 @@ final class Children {
     private void release(Child child) {
         if (child.order.sentNs() > state.nowNs) {
             state.wakeAt(child.order.sentNs());
-        } else if (child.listing.route.status != Route.Status.READY) {
+        } else if (child.listing.route.status != Route.Status.READY || !child.account.fault.isEmpty()) {
             close(child);
         } else {
             await(child, Child.Status.PENDING);
-            state.call(child.listing.route, port -> port.send(child.order));
+            state.call(
+                    child.listing.route, child.account, port -> port.send(child.order), own -> own.send(child.order));
         }
     }
 
@@ -65,8 +66,13 @@ final class Children {
             close(child);
         } else if (child.rests() && child.finalLots < 0 && child.status == Child.Status.WORKING) {
             await(child, Child.Status.CANCELLING);
-            state.call(child.listing.route, port -> port.cancel(child.order));
+            sendCancel(child);
         }
+    }
+
+    void sendCancel(Child child) {
+        state.call(
+                child.listing.route, child.account, port -> port.cancel(child.order), own -> own.cancel(child.order));
     }
 
     /** Takes lots out of an order's children, the youngest first, until no more than these are filled or open. */
@@ -86,7 +92,11 @@ final class Children {
                 child.wantedLots = child.lots - cut;
                 long venueLots = child.wantedLots / child.lotSize;
                 await(child, Child.Status.REDUCING);
-                state.call(child.listing.route, port -> port.reduce(child.order, venueLots));
+                state.call(
+                        child.listing.route,
+                        child.account,
+                        port -> port.reduce(child.order, venueLots),
+                        own -> own.reduce(child.order, venueLots));
             }
             // Any other child has an answer to wait for, and is looked at again then.
             excess -= cut;
@@ -193,7 +203,12 @@ final class Children {
         if (report.status() == ChildReport.Status.REJECTED && isPassing(child)) {
             pause(child);
         } else if (report.status() == ChildReport.Status.REJECTED) {
-            child.listing.rejectedUntilNs = state.nowNs + REJECT_PAUSE_NS;
+            if (child.account.isClients()) {
+                // One client's lack of funds at the venue must not hold up the others.
+                parent.pausedUntilNs.put(child.listing.route.name(), state.nowNs + REJECT_PAUSE_NS);
+            } else {
+                child.listing.rejectedUntilNs = state.nowNs + REJECT_PAUSE_NS;
+            }
             if (++parent.rejectsInARow >= MAX_REJECTS) {
                 parent.stop("rejected by " + child.listing.route.name() + ": " + child.reason);
             }
@@ -218,6 +233,7 @@ final class Children {
     private boolean isPassing(Child child) {
         Parent parent = child.parent;
         boolean waits = parent.limitMicros > 0
+                || parent.triggerMicros > 0
                 || parent.strategy.when() != Strategy.When.NOW
                 || !parent.how().takes();
         return !state.isLegacy
@@ -250,7 +266,7 @@ final class Children {
                 && (fill.priceMicros() / 10 <= child.order.priceMicros() || child.parent.market.isOption());
     }
 
-    private Child find(Route route, long id) {
+    Child find(Route route, long id) {
         Child child = state.children.get(id);
         return child != null && child.listing.route == route ? child : null;
     }

@@ -37,10 +37,12 @@ final class Credit {
         }
         if (limitMicros > 0 && parent.side.sign() * (limitMicros - Intake.worstMicros(parent, 0)) > 0) {
             throw new BrokerException(
-                    BrokerException.Reason.PRICE_LIMIT, "the limit is too far through the mark of " + amount(mark));
+                    BrokerException.Reason.PRICE_LIMIT,
+                    "the limit is too far through the "
+                            + (parent.triggerMicros > 0 ? "trigger" : "mark of " + amount(mark)));
         }
         long maxValue = state.convert(limits.orderValueMicros(), state.setup.currency(), instrument.currency());
-        if (Math.max(mark, limitMicros) > maxValue / instrument.unitsPerLot() / lots) {
+        if (Math.max(Math.max(mark, parent.triggerMicros), limitMicros) > maxValue / instrument.unitsPerLot() / lots) {
             throw new BrokerException(
                     BrokerException.Reason.ORDER_SIZE_LIMIT,
                     "an order may be worth at most " + amount(limits.orderValueMicros()) + " "
@@ -67,6 +69,7 @@ final class Credit {
                         > 0) {
             throw new BrokerException(BrokerException.Reason.UNAVAILABLE, "an exercise of the option is still pending");
         }
+        checkToday(owner, parent, owner.open);
         if (worstLots(owner, parent.market, parent.side) > 0) {
             return checkOpening(owner, parent);
         }
@@ -74,6 +77,22 @@ final class Credit {
             checkAvailable(owner, 0);
         }
         return true;
+    }
+
+    /** A close-today order and the others among these may not exceed the lots that were opened on this business date. */
+    private static void checkToday(Client owner, Parent parent, List<Parent> orders) {
+        if (!parent.closesToday()) {
+            return;
+        }
+        long lots = parent.side.sign() * TodaysTrades.todayLots(owner.account, parent.market.name());
+        for (Parent open : orders) {
+            boolean counts = open.market == parent.market && open.side == parent.side && open.closesToday();
+            lots += counts ? open.unbookedLots(owner) : 0;
+        }
+        if (lots > 0) {
+            throw new BrokerException(
+                    BrokerException.Reason.POSITION_LIMIT, owner.name() + " has too few of today's lots left to close");
+        }
     }
 
     /** @return whether it passes only as a hedge */
@@ -125,6 +144,7 @@ final class Credit {
         boolean relies = false;
         try {
             for (Client owner : parent.owners) {
+                checkToday(owner, parent, owner.open.subList(0, owner.open.indexOf(parent) + 1));
                 relies |= !opens(owner, parent) || checkOpening(owner, parent);
             }
             parent.reliesOnPosition = relies;

@@ -39,20 +39,30 @@ final class Exercises {
         Map<Listing, Long> atVenues = new LinkedHashMap<>();
         long left = request.lots();
         for (Listing listing : option.listings) {
-            long lots = Math.min(
-                    left,
-                    listing.positionLots
-                            - pendingLots(state, option, part -> part.venue().equals(listing.route.name())));
+            VenueAccount account = listing.route.accountOf(client);
+            long held = account.isClients()
+                    ? account.lots(listing)
+                    : listing.positionLots - listing.route.clientLots(listing);
+            long lots = Math.min(left, held - pendingLots(state, option, part -> isIn(part, listing, account)));
             if (lots > 0) {
-                checkVenue(listing, lots);
+                checkVenue(listing, account, lots);
                 atVenues.put(listing, lots);
                 left -= lots;
             }
         }
+        if (left > 0 && VenueAccounts.hasOwn(client, option)) {
+            throw new BrokerException(
+                    BrokerException.Reason.UNAVAILABLE, "the venues' ledgers do not show these lots yet");
+        }
         atVenues.forEach((listing, lots) -> {
             long id = add(request, listing.route.name(), lots, Exercise.Status.PENDING);
             Setup.Contract contract = listing.contract;
-            state.call(listing.route, port -> port.exercise(id, contract.symbol(), lots / contract.lotSize()));
+            long venueLots = lots / contract.lotSize();
+            state.call(
+                    listing.route,
+                    listing.route.accountOf(client),
+                    port -> port.exercise(id, contract.symbol(), venueLots),
+                    own -> own.exercise(id, contract.symbol(), venueLots));
         });
         if (left > 0) {
             add(request, "", left, Exercise.Status.DONE);
@@ -60,6 +70,11 @@ final class Exercises {
             moves.exercise(client, option, left);
             writers.forEach((writer, lots) -> moves.exercise(writer, option, lots));
         }
+    }
+
+    private boolean isIn(Exercise part, Listing listing, VenueAccount account) {
+        return part.venue().equals(listing.route.name())
+                && listing.route.accountOf(state.client(part.client())) == account;
     }
 
     private long add(Change.ExerciseOption request, String venue, long lots, Exercise.Status status) {
@@ -128,21 +143,21 @@ final class Exercises {
         credit.checkExercise(client, option, future, side, lots);
     }
 
-    private static void checkVenue(Listing listing, long lots) {
+    private static void checkVenue(Listing listing, VenueAccount account, long lots) {
         Route route = listing.route;
         State.require(
                 route.follows && lots % listing.contract.lotSize() == 0,
                 "the broker cannot exercise these lots at " + route.name());
-        if (route.status != Route.Status.READY || !route.hasToday) {
+        if (route.status != Route.Status.READY || !route.hasToday || !account.fault.isEmpty()) {
             throw new BrokerException(BrokerException.Reason.UNAVAILABLE, route.name() + " is not connected");
         }
     }
 
     /** Books a venue's exercise of the broker's lots to the client that asked for it. @return false if none did */
-    boolean onExercised(Listing listing, long lots) {
+    boolean onExercised(Listing listing, VenueAccount account, long lots) {
         Optional<Exercise> asked = state.exercises.values().stream()
                 .filter(part -> isOpen(part)
-                        && part.venue().equals(listing.route.name())
+                        && isIn(part, listing, account)
                         && part.instrument().equals(listing.market.name())
                         && part.lots() == lots)
                 .min(Comparator.comparing(Exercise::status));

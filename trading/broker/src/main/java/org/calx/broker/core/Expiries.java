@@ -116,7 +116,8 @@ final class Expiries {
             if (route.series.remove(symbol) != null) {
                 wasKnown = true;
                 route.risks.remove(symbol);
-                route.ledgerLots.remove(symbol);
+                route.main.ledgerLots.remove(symbol);
+                route.accounts.values().forEach(account -> account.ledgerLots.remove(symbol));
                 route.breaks.remove("position " + symbol);
                 // A correction must not reopen a settled position by itself.
                 route.fills.removeIf(

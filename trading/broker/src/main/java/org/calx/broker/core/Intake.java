@@ -1,8 +1,10 @@
 package org.calx.broker.core;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.broker.client.BrokerException;
 import org.calx.broker.client.Execution;
 import org.calx.broker.client.OrderRequest;
@@ -83,6 +85,13 @@ final class Intake {
                         || !"day".equals(request.parameters().get("time_in_force"))
                                 && !request.parameters().containsKey("position_effect"),
                 "the parameter is unknown");
+        State.require(
+                state.laterPolicy != null
+                        || !request.parameters().containsKey("trigger_price")
+                                && !Set.of("open", "close_today")
+                                        .contains(Objects.toString(
+                                                request.parameters().get("position_effect"))),
+                "the parameter is unknown");
         Parameters parameters;
         try {
             parameters = Parameters.parse(strategy, request.parameters());
@@ -95,6 +104,11 @@ final class Intake {
         parent.worstMicros = worstMicros(parent, parent.limitMicros);
         parent.owners =
                 parent.isAllocated() ? owners(client, parameters.allocation().keySet()) : List.of(client);
+        State.require(
+                !parent.isAllocated()
+                        || Stream.concat(Stream.of(client), parent.owners.stream())
+                                .noneMatch(owner -> VenueAccounts.hasOwn(owner, market)),
+                "an order cannot be allocated by or to a client with an account of its own at the venue");
         parent.bias = parent.isAllocated() && !state.isLegacy ? state.oddLots.bias(parent) : List.of();
         return parent;
     }
@@ -114,6 +128,9 @@ final class Intake {
         State.require(lots > 0, "lots must be positive");
         if (limitMicros < 0 || limitMicros % tick != 0) {
             State.require(false, "the limit price must be a positive multiple of " + Credit.amount(tick));
+        }
+        if (parent.triggerMicros % tick != 0) {
+            State.require(false, "trigger_price must be a multiple of " + Credit.amount(tick));
         }
         State.require(limitMicros > 0 || parent.strategy != Strategy.LURK, "lurk needs a limit price");
         checkTradable(parent.market);
@@ -166,9 +183,9 @@ final class Intake {
                 "decision_price is more than ten times the mark");
     }
 
-    /** The limit, or for a market order the edge of the client's price band. */
+    /** The limit, or for a market order the edge of the client's price band, which for a stop is around its trigger. */
     static long worstMicros(Parent parent, long limitMicros) {
-        long mark = parent.market.markMicros;
+        long mark = parent.triggerMicros > 0 ? parent.triggerMicros : parent.market.markMicros;
         // An option's price can double on a small move of its future, so its band is measured on the strike.
         long base = parent.market.isOption() ? parent.market.series.strikeMicros() : mark;
         long band = Amounts.floor(base, parent.client.terms.limits().priceBandPpm(), Amounts.MILLION);

@@ -98,9 +98,10 @@ final class Moves {
         return shares;
     }
 
-    /** Without what the house holds only until an expiry reaches the clients. */
+    /** Without what is in a client's own accounts, or what the house holds only until an expiry reaches the clients. */
     private long ownLots(Client client, Market market) {
-        return client.account.lots(market.name()) - (client == state.house() ? market.expiredLots : 0);
+        return client.account.lots(market.name())
+                - (client == state.house() ? market.expiredLots : VenueAccounts.ownLots(client, market));
     }
 
     private void trade(Client client, Market market, long lots, long priceMicros, String reference) {

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.calx.broker.client.Instrument;
 import org.calx.broker.client.Series;
+import org.calx.broker.internal.Change;
 import org.calx.broker.internal.Directory;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.money.Amounts;
@@ -117,6 +118,10 @@ final class Overlay {
                     .filter(Objects::nonNull)
                     .findFirst()
                     .orElse(null);
+            state.stated.put(
+                    market.name(),
+                    new Change.Stated(
+                            market.instrument().currency(), market.instrument().unitsPerLot(), market.isOption()));
             if (market.series != null) {
                 series.put(market.name(), market.series);
             }

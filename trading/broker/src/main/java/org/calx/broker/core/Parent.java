@@ -37,6 +37,10 @@ final class Parent {
     final Parameters parameters;
     final Setup.Charges charges;
     final Snapshot arrival;
+
+    /** The trigger of a stop, or 0. */
+    final long triggerMicros;
+
     final List<Child> children = new ArrayList<>();
     final List<Child> live = new ArrayList<>();
     final List<Quote> quotes = new ArrayList<>();
@@ -72,6 +76,12 @@ final class Parent {
     /** Whether it has passed the account's checks only because it reduces or hedges a position. */
     boolean reliesOnPosition;
 
+    /** Whether it is a stop that no trade has reached. */
+    boolean awaitsTrigger;
+
+    /** Since when it has looked for liquidity. */
+    long startedNs;
+
     /** Whether the deadline has passed and the rest is swept. */
     boolean sweeping;
 
@@ -97,6 +107,9 @@ final class Parent {
         side = request.side();
         charges = client.terms.charges();
         arrival = Snapshot.of(market, nowNs);
+        triggerMicros = Parameters.triggerMicros(request.parameters());
+        awaitsTrigger = triggerMicros > 0;
+        startedNs = nowNs;
         clientOrderId = request.clientOrderId();
         lots = request.lots();
         limitMicros = request.limitPriceMicros();
@@ -120,11 +133,23 @@ final class Parent {
     }
 
     boolean isDayOrder() {
-        return "day".equals(request.parameters().get("time_in_force"));
+        return "day".equals(request.parameters().get("time_in_force")) || closesToday();
     }
 
     boolean mustClose() {
-        return "close".equals(request.parameters().get("position_effect"));
+        return "close".equals(request.parameters().get("position_effect")) || closesToday();
+    }
+
+    boolean closesToday() {
+        return "close_today".equals(request.parameters().get("position_effect"));
+    }
+
+    /** A buy stop triggers at or above its price, and a sell stop at or below it. */
+    void onTrade(long nowNs, long priceMicros) {
+        if (awaitsTrigger && side.sign() * (priceMicros - triggerMicros) >= 0) {
+            awaitsTrigger = false;
+            startedNs = nowNs;
+        }
     }
 
     /** The lots that an owner may still be booked. Allocated orders are booked only when they end. */

@@ -2,10 +2,12 @@ package org.calx.broker.core;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.ClientAccounts;
 import org.calx.broker.venue.VenueState;
 
 /** Compares the broker's orders, fills and positions with a venue's: on connecting, on a timeout and at intervals. */
@@ -14,8 +16,10 @@ final class Reconciler {
 
     private final State state;
     private final Children children;
+    private final VenueAccounts accounts;
 
-    Reconciler(State state, Children children) {
+    Reconciler(State state, Children children, VenueAccounts accounts) {
+        this.accounts = accounts;
         this.state = state;
         this.children = children;
     }
@@ -24,8 +28,8 @@ final class Reconciler {
         onDisconnected(route, "");
         route.status = Route.Status.RECONCILING;
         if (route.follows) {
-            VenueNews.Position position =
-                    new VenueNews.Position(Math.min(route.openDay, state.day), route.ledgerId, route.ledgerMs);
+            VenueNews.Position position = new VenueNews.Position(
+                    Math.min(route.openDay, state.day), route.main.ledgerId, route.main.ledgerMs);
             state.call(route, port -> port.resume(position));
         }
         ask(route);
@@ -36,6 +40,7 @@ final class Reconciler {
         route.reason = reason;
         route.hasToday = false;
         route.queries.clear();
+        VenueAccounts.onDisconnected(route);
         List.copyOf(route.live).forEach(children::lose);
     }
 
@@ -44,7 +49,9 @@ final class Reconciler {
         if (route.status == Route.Status.DISCONNECTED) {
             return;
         }
+        accounts.bind(route);
         boolean urgent = route.status == Route.Status.RECONCILING
+                || !route.accounts.isEmpty() && !route.queries.isEmpty()
                 || route.live.stream().anyMatch(child -> child.status == Child.Status.UNKNOWN);
         long intervalNs = urgent ? state.policy().timeoutNs() : state.policy().reconcileEveryNs();
         if (overdue) {
@@ -58,15 +65,23 @@ final class Reconciler {
     private void ask(Route route) {
         long id = state.nextId();
         List<Child> asked = route.live.stream()
-                .filter(child -> child.status != Child.Status.HELD)
+                .filter(child -> child.status != Child.Status.HELD && child.account.fault.isEmpty())
                 .toList();
-        List<ChildOrder> orders = asked.stream().map(child -> child.order).toList();
+        List<ChildOrder> orders = VenueAccounts.orders(asked, route.main);
+        Map<String, ClientAccounts.Query> queries = accounts.queries(route, asked);
         route.askedNs = state.nowNs;
-        route.queries.put(id, new Route.Query(state.nowNs, route.activity, asked));
+        route.queries.put(
+                id,
+                new Route.Query(
+                        state.nowNs,
+                        route.activity,
+                        asked,
+                        route.accounts.values().stream().noneMatch(VenueAccount::hidesLots)));
         if (route.queries.size() > MAX_QUERIES) {
             route.queries.pollFirstEntry();
         }
-        state.call(route, port -> port.reconcile(id, orders));
+        state.call(route, port -> port.clientAccounts()
+                .ifPresentOrElse(all -> all.reconcile(id, orders, queries), () -> port.reconcile(id, orders)));
     }
 
     void onReconciled(Route route, long requestId, VenueState answer) {
@@ -80,6 +95,7 @@ final class Reconciler {
         Set<Long> known = new HashSet<>();
         for (ChildReport report : answer.orders()) {
             known.add(report.childId());
+            cancelIfDuplicate(route, query, report);
             children.onReport(route, report);
         }
         for (Child child : query.children()) {
@@ -89,11 +105,24 @@ final class Reconciler {
         }
         route.status = Route.Status.READY;
         route.reconciledNs = state.nowNs;
-        route.account = answer.account();
+        route.account = query.hasAllAccounts() ? answer.account() : null;
         route.listings.values().forEach(listing -> listing.fundedLots = listing.positionLots);
         // A fill during the query could be in one side's position and not yet in the other's.
-        if (answer.account() != null && quiet) {
+        if (answer.account() != null && quiet && query.hasAllAccounts()) {
             route.listings.forEach((symbol, listing) -> comparePosition(symbol, listing, answer.account()));
+        }
+    }
+
+    /** A live report may be late, but an answer is not: what rests under the id of a child that had ended before the question is a second order. */
+    private void cancelIfDuplicate(Route route, Route.Query query, ChildReport report) {
+        Child child = children.find(route, report.childId());
+        if (report.status() == ChildReport.Status.WORKING
+                && child != null
+                && child.status == Child.Status.DONE
+                && child.order.sentNs() < query.askedNs()
+                && !query.children().contains(child)) {
+            route.flag("order " + report.childId(), "is open at the venue after it has ended, and is being cancelled");
+            children.sendCancel(child);
         }
     }
 

@@ -253,6 +253,26 @@ public final class Reports {
                 .toList();
     }
 
+    /** The name on a client's statements: its full name, or else the name with which it signs in. */
+    public String fullName(String client) {
+        return state.fullNames.getOrDefault(client, client);
+    }
+
+    /** One of {@link #statements} in the layout of Chinese futures firms. */
+    public String inChinese(Statement statement) {
+        Client client = state.client(statement.account());
+        return new ChineseText(statement, state.stated)
+                .write(
+                        fullName(client.name()),
+                        client.statements.contains(statement),
+                        Map.of(state.setup.currency(), client.terms.creditLineMicros()));
+    }
+
+    /** The house's value at risk, in the broker's currency. */
+    public long houseVarMicros() {
+        return HouseRisk.totalMicros(HouseRisk.byProduct(state).values());
+    }
+
     /** Every past day, and then now. */
     public List<Segregation> segregation() {
         return Stream.concat(state.segregation.stream(), office.segregation().stream())

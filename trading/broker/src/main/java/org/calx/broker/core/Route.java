@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.calx.broker.client.Series;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.setup.Setup;
@@ -24,7 +26,7 @@ final class Route {
     }
 
     /** A reconciliation that has been asked for. */
-    record Query(long askedNs, long activity, List<Child> children) {}
+    record Query(long askedNs, long activity, List<Child> children, boolean hasAllAccounts) {}
 
     final Map<String, Listing> listings = new LinkedHashMap<>();
     final List<Child> live = new ArrayList<>();
@@ -42,8 +44,15 @@ final class Route {
     final Map<String, Long> sizeMicros = new TreeMap<>();
     final Map<String, VenueNews.Risk> risks = new TreeMap<>();
     final Map<String, String> unlisted = new TreeMap<>();
-    /** The position in each symbol after the last row of the venue's ledger. */
-    final Map<String, Long> ledgerLots = new TreeMap<>();
+    /** The broker's own account. */
+    final VenueAccount main = new VenueAccount("");
+
+    /** Clients' own accounts, by client. Positions, cash and equity elsewhere in this class include them. */
+    final Map<String, VenueAccount> accounts = new TreeMap<>();
+
+    /** The clients whose connected account is not used yet. */
+    final Set<String> unbound = new TreeSet<>();
+
     /** The settlement prices of days that the broker has not ended yet, by day and symbol. */
     final NavigableMap<Long, Map<String, Long>> settlements = new TreeMap<>();
 
@@ -56,8 +65,7 @@ final class Route {
     long openDay;
 
     long settledDay;
-    long ledgerId = -1;
-    long ledgerMs;
+
     Setup.Venue venue;
     Status status = Status.DISCONNECTED;
     String reason = "";
@@ -72,6 +80,20 @@ final class Route {
 
     String name() {
         return venue.name();
+    }
+
+    /** Where a client's orders go. */
+    VenueAccount accountOf(Client client) {
+        return accounts.getOrDefault(client.name(), main);
+    }
+
+    /** The part of a listing's position that is in clients' own accounts. */
+    long clientLots(Listing listing) {
+        long lots = 0;
+        for (VenueAccount own : accounts.values()) {
+            lots += own.lots(listing);
+        }
+        return lots;
     }
 
     boolean offers(VenuePort.Feature feature) {

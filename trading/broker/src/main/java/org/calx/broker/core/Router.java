@@ -39,7 +39,11 @@ final class Router {
     }
 
     void work(Parent parent) {
-        if (parent.end == null && !settle(parent)) {
+        // The jump that triggers a stop may also lock its routes, and it must not give up meanwhile.
+        boolean isHeld = parent.awaitsTrigger
+                || parent.triggerMicros > 0 && survey(parent).lit.isEmpty();
+        parent.startedNs = isHeld ? state.nowNs : parent.startedNs;
+        if (parent.end == null && !settle(parent) && !isHeld) {
             advance(parent);
             maintain(parent);
             long dueLots = Schedule.targetLots(state, parent) - parent.filledLots - parent.committedLots();
@@ -106,7 +110,7 @@ final class Router {
             return Long.MAX_VALUE;
         }
         return switch (parent.strategy.when()) {
-            case NOW -> parent.arrival.timeNs() + MARKET_PATIENCE_NS;
+            case NOW -> parent.startedNs + MARKET_PATIENCE_NS;
             case AVAILABLE, VOLUME_SHARE -> Long.MAX_VALUE;
             case THEN_SWEEP, EVEN, VOLUME_CURVE, IMPACT -> parent.deadlineNs() + MARKET_PATIENCE_NS;
         };

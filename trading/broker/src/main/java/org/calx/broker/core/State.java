@@ -17,6 +17,7 @@ import org.calx.broker.money.Amounts;
 import org.calx.broker.money.Prices;
 import org.calx.broker.money.Segregation;
 import org.calx.broker.setup.Setup;
+import org.calx.broker.venue.ClientAccounts;
 import org.calx.broker.venue.VenuePort;
 
 /** The state that the parts of the broker share. Hash maps here are only looked up, never iterated. */
@@ -39,9 +40,14 @@ final class State implements Prices {
     final Map<String, Change.Edited> editedClients = new TreeMap<>();
     final Map<String, Directory.Login> logins = new TreeMap<>();
     final Map<Long, Exercise> exercises = new TreeMap<>();
+    final Map<String, String> fullNames = new TreeMap<>();
+    final Map<String, Change.Stated> stated = new TreeMap<>();
     final OddLots oddLots = new OddLots();
     /** Whether the journal so far was written by release 7a3eb145, whose decisions a replay must repeat. */
     boolean isLegacy = true;
+
+    /** Null while the journal so far was written by release 038e8265 or an earlier one. */
+    Change.Policy laterPolicy;
 
     List<String> followed = List.of();
     /** As the file has it. {@link #setup} adds what venues have listed and operators have changed. */
@@ -77,6 +83,18 @@ final class State implements Prices {
 
     void call(Route route, Consumer<VenuePort> call) {
         actions.add(new Action(route.name(), call));
+    }
+
+    /** Makes a request in one account. Without its key nothing is sent, which a reconciliation finds out. */
+    void call(
+            Route route, VenueAccount account, Consumer<VenuePort> ofBroker, Consumer<ClientAccounts.Orders> ofClient) {
+        call(
+                route,
+                account.isClients()
+                        ? port -> port.clientAccounts()
+                                .flatMap(all -> all.of(account.client))
+                                .ifPresent(ofClient)
+                        : ofBroker);
     }
 
     /** An order that has a fill in {@link Route#fills}. */

@@ -58,6 +58,8 @@ final class Survey {
             return route.status.name().toLowerCase(Locale.ROOT);
         } else if (!listing.fault.isEmpty()) {
             return listing.fault;
+        } else if (!route.accountOf(parent.client).isUsable()) {
+            return "the client's account cannot be used";
         } else if (route.follows && !route.hasToday && parent.isDayOrder()) {
             return "its business date is not known yet";
         } else if (state.nowNs
@@ -134,12 +136,18 @@ final class Survey {
         }
         Route route = listing.route;
         Instrument instrument = listing.market.instrument();
-        if (route.account == null || instrument.marginMicros() == 0) {
+        if (route.account == null
+                || instrument.marginMicros() == 0
+                || route.accountOf(parent.client).isClients()) {
             return Long.MAX_VALUE;
         }
         long funds = state.convert(route.account.availableMicros(), route.venue.currency(), instrument.currency());
-        long exposure = parent.side.sign() * listing.positionLots;
+        long clientLots = route.clientLots(listing);
+        long exposure = parent.side.sign() * (listing.positionLots - clientLots);
         for (Child own : route.live) {
+            if (own.account.isClients()) {
+                continue;
+            }
             Instrument other = own.listing.market.instrument();
             if (own.listing != listing) {
                 funds -= state.convert(own.openLots() * other.marginMicros(), other.currency(), instrument.currency());
@@ -147,7 +155,7 @@ final class Survey {
                 exposure += own.openLots();
             }
         }
-        return Math.max(0, funds) / instrument.marginMicros() + Math.abs(listing.fundedLots) - exposure;
+        return Math.max(0, funds) / instrument.marginMicros() + Math.abs(listing.fundedLots - clientLots) - exposure;
     }
 
     /** The levels within the order's limit. Venues have their indices in {@link #lit}. */

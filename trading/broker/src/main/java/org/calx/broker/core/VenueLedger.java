@@ -1,7 +1,7 @@
 package org.calx.broker.core;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.money.Statement;
@@ -23,15 +23,19 @@ final class VenueLedger {
         this.moves = moves;
     }
 
-    void book(Route route, VenueNews.Row row) {
-        if (row.id() <= route.ledgerId) {
+    void book(Route route, VenueAccount account, VenueNews.Row row) {
+        if (row.id() <= account.ledgerId) {
             return;
         }
-        route.ledgerId = row.id();
-        route.ledgerMs = row.timestampMs();
+        account.ledgerId = row.id();
+        account.ledgerMs = row.timestampMs();
         Listing listing = route.listings.get(row.symbol());
         if (listing != null) {
-            bookPosition(listing, row);
+            bookPosition(listing, account, row);
+        } else if (VenueNews.Row.OPENING.equals(row.type()) && account.isClients()) {
+            pay(route, Statement.Kind.PAYMENT, row, row.cashMicros());
+            // The account can be funded from now on.
+            route.askedNs = 0;
         } else if (VenueNews.Row.OPENING.equals(row.type())) {
             open(route, row);
         } else if ("deposit".equals(row.type()) || "withdrawal".equals(row.type())) {
@@ -50,20 +54,25 @@ final class VenueLedger {
 
     /** What is at a new venue is the broker's own money, until clients' deposits are moved there. */
     private void open(Route route, VenueNews.Row row) {
-        route.listings.forEach(
-                (symbol, listing) -> route.ledgerLots.put(symbol, listing.positionLots / listing.contract.lotSize()));
+        route.listings.forEach((symbol, listing) ->
+                route.main.ledgerLots.put(symbol, listing.positionLots / listing.contract.lotSize()));
         if (route.cashMicros == 0) {
             pay(route, Statement.Kind.PAYMENT, row, row.cashMicros());
         }
     }
 
-    private void bookPosition(Listing listing, VenueNews.Row row) {
+    private void bookPosition(Listing listing, VenueAccount account, VenueNews.Row row) {
         Route route = listing.route;
-        long before = Objects.requireNonNullElse(route.ledgerLots.put(row.symbol(), row.positionLots()), 0L);
-        if (KNOWN.contains(row.type())) {
-            return;
+        long before = account.ledgerLots.getOrDefault(row.symbol(), 0L);
+        if (!KNOWN.contains(row.type())) {
+            payFee(route, row);
+            bookMove(listing, account, row, before);
         }
-        payFee(route, row);
+        account.ledgerLots.put(row.symbol(), row.positionLots());
+    }
+
+    private void bookMove(Listing listing, VenueAccount account, VenueNews.Row row, long before) {
+        Route route = listing.route;
         long change = row.positionLots() - before;
         if ("delivery".equals(row.type()) || change == 0) {
             return;
@@ -72,11 +81,17 @@ final class VenueLedger {
         int sign = Long.signum(before);
         long closedLots = Math.clamp(-Long.signum(change) * before, 0, Math.abs(change)) * listing.contract.lotSize();
         boolean isExercise = "exercise".equals(row.type());
-        boolean isPassedOn =
-                isExercise && moves.isExercisable(market) && !(sign > 0 && exercises.onExercised(listing, closedLots));
-        Map<Client, Long> shares = isPassedOn
-                ? moves.proRata(market, sign, closedLots)
-                : isExercise ? Map.of() : closeOutShares(market, sign, closedLots);
+        boolean isPassedOn = isExercise
+                && moves.isExercisable(market)
+                && !(sign > 0 && exercises.onExercised(listing, account, closedLots));
+        Map<Client, Long> shares = new LinkedHashMap<>();
+        if (account.isClients() && (isPassedOn || !isExercise)) {
+            // What a venue does to a client's own account is that client's alone.
+            shares.put(state.client(account.client), -change * listing.contract.lotSize());
+        } else if (isPassedOn || !isExercise) {
+            shares.putAll(
+                    isPassedOn ? moves.proRata(market, sign, closedLots) : closeOutShares(market, sign, closedLots));
+        }
         moves.atVenue(listing, change * listing.contract.lotSize(), row.priceMicros(), reference(route, row));
         if (!isExercise) {
             shares.forEach((client, lots) ->

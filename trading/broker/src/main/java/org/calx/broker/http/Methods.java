@@ -81,6 +81,8 @@ final class Methods {
     /** An answer that is not JSON. A WebSocket gets it as an object. */
     record Document(String type, String text) {}
 
+    record HouseRisk(long valueAtRiskMicros) {}
+
     record CostReport(List<Costs.OfClient> clients, List<Costs.OfVenue> venues) {}
 
     Methods(ClientPort port, Office office) {
@@ -175,13 +177,21 @@ final class Methods {
             case "json" -> in.has("date") ? List.of(chosen) : all;
             case "html" -> new Document("text/html", StatementText.html(chosen));
             case "csv" -> new Document("text/csv", StatementText.csv(chosen));
-            default -> throw Arguments.invalid("format must be json, html or csv");
+            case "zh" -> new Document("text/plain", reports.inChinese(chosen));
+            default -> throw Arguments.invalid("format must be json, html, csv or zh");
         };
     }
 
     private void addOperations() {
         Map.<String, Function<Reports, ?>>of(
-                        "accounts", Reports::accounts, "routes", Reports::routes, "segregation", Reports::segregation)
+                        "accounts",
+                        Reports::accounts,
+                        "routes",
+                        Reports::routes,
+                        "segregation",
+                        Reports::segregation,
+                        "house-risk",
+                        reports -> new HouseRisk(reports.houseVarMicros()))
                 .forEach((name, query) -> byName.put(
                         name,
                         new Method("GET " + name, true, List.of(), (user, _) -> office.read(user.name(), query))));

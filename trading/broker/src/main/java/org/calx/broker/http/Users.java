@@ -28,7 +28,7 @@ final class Users {
 
     Map<String, Methods.Method> methods() {
         List<String> fields = Stream.concat(
-                        Stream.of("client", "manager", "login"),
+                        Stream.of("client", "full_name", "manager", "login"),
                         Stream.of(ClientTerm.values()).map(ClientTerm::key))
                 .toList();
         return Map.of(
@@ -39,7 +39,7 @@ final class Users {
                                 List.of(),
                                 (user, _) -> office.read(
                                         user.name(), reports -> reports.directory().setup().clients().stream()
-                                                .map(Users::describe)
+                                                .map(client -> describe(client, reports.fullName(client.name())))
                                                 .toList())),
                 "set-client", new Methods.Method("POST clients", true, fields, this::setClient),
                 "staff",
@@ -60,9 +60,10 @@ final class Users {
                 "set-staff", new Methods.Method("POST staff", true, List.of("name", "login"), this::setStaff));
     }
 
-    private static Map<String, Object> describe(Setup.Client client) {
+    private static Map<String, Object> describe(Setup.Client client, String fullName) {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("client", client.name());
+        row.put("full_name", fullName);
         row.put("manager", client.manager());
         for (ClientTerm term : ClientTerm.values()) {
             row.put(term.key(), BigDecimal.valueOf(term.of(client), term.digits).stripTrailingZeros());
@@ -76,12 +77,19 @@ final class Users {
         Stream.of(ClientTerm.values())
                 .filter(term -> in.has(term.key()))
                 .forEach(term -> values.put(term.key(), in.scaled(term.key(), term.digits)));
+        if (!Change.SetFullName.isValid(in.text("full_name", ""))) {
+            throw Arguments.invalid(Change.SetFullName.RULE);
+        }
         boolean isNew = office.read(user.name(), reports -> reports.directory().setup().clients().stream()
                         .noneMatch(client -> client.name().equals(name)))
                 .join();
         String login = login(in, isNew ? "new" : "keep");
         office.request(new Input.Extended(new Change.EditClient(name, in.text("manager", null), values)))
                 .join();
+        if (in.has("full_name")) {
+            office.request(new Input.Extended(new Change.SetFullName(name, in.text("full_name"))))
+                    .join();
+        }
         return "keep".equals(login)
                 ? CompletableFuture.completedFuture(new Saved(name, null))
                 : setSecret(name, false, login);

@@ -14,6 +14,42 @@ public sealed interface Change {
      */
     record Rules(List<String> followed) implements Change {}
 
+    /**
+     * Follows each {@link Rules}. Until the first one, a journal is replayed by the rules of release 038e8265.
+     *
+     * @param varLimitMicros the value at risk beyond which the house hedges, in the broker's currency; 0 for never
+     * @param varConfidencePpm its confidence, in millionths
+     */
+    record Policy(long varLimitMicros, long varConfidencePpm) implements Change {
+        /** Without hedging by value at risk. */
+        public static final Policy DEFAULT = new Policy(0, 990_000);
+    }
+
+    /** Sets the name on a client's statements; an empty one removes it. */
+    record SetFullName(String client, String fullName) implements Change {
+        /** What {@link #isValid} checks. */
+        public static final String RULE = "a full name must have at most 100 printable characters";
+
+        /** Whether it fits on a statement's line. U+FFFD is what a wrong encoding leaves of a character. */
+        public static boolean isValid(String fullName) {
+            return fullName != null && fullName.matches("[^\\p{C}\\p{Zl}\\p{Zp}\\x{FFFD}]{0,100}");
+        }
+    }
+
+    /**
+     * Follows each {@link Restore}, with what that has no place for.
+     *
+     * @param stated the instruments on the statements that are kept, by name
+     */
+    record RestoreClients(Map<String, String> fullNames, List<SavedAccount> accounts, Map<String, Stated> stated)
+            implements Change {}
+
+    /** What a statement needs of an instrument, also after its expiry. */
+    record Stated(String currency, long unitsPerLot, boolean isOption) {}
+
+    /** A client's own account at a venue. Its lots are by symbol. */
+    record SavedAccount(String venue, String client, Map<String, Long> ledgerLots, long ledgerId, long ledgerMs) {}
+
     /** What a venue said. */
     record News(String venue, VenueNews news) implements Change {}
 

@@ -37,6 +37,16 @@ public sealed interface VenueNews {
     record Ledger(List<Row> rows) implements VenueNews {}
 
     /**
+     * The state of the connection to a client's own account.
+     *
+     * @param fault why it cannot be used; empty if it can
+     */
+    record AccountState(String client, String fault) implements VenueNews {}
+
+    /** Rows of the transaction log of a client's own account, oldest first. */
+    record AccountLedger(String client, List<Row> rows) implements VenueNews {}
+
+    /**
      * The margin parameters of an instrument.
      *
      * @param lossMicros what a long lot loses in each of the 16 scenarios

@@ -40,7 +40,7 @@ public record Parameters(
         Map<String, Long> allocation) {
 
     private static final List<String> COMMON =
-            List.of("time_in_force", "position_effect", "decision_price", "allocate");
+            List.of("time_in_force", "position_effect", "trigger_price", "decision_price", "allocate");
     private static final Pattern DURATION = Pattern.compile("(\\d{1,8})(ms|s|m|h)");
     private static final Pattern SHARE = Pattern.compile(" *([\\w.-]+):([1-9]\\d{0,8}) *");
     private static final Map<String, Long> UNIT_MS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
@@ -62,7 +62,7 @@ public record Parameters(
         if (!List.of("gtc", "day", "ioc").contains(timeInForce)) {
             throw new IllegalArgumentException("time_in_force must be gtc, day or ioc");
         }
-        isSecond(texts, "position_effect", "any", "close");
+        checkEffectAndTrigger(strategy, texts);
         boolean immediate = "ioc".equals(timeInForce);
         if (immediate
                 && (strategy.when() != Strategy.When.NOW || !strategy.how().takes())) {
@@ -84,6 +84,32 @@ public record Parameters(
                 immediate,
                 micros(texts, "decision_price"),
                 texts.containsKey("allocate") ? allocation(texts.get("allocate")) : Map.of());
+    }
+
+    /**
+     * The price of a trade that starts a stop order, or 0 for another order.
+     *
+     * @throws IllegalArgumentException if it is out of range
+     */
+    public static long triggerMicros(Map<String, String> texts) {
+        return micros(texts, "trigger_price");
+    }
+
+    private static void checkEffectAndTrigger(Strategy strategy, Map<String, String> texts) {
+        String effect = texts.getOrDefault("position_effect", "any");
+        if (!List.of("any", "open", "close", "close_today").contains(effect)) {
+            throw new IllegalArgumentException("position_effect must be any, open, close or close_today");
+        }
+        if ("close_today".equals(effect)
+                && ("gtc".equals(texts.get("time_in_force")) || texts.containsKey("allocate"))) {
+            throw new IllegalArgumentException("a close_today order cannot be gtc or allocated");
+        }
+        if (triggerMicros(texts) > 0
+                && (strategy.when() != Strategy.When.NOW
+                        || !strategy.how().takes()
+                        || strategy.where() == Strategy.Where.SUBSTITUTE)) {
+            throw new IllegalArgumentException(strategy.label() + " cannot have a trigger_price");
+        }
     }
 
     private static AlmgrenChriss impact(Map<String, String> texts) {

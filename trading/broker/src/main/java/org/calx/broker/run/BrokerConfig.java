@@ -14,6 +14,8 @@ import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.broker.client.ClientProtocol;
 import org.calx.broker.http.HttpSettings;
+import org.calx.broker.internal.Change;
+import org.calx.broker.internal.ClientTerm;
 import org.calx.broker.setup.Setup;
 import org.calx.broker.setup.SetupReader;
 import org.calx.broker.venue.VenueFactory;
@@ -45,6 +47,9 @@ public record BrokerConfig(
             "data", "sync", "http", "tls", "insecure-http", "rate-limit", "burst", "operator-secret", "protocols");
     private static final int MAX_RATE = 1_000_000;
     private static final int MIN_SECRET_LENGTH = 16;
+    private static final int MICRO_DIGITS = 6;
+    private static final long MIN_CONFIDENCE_PPM = 900_000;
+    private static final long MAX_CONFIDENCE_PPM = 999_000;
 
     /** @throws UserError naming the file, line and key of a mistake */
     public static BrokerConfig read(Path path) {
@@ -62,6 +67,8 @@ public record BrokerConfig(
                                 SetupReader.VENUE_KEYS,
                                 folder.resolve("venues").resolve(name)))
                 .features());
+        // Only checked here, because this record has no place for it.
+        laterPolicy(file);
         Map<String, VenuePort> spareFeeds = new TreeMap<>();
         for (String name : ports.keySet()) {
             String section = SetupReader.path("venues", name) + ".spare-feed";
@@ -94,6 +101,20 @@ public record BrokerConfig(
                 ports,
                 spareFeeds,
                 protocols(file));
+    }
+
+    /** The keys of {@code policy} that a {@link Setup} has no place for. */
+    static Change.Policy laterPolicy(ConfigFile file) {
+        String limit = "policy.var-limit";
+        String confidence = "policy.var-confidence";
+        if (file.has(confidence) && !file.has(limit)) {
+            throw file.wrong(confidence, "needs var-limit");
+        }
+        return new Change.Policy(
+                file.has(limit) ? file.decimal(limit, MICRO_DIGITS, 1, ClientTerm.CREDIT_LINE.max) : 0,
+                file.has(confidence)
+                        ? file.decimal(confidence, MICRO_DIGITS, MIN_CONFIDENCE_PPM, MAX_CONFIDENCE_PPM)
+                        : Change.Policy.DEFAULT.varConfidencePpm());
     }
 
     private static String secret(ConfigFile file, String key) {

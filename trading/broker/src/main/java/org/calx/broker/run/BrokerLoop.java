@@ -81,6 +81,7 @@ final class BrokerLoop {
                 .filter(venue -> config.ports().get(venue).follows())
                 .toList();
         engine.apply(nowNs, new Input.Extended(new Change.Rules(followed)));
+        engine.apply(nowNs, new Input.Extended(BrokerConfig.laterPolicy(config.file())));
         engine.apply(nowNs, new Input.Start(config.setup()));
         directory = engine.broker().reports().directory();
     }

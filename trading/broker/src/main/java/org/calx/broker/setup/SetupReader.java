@@ -45,6 +45,8 @@ public final class SetupReader {
             "exposure",
             "freeze-percent",
             "day-ends",
+            "var-limit",
+            "var-confidence",
             "deviation-percent",
             "stale-after",
             "reopen-after",

@@ -64,6 +64,7 @@ public final class Rig {
         journal.forEach(bytes -> Codec.decode(ByteBuffer.wrap(bytes)).replay(broker));
         engine = new Engine(broker, new MemoryJournal(), venues);
         apply(new Input.Extended(new Change.Rules(followed)));
+        apply(new Input.Extended(Change.Policy.DEFAULT));
         apply(new Input.Start(setup));
         setup.venues().forEach(this::connect);
     }

@@ -1,6 +1,7 @@
 package org.calx.broker.venue;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.calx.broker.internal.VenueNews;
 import org.calx.model.Side;
@@ -67,6 +68,11 @@ public interface VenuePort extends AutoCloseable {
 
     /** Called after each connection to a port that {@link #follows}: it reports what the journal lacks, and every book and mark. */
     default void resume(VenueNews.Position position) {}
+
+    /** Its clients' own accounts; empty if all orders go to the broker's. */
+    default Optional<ClientAccounts> clientAccounts() {
+        return Optional.empty();
+    }
 
     @Override
     void close();

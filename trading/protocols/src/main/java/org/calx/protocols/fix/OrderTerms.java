@@ -23,12 +23,16 @@ final class OrderTerms {
             8, 9, 10, 34, 35, 43, 49, 50, 52, 56, 57, 97, 115, 116, 122, 128, 129, 142, 143, 144, 145, 347, 369, 1128,
             1129, 1156);
     /** The fields that are carried out. */
-    private static final Set<Integer> TERMS = Set.of(1, 11, 37, 38, 40, 41, 44, 54, 55, 59, 77, 100, 848);
+    private static final Set<Integer> TERMS = Set.of(1, 11, 37, 38, 40, 41, 44, 54, 55, 59, 77, 99, 100, 848);
     /** Those that only describe the order or its sender: handling, texts, times, parties and capacities. */
     private static final Set<Integer> DESCRIPTIONS =
             Set.of(21, 58, 60, 107, 447, 448, 452, 453, 523, 526, 528, 581, 582, 586, 802, 803);
 
     private static final int POSITION_EFFECT = 77;
+    static final int STOP_PX = 99;
+    static final String TRIGGER = "trigger_price";
+
+    private static final Map<String, String> EFFECTS = Map.of("C", "close", "T", "close_today");
     private static final String EFFECT = "position_effect";
     private static final String TIME_IN_FORCE = "time_in_force";
 
@@ -53,6 +57,13 @@ final class OrderTerms {
                     Tag.TARGET_STRATEGY_PARAMETERS + " must be like: twap duration=60s slices=4");
         }
         addDefaults(message, parameters);
+        boolean isStop = message.is(Tag.ORD_TYPE, "3") || message.is(Tag.ORD_TYPE, "4");
+        require(
+                isStop == message.tags().anyMatch(tag -> tag == STOP_PX) && !parameters.containsKey(TRIGGER),
+                "a stop has " + Tag.ORD_TYPE + " 3 or 4, and its trigger in tag " + STOP_PX);
+        if (isStop) {
+            parameters.put(TRIGGER, trigger(message.text(STOP_PX)));
+        }
         return new OrderRequest(
                 message.text(Tag.CL_ORD_ID),
                 message.text(Tag.SYMBOL),
@@ -63,6 +74,11 @@ final class OrderTerms {
                 parameters);
     }
 
+    /** In one spelling, so that a replacement may repeat it in another. */
+    private static String trigger(String price) {
+        return price.contains(".") ? price.replaceFirst("\\.?0*$", "") : price;
+    }
+
     /** Day is FIX's default. The broker's own default is left unsaid, so that an order reads the same from every protocol. */
     private static void addDefaults(Fields message, Map<String, String> parameters) {
         String wanted = LIVES.getOrDefault(message.text(Tag.TIME_IN_FORCE), "day");
@@ -71,16 +87,22 @@ final class OrderTerms {
                         || parameters.getOrDefault(TIME_IN_FORCE, wanted).equals(wanted),
                 Tag.TIME_IN_FORCE + " contradicts time_in_force");
         parameters.putIfAbsent(TIME_IN_FORCE, wanted);
-        parameters.remove(TIME_IN_FORCE, "gtc");
         String effect = message.text(POSITION_EFFECT);
-        require(Set.of("", "O", "C").contains(effect), "tag " + POSITION_EFFECT + " must be O or C");
+        require(Set.of("", "O", "C", "T").contains(effect), "tag " + POSITION_EFFECT + " must be O, C or T");
+        String given = parameters.get(EFFECT);
         require(
                 effect.isEmpty()
-                        || !parameters.containsKey(EFFECT)
-                        || "C".equals(effect) == "close".equals(parameters.get(EFFECT)),
+                        || given == null
+                        || ("O".equals(effect)
+                                ? !EFFECTS.containsValue(given)
+                                : EFFECTS.get(effect).equals(given)),
                 "tag " + POSITION_EFFECT + " contradicts " + EFFECT);
-        if ("C".equals(effect)) {
-            parameters.put(EFFECT, "close");
+        if (EFFECTS.containsKey(effect)) {
+            parameters.put(EFFECT, EFFECTS.get(effect));
+        }
+        // Close-today has another default, so the broker must see this one to reject it.
+        if (!"close_today".equals(parameters.get(EFFECT))) {
+            parameters.remove(TIME_IN_FORCE, "gtc");
         }
     }
 
@@ -167,11 +189,11 @@ final class OrderTerms {
 
     /** Zero is the broker's own word for a market order, so it must not get in as a limit. */
     private static long limitMicros(Fields message) {
-        if (message.is(Tag.ORD_TYPE, "1")) {
+        if (message.is(Tag.ORD_TYPE, "1") || message.is(Tag.ORD_TYPE, "3")) {
             require(!message.has(Tag.PRICE), "a market order has no " + Tag.PRICE);
             return 0;
         }
-        require(message.is(Tag.ORD_TYPE, "2"), Tag.ORD_TYPE + " must be 1 or 2");
+        require(message.is(Tag.ORD_TYPE, "2") || message.is(Tag.ORD_TYPE, "4"), Tag.ORD_TYPE + " must be 1, 2, 3 or 4");
         require(message.micros(Tag.PRICE) > 0, Tag.PRICE + " must be above zero");
         return message.micros(Tag.PRICE);
     }

@@ -19,6 +19,9 @@ final class Reports {
 
     private static Outgoing of(Blotter.Order order, String execType, String execId) {
         OrderView view = order.view;
+        String trigger = order.submitted
+                .map(request -> request.parameters().get(OrderTerms.TRIGGER))
+                .orElse("");
         Outgoing report = new Outgoing("8")
                 .set(Tag.ORDER_ID, view.orderId())
                 .set(Tag.EXEC_ID, execId)
@@ -26,12 +29,17 @@ final class Reports {
                 .set(Tag.ACCOUNT, ascii(view.client()))
                 .set(Tag.SYMBOL, ascii(view.instrument()))
                 .set(Tag.SIDE, view.side() == Side.BUY ? "1" : "2")
-                .set(Tag.ORD_TYPE, view.limitPriceMicros() == 0 ? "1" : "2")
+                .set(
+                        Tag.ORD_TYPE,
+                        view.limitPriceMicros() == 0 ? trigger.isEmpty() ? "1" : "3" : trigger.isEmpty() ? "2" : "4")
                 .setIfAny(Tag.PRICE, view.limitPriceMicros() == 0 ? "" : Views.decimal(view.limitPriceMicros()))
                 .setIfAny(
                         Tag.TIME_IN_FORCE,
                         order.submitted.map(Reports::timeInForce).orElse(""))
                 .setIfAny(Tag.TEXT, ascii(view.reason()));
+        if (!trigger.isEmpty()) {
+            report.setString(OrderTerms.STOP_PX, trigger);
+        }
         order.state.write(report::setString);
         return report;
     }

@@ -40,6 +40,7 @@ final class CalxFollower {
     private final RpcRows rows;
     private final Settings settings;
     private final Port port;
+    private final CalxClients clients;
     private CompletableFuture<?> pass = CompletableFuture.completedFuture(null);
     private final Map<String, Series> reported = new HashMap<>();
     private final Set<String> expired = new HashSet<>();
@@ -54,12 +55,14 @@ final class CalxFollower {
     private static final class Findings {
         private final List<Contract> live = new ArrayList<>();
         private final List<VenueNews.Settlement> settlements = new ArrayList<>();
+        private final List<Runnable> clientLogs = new ArrayList<>();
         private JsonNode calendar;
         private long openDay;
         private boolean hasListings;
     }
 
-    CalxFollower(RpcAdapter venue, RpcRows rows, OrderNames names, Settings settings, Port port) {
+    CalxFollower(RpcAdapter venue, RpcRows rows, OrderNames names, Settings settings, Port port, CalxClients clients) {
+        this.clients = clients;
         this.venue = venue;
         this.rows = rows;
         this.settings = settings;
@@ -93,6 +96,8 @@ final class CalxFollower {
                 .thenCompose(_ -> from.day() == 0 || found.openDay == from.day()
                         ? CompletableFuture.completedFuture(null)
                         : readSettlements(null, from.day(), found))
+                .thenCompose(_ -> clients.readLedgers(!found.settlements.isEmpty()))
+                .thenAccept(found.clientLogs::addAll)
                 .thenCompose(_ -> ledger.read(from))
                 .thenAccept(log -> {
                     if (position == from) {
@@ -203,6 +208,7 @@ final class CalxFollower {
         if (!log.isEmpty()) {
             listener.accept(new VenueNews.Ledger(log));
         }
+        found.clientLogs.forEach(Runnable::run);
         if (listedCalendar == null || found.openDay != position.day() || !found.settlements.isEmpty()) {
             listener.accept(new VenueNews.Days(found.openDay, found.settlements));
         }

@@ -2,6 +2,7 @@ package org.calx.protocols.venue;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,12 +66,19 @@ final class RpcReconciliation {
         this.connectedNs = connectedNs;
     }
 
-    /** Fails if the venue cannot account for every order. @param currency of the account; empty for that of the instruments */
-    CompletableFuture<VenueState> run(List<ChildOrder> orders, String currency) {
+    /**
+     * Fails if the venue cannot account for every order.
+     *
+     * @param currency of the account; empty for that of the instruments
+     * @param isChild as {@link RpcTrading#isChild}
+     */
+    CompletableFuture<VenueState> run(List<ChildOrder> orders, String currency, Predicate<OwnOrder> isChild) {
         return venue.openOrders()
                 .thenCompose(all -> {
                     all.stream()
-                            .filter(order -> rows.childId(order) != 0)
+                            .sorted(Comparator.comparingLong(order ->
+                                    order.row().path("creation_timestamp").asLong(0)))
+                            .filter(isChild)
                             .forEach(order -> open.put(rows.childId(order), order));
                     Set<Long> asked = orders.stream().map(ChildOrder::id).collect(Collectors.toSet());
                     Iterator<Supplier<CompletableFuture<Void>>> work = Stream.<Supplier<CompletableFuture<Void>>>concat(

@@ -1,22 +1,21 @@
 package org.calx.protocols.venue;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.venue.ChildOrder;
-import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.ClientAccounts;
 import org.calx.broker.venue.VenueListener;
 import org.calx.broker.venue.VenuePort;
-import org.calx.connect.internal.LimitOrder;
-import org.calx.connect.internal.rpc.OwnOrder;
 import org.calx.connect.internal.rpc.Rates;
 import org.calx.connect.internal.rpc.Row;
 import org.calx.connect.internal.rpc.RpcAdapter;
-import org.calx.connect.internal.rpc.RpcOrders;
 import org.calx.connect.internal.rpc.Trade;
 import org.calx.connect.rpc.RpcException;
 import org.calx.maker.Notices;
@@ -27,22 +26,24 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /** The broker's child orders at a Calx gateway or a venue with Deribit's API. */
-final class RpcVenue implements VenuePort, RpcAdapter.Listener {
+final class RpcVenue implements VenuePort, ClientAccounts, RpcAdapter.Listener, RpcTrading.Session {
     private static final long BEAT_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private static final long VALID_FOR_MS = 10_000;
     private static final long QUOTE_REQUEST_MS = 5_000;
-    /** Errors that do not say whether the order was entered: no code, general and internal errors, a timeout, an unknown outcome, a known id. */
-    private static final Set<Integer> UNDECIDED = Set.of(0, -32_603, -32_000, 10_001, 11_094, 13_888, 20_005, 20_021);
-
-    /** @param follow null unless the broker follows the venue */
+    /**
+     * A venue's section of the configuration.
+     *
+     * @param follow null unless the broker follows the venue
+     * @param keyFolder where clients' own accounts have their keys, or null
+     */
     record Settings(
             String name,
             boolean isCalx,
             RpcAdapter.Login login,
             boolean cancelsOnDisconnect,
-            CalxFollower.Settings follow) {
+            CalxFollower.Settings follow,
+            Path keyFolder) {
         @Override
         public String toString() {
             return name;
@@ -60,6 +61,8 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
     private final RpcMarketData marketData;
     private final CalxRisks risks;
     private final CalxFollower follower;
+    private final RpcTrading trading;
+    private final CalxClients clients;
     private VenueListener listener;
     private CompletableFuture<?> reconciling = CompletableFuture.completedFuture(null);
     private boolean isReady;
@@ -79,8 +82,11 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
         corrections = new CalxCorrections(venue, rows);
         marketData = new RpcMarketData(venue, rows, notices, settings.isCalx());
         risks = new CalxRisks(venue, rows);
-        follower =
-                settings.follow() == null ? null : new CalxFollower(venue, rows, names, settings.follow(), marketData);
+        trading = new RpcTrading(this, venue, rows, names, throttle, settings.isCalx());
+        clients = new CalxClients(new CalxClient.Shared(settings, this, venue, rows, names, notices));
+        follower = settings.follow() == null
+                ? null
+                : new CalxFollower(venue, rows, names, settings.follow(), marketData, clients);
     }
 
     @Override
@@ -112,6 +118,49 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
         follower.resume(position);
         marketData.repeatMarks();
         marketData.repeatBooks();
+        clients.repeatStates();
+    }
+
+    @Override
+    public Optional<ClientAccounts> clientAccounts() {
+        return settings.keyFolder() == null ? Optional.empty() : Optional.of(this);
+    }
+
+    @Override
+    public Optional<Orders> of(String client) {
+        return clients.find(client).map(account -> account.trading);
+    }
+
+    @Override
+    public void resume(String client, VenueNews.Position position) {
+        clients.find(client).ifPresent(account -> account.resume(position));
+    }
+
+    @Override
+    public boolean isReady() {
+        return isReady;
+    }
+
+    @Override
+    public long nowNs() {
+        return nowNs;
+    }
+
+    @Override
+    public VenueListener listener() {
+        return listener;
+    }
+
+    @Override
+    public boolean isListed(String symbol) {
+        return marketData.isSubscribed(symbol);
+    }
+
+    @Override
+    public void onOwnTrade(Trade trade) {
+        if (follows()) {
+            follower.ledger.onTrade(trade);
+        }
     }
 
     @Override
@@ -128,6 +177,7 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
         } else if (isReady && nowNs - beatNs >= BEAT_NS) {
             beat();
         }
+        clients.poll(nowNs);
         VenueSettings.log(settings.name(), notices, nowNs);
     }
 
@@ -171,7 +221,8 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
                 }));
     }
 
-    private void orDisconnect(CompletableFuture<?> step) {
+    @Override
+    public void orDisconnect(CompletableFuture<?> step) {
         step.whenComplete((_, error) -> {
             if (error != null && venue.isOpen()) {
                 fault = RpcException.of(error).getMessage();
@@ -195,14 +246,7 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
 
     @Override
     public void onChannel(String channel, JsonNode data) {
-        if (channel.startsWith("user.trades.")) {
-            Row.all(data, Trade::new).forEach(this::onTrade);
-        } else if (channel.startsWith("user.orders.")) {
-            Row.all(data, OwnOrder::new).stream()
-                    .filter(order -> rows.childId(order) != 0)
-                    .map(rows::report)
-                    .forEach(listener::onReport);
-        } else {
+        if (!trading.onChannel(channel, data)) {
             for (JsonNode row : Row.all(data, row -> row)) {
                 String symbol = RpcRows.symbol(row);
                 if (rows.symbols().contains(symbol)) {
@@ -212,107 +256,24 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
         }
     }
 
-    private void onTrade(Trade trade) {
-        if (rows.childId(trade) != 0) {
-            if (follows()) {
-                follower.ledger.onTrade(trade);
-            }
-            listener.onFill(rows.fill(trade));
-        }
-    }
-
     @Override
     public void send(ChildOrder order) {
-        String obstacle = !isReady
-                ? "not connected"
-                : !marketData.isSubscribed(order.symbol())
-                        ? "not listed"
-                        : throttle.tryAcquire(nowNs) ? null : "rate limit";
-        if (obstacle != null) {
-            listener.onReport(VenueSettings.notSent(order, obstacle));
-            return;
-        }
-        orDisconnect(place(order).handle((result, error) -> {
-            if (error == null) {
-                result.trades().forEach(this::onTrade);
-                listener.onReport(rows.report(result.order()));
-            } else {
-                onError(order, RpcException.of(error));
-            }
-            return null;
-        }));
-    }
-
-    private CompletableFuture<RpcOrders.Result> place(ChildOrder order) {
-        String name = names.of(order.id());
-        LimitOrder terms = terms(order, order.lots());
-        if (settings.isCalx()) {
-            return venue.orders().placeOnce(order.symbol(), terms, name);
-        }
-        return rows.instrument(order.symbol()).isCalx()
-                ? venue.orders().place(order.symbol(), terms, name)
-                : venue.orders()
-                        .placeUntil(
-                                order.symbol(),
-                                terms,
-                                name,
-                                TimeUnit.NANOSECONDS.toMillis(order.sentNs()) + VALID_FOR_MS);
-    }
-
-    private LimitOrder terms(ChildOrder order, long totalLots) {
-        return VenueSettings.terms(order, totalLots, lots -> rows.amount(order.symbol(), lots));
-    }
-
-    private static boolean isRejection(RpcException error) {
-        return !error.isLost() && !UNDECIDED.contains(error.code());
-    }
-
-    private void onError(ChildOrder order, RpcException error) {
-        if (error.isOverRate()) {
-            throttle.penalize(nowNs);
-        }
-        if (isRejection(error)) {
-            listener.onReport(new ChildReport(order.id(), ChildReport.Status.REJECTED, 0, error.text()));
-        }
+        trading.send(order);
     }
 
     @Override
     public void cancel(ChildOrder order) {
-        if (isReady && throttle.tryAcquireUrgent(nowNs)) {
-            venue.orders().cancelByLabel(names.of(order.id()));
-        }
+        trading.cancel(order);
     }
 
     @Override
     public void reduce(ChildOrder order, long totalLots) {
-        if (!isReady || !throttle.tryAcquireUrgent(nowNs)) {
-            return;
-        }
-        venue.orders()
-                .editByLabel(order.symbol(), terms(order, totalLots), names.of(order.id()))
-                .whenComplete((_, error) -> {
-                    if (error == null) {
-                        listener.onNews(new VenueNews.Reduced(order.id(), totalLots));
-                    } else {
-                        cancel(order);
-                    }
-                });
+        trading.reduce(order, totalLots);
     }
 
     @Override
     public void exercise(long requestId, String symbol, long lots) {
-        if (!isReady || !throttle.tryAcquireUrgent(nowNs)) {
-            listener.onNews(new VenueNews.NotExercised(
-                    requestId, isReady ? "not sent: rate limit" : "not sent: not connected"));
-            return;
-        }
-        venue.call("private/calx.exercise", Map.of("instrument_name", symbol, "amount", lots))
-                .whenComplete((_, error) -> {
-                    if (error != null && isRejection(RpcException.of(error))) {
-                        listener.onNews(new VenueNews.NotExercised(
-                                requestId, RpcException.of(error).text()));
-                    }
-                });
+        trading.exercise(requestId, symbol, lots);
     }
 
     /** The side stays hidden. Makers answer in the book, where the order's sweep finds them. */
@@ -327,12 +288,17 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
 
     @Override
     public void reconcile(long requestId, List<ChildOrder> orders) {
+        reconcile(requestId, orders, Map.of());
+    }
+
+    @Override
+    public void reconcile(long requestId, List<ChildOrder> orders, Map<String, Query> queries) {
         if (isReady && reconciling.isDone()) {
             RpcReconciliation reconciliation =
                     new RpcReconciliation(venue.queries(), rates, rows, names, settings.isCalx(), nowNs, connectedNs);
             reconciling = reconciliation
-                    .run(orders, follows() ? settings.follow().currency() : "")
-                    .thenCompose(state -> readCorrections().thenApply(_ -> state))
+                    .run(orders, follows() ? settings.follow().currency() : "", trading::isChild)
+                    .thenCompose(state -> readCorrections().thenCompose(_ -> clients.reconcile(state, queries)))
                     .whenComplete((state, error) -> {
                         if (error == null) {
                             isReconciled = true;
@@ -362,6 +328,7 @@ final class RpcVenue implements VenuePort, RpcAdapter.Listener {
 
     @Override
     public void close() {
+        clients.close();
         venue.close();
     }
 }

@@ -42,6 +42,7 @@ public abstract sealed class RpcVenues implements VenueFactory {
                 "cancel-on-disconnect",
                 "follow",
                 "products",
+                "client-keys",
                 "rate-limit",
                 "burst",
                 OrderNames.KEY);
@@ -62,7 +63,8 @@ public abstract sealed class RpcVenues implements VenueFactory {
                         isCalx,
                         new RpcAdapter.Login(socket, config.text(section + ".key"), secret, true),
                         config.yes(section + ".cancel-on-disconnect", true),
-                        follow(config, section)),
+                        follow(config, section),
+                        config.optionalPath(section + ".client-keys").orElse(null)),
                 OrderNames.read(config, section),
                 new Rates(
                         VenueSettings.rateLimit(config, section, isCalx ? Rates.CALX_DEFAULT : Rates.DERIBIT_DEFAULT)));
@@ -100,8 +102,10 @@ public abstract sealed class RpcVenues implements VenueFactory {
     private CalxFollower.Settings follow(ConfigFile config, String section) {
         String at = section + ".";
         if (!config.yes(at + "follow", false)) {
-            if (config.has(at + "products")) {
-                throw config.wrong(at + "products", "needs follow = true");
+            for (String key : List.of("products", "client-keys")) {
+                if (config.has(at + key)) {
+                    throw config.wrong(at + key, "needs follow = true");
+                }
             }
             return null;
         }

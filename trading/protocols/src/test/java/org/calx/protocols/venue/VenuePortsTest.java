@@ -216,6 +216,20 @@ class VenuePortsTest implements VenueListener {
     }
 
     @Test
+    void aSecondRestingOrderOfOneChildIsCancelledAtOnce() throws IOException {
+        open("deribit");
+        ChildOrder order = buy(2, 5, 2_500_000, ChildOrder.Type.LIMIT);
+        port.send(order);
+
+        until("the duplicate is noticed", () -> !breaks.isEmpty());
+        until(
+                "only the first rests",
+                () -> reconcile(order) != null && book.bids().getFirst().equals(new Level(2_500_000, 5)));
+        assertThat(reconcile(order).orders()).extracting(ChildReport::status).containsExactly(Status.WORKING);
+        assertThat(has(2, Status.WORKING)).isTrue();
+    }
+
+    @Test
     void aBinaryOrderThatNeverArrivedIsRejectedAtTheNextLogon() throws IOException {
         open("calx-binary");
         orderCable.dropsRequests = true;
