@@ -71,7 +71,7 @@ class BrokerAccountsTest {
             venue.operate("account", "open", "--name", name);
         }
         for (int account : List.of(1, 4)) {
-            venue.operate("deposit", "--account", account, "--amount", 500_000);
+            venue.operate("deposit", "--account", account, "--amount", 500_000, "--currency", "CNY");
         }
         key(4, folder.resolve("maker.json"));
         key(1, folder.resolve("broker.json"));
@@ -175,7 +175,7 @@ class BrokerAccountsTest {
 
     private void until(String what, BooleanSupplier condition) {
         try {
-            Poll.until(what, condition::getAsBoolean);
+            Poll.slowlyUntil(what, condition);
         } catch (AssertionError e) {
             JsonNode route = api("routes", null).path(0);
             throw new AssertionError(what + ": " + ((ObjectNode) route).without("listings") + api("orders", null), e);

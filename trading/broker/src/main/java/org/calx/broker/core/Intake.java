@@ -88,6 +88,7 @@ final class Intake {
         State.require(
                 state.laterPolicy != null
                         || !request.parameters().containsKey("trigger_price")
+                                && !request.parameters().containsKey("type")
                                 && !Set.of("open", "close_today")
                                         .contains(Objects.toString(
                                                 request.parameters().get("position_effect"))),
@@ -100,6 +101,12 @@ final class Intake {
         }
         Parent parent = new Parent(client, market, request, strategy, parameters, state.nowNs);
         checkTerms(parent, parent.lots, parent.limitMicros);
+        State.require(
+                !parent.closesToday()
+                        || !"gtc".equals(request.parameters().get("time_in_force"))
+                        || parent.limitMicros == 0
+                        || parent.isImmediate(),
+                "a close_today limit order cannot be gtc");
         checkStrategy(parent);
         parent.worstMicros = worstMicros(parent, parent.limitMicros);
         parent.owners =

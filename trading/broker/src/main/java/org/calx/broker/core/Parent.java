@@ -132,6 +132,13 @@ final class Parent {
         return isAllocated() ? OddLots.split(totalLots, parameters.allocation(), bias) : new long[] {totalLots};
     }
 
+    /** Whether it ends after its first try. A price limits a market or stop-market order, but does not make it rest. */
+    boolean isImmediate() {
+        boolean isMarket =
+                request.parameters().containsKey("type") || triggerMicros > 0 && request.limitPriceMicros() == 0;
+        return parameters.immediateOrCancel() || isMarket && limitMicros > 0;
+    }
+
     boolean isDayOrder() {
         return "day".equals(request.parameters().get("time_in_force")) || closesToday();
     }

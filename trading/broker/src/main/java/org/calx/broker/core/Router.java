@@ -51,7 +51,7 @@ final class Router {
             if (dueLots > 0 && state.nowNs >= parent.notBeforeNs) {
                 route(parent, dueLots);
             }
-            if (parent.parameters.immediateOrCancel()) {
+            if (parent.isImmediate()) {
                 parent.stop("immediate or cancel");
                 settle(parent);
             }
@@ -72,7 +72,7 @@ final class Router {
         boolean isCut = isCut(parent);
         if (isCut) {
             children.cutTo(parent, parent.replacement.lots());
-        } else if (!parent.parameters.immediateOrCancel()) {
+        } else if (!parent.isImmediate()) {
             children.cancelAll(parent.live);
         }
         if (!parent.live.isEmpty()
@@ -253,7 +253,7 @@ final class Router {
                 && (parent.sweeping || parent.strategy.when() == Strategy.When.NOW)
                 && parent.how().takes()
                 && parent.how() != Strategy.How.ALL_OR_NONE
-                && !parent.parameters.immediateOrCancel()
+                && !parent.isImmediate()
                 && parent.live.stream().allMatch(Child::rests);
     }
 }

@@ -40,7 +40,7 @@ public record Parameters(
         Map<String, Long> allocation) {
 
     private static final List<String> COMMON =
-            List.of("time_in_force", "position_effect", "trigger_price", "decision_price", "allocate");
+            List.of("time_in_force", "position_effect", "type", "trigger_price", "decision_price", "allocate");
     private static final Pattern DURATION = Pattern.compile("(\\d{1,8})(ms|s|m|h)");
     private static final Pattern SHARE = Pattern.compile(" *([\\w.-]+):([1-9]\\d{0,8}) *");
     private static final Map<String, Long> UNIT_MS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L);
@@ -100,15 +100,17 @@ public record Parameters(
         if (!List.of("any", "open", "close", "close_today").contains(effect)) {
             throw new IllegalArgumentException("position_effect must be any, open, close or close_today");
         }
-        if ("close_today".equals(effect)
-                && ("gtc".equals(texts.get("time_in_force")) || texts.containsKey("allocate"))) {
-            throw new IllegalArgumentException("a close_today order cannot be gtc or allocated");
+        if ("close_today".equals(effect) && texts.containsKey("allocate")) {
+            throw new IllegalArgumentException("a close_today order cannot be allocated");
         }
-        if (triggerMicros(texts) > 0
+        if (!"market".equals(texts.getOrDefault("type", "market"))) {
+            throw new IllegalArgumentException("type must be market");
+        }
+        if ((triggerMicros(texts) > 0 || texts.containsKey("type"))
                 && (strategy.when() != Strategy.When.NOW
                         || !strategy.how().takes()
                         || strategy.where() == Strategy.Where.SUBSTITUTE)) {
-            throw new IllegalArgumentException(strategy.label() + " cannot have a trigger_price");
+            throw new IllegalArgumentException(strategy.label() + " cannot have a type or a trigger_price");
         }
     }
 

@@ -34,9 +34,13 @@ final class OrderTerms {
 
     private static final Map<String, String> EFFECTS = Map.of("C", "close", "T", "close_today");
     private static final String EFFECT = "position_effect";
+    static final String FOK = "4";
+    static final String FOK_STRATEGY = "whole-fill";
+    static final String TYPE = "type";
+
     private static final String TIME_IN_FORCE = "time_in_force";
 
-    private static final Map<String, String> LIVES = Map.of("0", "day", "1", "gtc", "3", "ioc");
+    private static final Map<String, String> LIVES = Map.of("0", "day", "1", "gtc", "3", "ioc", FOK, "ioc");
 
     private OrderTerms() {}
 
@@ -55,6 +59,15 @@ final class OrderTerms {
             require(
                     pair.length == 2 && parameters.put(pair[0], pair[1]) == null,
                     Tag.TARGET_STRATEGY_PARAMETERS + " must be like: twap duration=60s slices=4");
+        }
+        if (message.is(Tag.TIME_IN_FORCE, FOK)) {
+            require(
+                    strategy.isEmpty() && List.of("", FOK_STRATEGY).contains(words[0]),
+                    "fill or kill is the strategy " + FOK_STRATEGY);
+            strategy = FOK_STRATEGY;
+        }
+        if (isMarket(message) && limitMicros(message) > 0) {
+            parameters.put(TYPE, "market");
         }
         addDefaults(message, parameters);
         boolean isStop = message.is(Tag.ORD_TYPE, "3") || message.is(Tag.ORD_TYPE, "4");
@@ -157,6 +170,11 @@ final class OrderTerms {
         Map<String, String> before =
                 new TreeMap<>(submitted.map(OrderRequest::parameters).orElse(given));
         before.putIfAbsent(TIME_IN_FORCE, "gtc");
+        if (before.containsKey(TRIGGER)
+                && submitted.filter(first -> first.limitPriceMicros() == 0).isPresent()) {
+            // A stop-market order stays one when it gets a price.
+            given.remove(TYPE);
+        }
         if ("O".equals(message.text(POSITION_EFFECT))) {
             given.putIfAbsent(EFFECT, "any");
             before.putIfAbsent(EFFECT, "any");
@@ -184,14 +202,20 @@ final class OrderTerms {
                 Tag.ACCOUNT + " must be the client's name");
         require(
                 !message.has(Tag.TIME_IN_FORCE) || LIVES.containsKey(message.text(Tag.TIME_IN_FORCE)),
-                Tag.TIME_IN_FORCE + " must be 0 (day), 1 (good till cancelled) or 3 (immediate or cancel)");
+                Tag.TIME_IN_FORCE
+                        + " must be 0 (day), 1 (good till cancelled), 3 (immediate or cancel) or 4 (fill or kill)");
+    }
+
+    private static boolean isMarket(Fields message) {
+        return message.is(Tag.ORD_TYPE, "1") || message.is(Tag.ORD_TYPE, "3");
     }
 
     /** Zero is the broker's own word for a market order, so it must not get in as a limit. */
     private static long limitMicros(Fields message) {
-        if (message.is(Tag.ORD_TYPE, "1") || message.is(Tag.ORD_TYPE, "3")) {
-            require(!message.has(Tag.PRICE), "a market order has no " + Tag.PRICE);
-            return 0;
+        if (isMarket(message)) {
+            long priceMicros = message.has(Tag.PRICE) ? message.micros(Tag.PRICE) : 0;
+            require(priceMicros >= 0, Tag.PRICE + " must not be negative");
+            return priceMicros;
         }
         require(message.is(Tag.ORD_TYPE, "2") || message.is(Tag.ORD_TYPE, "4"), Tag.ORD_TYPE + " must be 1, 2, 3 or 4");
         require(message.micros(Tag.PRICE) > 0, Tag.PRICE + " must be above zero");

@@ -22,6 +22,11 @@ final class Reports {
         String trigger = order.submitted
                 .map(request -> request.parameters().get(OrderTerms.TRIGGER))
                 .orElse("");
+        boolean isMarket = view.limitPriceMicros() == 0
+                || order.submitted
+                        .filter(first -> first.parameters().containsKey(OrderTerms.TYPE)
+                                || !trigger.isEmpty() && first.limitPriceMicros() == 0)
+                        .isPresent();
         Outgoing report = new Outgoing("8")
                 .set(Tag.ORDER_ID, view.orderId())
                 .set(Tag.EXEC_ID, execId)
@@ -29,9 +34,7 @@ final class Reports {
                 .set(Tag.ACCOUNT, ascii(view.client()))
                 .set(Tag.SYMBOL, ascii(view.instrument()))
                 .set(Tag.SIDE, view.side() == Side.BUY ? "1" : "2")
-                .set(
-                        Tag.ORD_TYPE,
-                        view.limitPriceMicros() == 0 ? trigger.isEmpty() ? "1" : "3" : trigger.isEmpty() ? "2" : "4")
+                .set(Tag.ORD_TYPE, isMarket ? trigger.isEmpty() ? "1" : "3" : trigger.isEmpty() ? "2" : "4")
                 .setIfAny(Tag.PRICE, view.limitPriceMicros() == 0 ? "" : Views.decimal(view.limitPriceMicros()))
                 .setIfAny(
                         Tag.TIME_IN_FORCE,
@@ -47,7 +50,7 @@ final class Reports {
     private static String timeInForce(OrderRequest order) {
         return switch (order.parameters().getOrDefault("time_in_force", "")) {
             case "day" -> "0";
-            case "ioc" -> "3";
+            case "ioc" -> OrderTerms.FOK_STRATEGY.equals(order.strategy()) ? OrderTerms.FOK : "3";
             default -> "1";
         };
     }
