@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The lots of a net position during one business date, with what they have cost since the previous settlement. */
+/** The long or the short lots that were opened in an instrument on one business date, oldest first. */
 public final class DayLots {
     private final Deque<Parcel> parcels = new ArrayDeque<>();
-    private long positionLots;
+    private long lots;
 
     /**
      * Lots that were opened together.
@@ -18,59 +18,42 @@ public final class DayLots {
      */
     public record Parcel(long lots, long costMicros, boolean isOfToday) {}
 
-    /** Starts a date with a position, which is negative if short. */
-    public DayLots(long openingLots, long previousPriceMicros) {
-        positionLots = openingLots;
-        parcels.add(new Parcel(Math.abs(openingLots), previousPriceMicros, false));
+    /** The lots that are still held; unsigned. */
+    public long lots() {
+        return lots;
     }
 
-    /**
-     * Books a trade. The oldest lots close first, unless the order was close-today.
-     *
-     * @param lots negative for a sale
-     * @return what it has closed
-     */
-    public List<Parcel> trade(long lots, long priceMicros, boolean isCloseToday) {
+    /** Opens lots, of which there may be none. */
+    public void add(long moreLots, long priceMicros) {
+        if (moreLots > 0) {
+            parcels.add(new Parcel(moreLots, priceMicros, true));
+            lots += moreLots;
+        }
+    }
+
+    /** Closes up to so many lots, and returns them. */
+    public List<Parcel> take(long wantedLots) {
         List<Parcel> closed = new ArrayList<>();
-        long leftLots = Math.abs(lots);
-        if (Long.signum(positionLots) == -Long.signum(lots)) {
-            leftLots = take(isCloseToday ? take(leftLots, true, closed) : leftLots, false, closed);
-        }
-        if (leftLots > 0) {
-            parcels.add(new Parcel(leftLots, priceMicros, true));
-        }
-        positionLots += lots;
-        return closed;
-    }
-
-    /** The part of the position that was opened today; negative if short. */
-    public long todayLots() {
-        return Long.signum(positionLots)
-                * parcels.stream()
-                        .filter(Parcel::isOfToday)
-                        .mapToLong(Parcel::lots)
-                        .sum();
-    }
-
-    /** Returns the lots that found nothing to close. */
-    private long take(long lots, boolean isTodayOnly, List<Parcel> closed) {
-        Parcel kept =
-                isTodayOnly && !parcels.isEmpty() && !parcels.getFirst().isOfToday() ? parcels.removeFirst() : null;
-        long leftLots = lots;
-        while (leftLots > 0 && !parcels.isEmpty()) {
+        long leftLots = Math.min(wantedLots, lots);
+        lots -= leftLots;
+        while (leftLots > 0) {
             Parcel oldest = parcels.removeFirst();
             long taken = Math.min(leftLots, oldest.lots());
-            if (taken > 0) {
-                closed.add(new Parcel(taken, oldest.costMicros(), oldest.isOfToday()));
-            }
+            closed.add(new Parcel(taken, oldest.costMicros(), true));
             if (taken < oldest.lots()) {
-                parcels.addFirst(new Parcel(oldest.lots() - taken, oldest.costMicros(), oldest.isOfToday()));
+                parcels.addFirst(new Parcel(oldest.lots() - taken, oldest.costMicros(), true));
             }
             leftLots -= taken;
         }
-        if (kept != null) {
-            parcels.addFirst(kept);
-        }
-        return leftLots;
+        return closed;
+    }
+
+    /**
+     * How many of the lots that a trade closes in a net position are of earlier dates. They go first, unless the order was close-today.
+     *
+     * @param heldLots the whole position, of which these are part; unsigned
+     */
+    public long olderLots(long closedLots, long heldLots, boolean isCloseToday) {
+        return Math.max(0, isCloseToday ? closedLots - lots : Math.min(heldLots - lots, closedLots));
     }
 }

@@ -1,11 +1,10 @@
 package org.calx.view.records;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.calx.model.internal.DayLots;
 import org.calx.view.InstrumentView;
 import org.calx.view.SideChange;
 import org.calx.view.Transaction;
@@ -18,45 +17,6 @@ import org.calx.view.Transaction;
  * @param isOfToday whether they were opened on the same date
  */
 public record ClosedLots(Transaction by, long lots, long costMicros, boolean isOfToday) {
-
-    /** Lots of today that are still held. */
-    private static final class Parcel {
-        private final long priceMicros;
-        private long lots;
-
-        Parcel(long lots, long priceMicros) {
-            this.lots = lots;
-            this.priceMicros = priceMicros;
-        }
-    }
-
-    /** The long or the short lots that were opened in an instrument today, oldest first. */
-    private static final class Parcels {
-        private final Deque<Parcel> oldestFirst = new ArrayDeque<>();
-        private long lots;
-
-        void add(long moreLots, long priceMicros) {
-            if (moreLots > 0) {
-                oldestFirst.add(new Parcel(moreLots, priceMicros));
-                lots += moreLots;
-            }
-        }
-
-        void take(Transaction by, long wantedLots, List<ClosedLots> closed) {
-            long leftLots = Math.min(wantedLots, lots);
-            lots -= leftLots;
-            while (leftLots > 0) {
-                Parcel parcel = oldestFirst.getFirst();
-                long taken = Math.min(leftLots, parcel.lots);
-                closed.add(new ClosedLots(by, taken, parcel.priceMicros, true));
-                parcel.lots -= taken;
-                leftLots -= taken;
-                if (parcel.lots == 0) {
-                    oldestFirst.removeFirst();
-                }
-            }
-        }
-    }
 
     /** Whether it is a trade, or a move that counts like one. */
     public static boolean isTrade(Transaction transaction) {
@@ -73,32 +33,32 @@ public record ClosedLots(Transaction by, long lots, long costMicros, boolean isO
 
     /** What a date's trades have closed, in their order. The oldest lots go first, unless the order was close-today. */
     public static List<ClosedLots> of(List<Transaction> transactions, ClearingDetails details) {
-        Map<InstrumentView, Parcels> longs = new HashMap<>();
-        Map<InstrumentView, Parcels> shorts = new HashMap<>();
+        Map<InstrumentView, DayLots> longs = new HashMap<>();
+        Map<InstrumentView, DayLots> shorts = new HashMap<>();
         List<ClosedLots> closed = new ArrayList<>();
         for (Transaction each :
                 transactions.stream().filter(ClosedLots::changesPosition).toList()) {
-            Parcels opened = (each.lots() > 0 ? longs : shorts).computeIfAbsent(each.instrument, _ -> new Parcels());
-            Parcels held = (each.lots() > 0 ? shorts : longs).computeIfAbsent(each.instrument, _ -> new Parcels());
-            SideChange change = each.sideChange() != null ? each.sideChange() : netChange(each, held.lots, details);
+            DayLots opened = (each.lots() > 0 ? longs : shorts).computeIfAbsent(each.instrument, _ -> new DayLots());
+            DayLots held = (each.lots() > 0 ? shorts : longs).computeIfAbsent(each.instrument, _ -> new DayLots());
+            SideChange change = each.sideChange() != null ? each.sideChange() : netChange(each, held, details);
             if (change.closedOlderLots() != 0) {
                 long costMicros = details.previousPriceMicros().get(each.instrument);
                 closed.add(new ClosedLots(each, change.closedOlderLots(), costMicros, false));
             }
-            held.take(each, change.closedTodayLots(), closed);
+            held.take(change.closedTodayLots())
+                    .forEach(parcel -> closed.add(new ClosedLots(each, parcel.lots(), parcel.costMicros(), true)));
             opened.add(change.openedTodayLots(), each.priceMicros());
         }
         return closed.stream().filter(each -> isTrade(each.by)).toList();
     }
 
-    /** What a transaction does to a net position, of which so many lots on the other side are of today. */
-    private static SideChange netChange(Transaction by, long todayLots, ClearingDetails details) {
+    /** What a transaction does to a net position, given today's lots on the other side. */
+    private static SideChange netChange(Transaction by, DayLots today, ClearingDetails details) {
         long lots = Math.abs(by.lots());
         long heldLots = Math.max(0, -Long.signum(by.lots()) * (by.positionLots() - by.lots()));
         long closedLots = Math.min(lots, heldLots);
-        long olderLots = details.closeTodayOrderIds().contains(by.orderId())
-                ? Math.max(0, closedLots - todayLots)
-                : Math.clamp(heldLots - todayLots, 0, closedLots);
+        long olderLots = today.olderLots(
+                closedLots, heldLots, details.closeTodayOrderIds().contains(by.orderId()));
         return new SideChange(olderLots, closedLots - olderLots, lots - closedLots);
     }
 

@@ -54,7 +54,7 @@ final class ChineseText {
                 .forEach(name -> State.require(
                         instruments.containsKey(name),
                         "the size of " + name + " is no longer known, so this date has no Chinese statement"));
-        Map<String, DayLots> held = new HashMap<>();
+        Map<String, TodaysTrades> held = new HashMap<>();
         List<Statement.Line> lines = statement.lines();
         for (int i = 0; i < lines.size(); i++) {
             Statement.Line line = lines.get(i);
@@ -65,7 +65,7 @@ final class ChineseText {
                 trades.add(new Trade(
                         line,
                         instruments.get(line.instrument()),
-                        TodaysTrades.book(held.computeIfAbsent(line.instrument(), this::opening), line),
+                        held.computeIfAbsent(line.instrument(), this::opening).book(line),
                         isFee ? -next.amountMicros() : 0));
             }
         }
@@ -80,7 +80,7 @@ final class ChineseText {
     }
 
     /** Works back from the closing position: each line has changed its cost by the value traded plus the cash paid. */
-    private DayLots opening(String instrument) {
+    private TodaysTrades opening(String instrument) {
         long units = instruments.get(instrument).unitsPerLot();
         List<Statement.Line> traded = TodaysTrades.of(statement.lines(), instrument);
         long lots = -TodaysTrades.tradedLots(traded);
@@ -94,7 +94,7 @@ final class ChineseText {
                 costMicros += holding.lots() * units * holding.markMicros() - holding.floatingMicros();
             }
         }
-        return new DayLots(
+        return new TodaysTrades(
                 lots, lots == 0 ? 0 : Decimals.divideHalfUp(Long.signum(lots) * costMicros, Math.abs(lots) * units));
     }
 

@@ -1,5 +1,6 @@
 package org.calx.broker.core;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.calx.broker.money.Account;
 import org.calx.broker.money.Statement;
@@ -10,14 +11,22 @@ final class TodaysTrades {
     /** Ends the reference of a close-today order's lines. */
     static final String CLOSE_TODAY = " close_today";
 
-    private TodaysTrades() {}
+    private final DayLots today = new DayLots();
+    private final long previousPriceMicros;
+    private long positionLots;
+
+    /** Starts a date with a position, which is negative if short. */
+    TodaysTrades(long openingLots, long previousPriceMicros) {
+        positionLots = openingLots;
+        this.previousPriceMicros = previousPriceMicros;
+    }
 
     /** The lots of a position that were opened on this business date; negative if short. */
     static long todayLots(Account account, String instrument) {
         List<Statement.Line> trades = of(account.lines(), instrument);
-        DayLots lots = new DayLots(account.lots(instrument) - tradedLots(trades), 0);
-        trades.forEach(trade -> book(lots, trade));
-        return lots.todayLots();
+        TodaysTrades day = new TodaysTrades(account.lots(instrument) - tradedLots(trades), 0);
+        trades.forEach(day::book);
+        return Long.signum(day.positionLots) * day.today.lots();
     }
 
     static List<Statement.Line> of(List<Statement.Line> lines, String instrument) {
@@ -32,7 +41,17 @@ final class TodaysTrades {
     }
 
     /** Returns what the trade has closed. */
-    static List<DayLots.Parcel> book(DayLots lots, Statement.Line trade) {
-        return lots.trade(trade.lots(), trade.priceMicros(), trade.reference().endsWith(CLOSE_TODAY));
+    List<DayLots.Parcel> book(Statement.Line trade) {
+        long heldLots = Math.max(0, -Long.signum(trade.lots()) * positionLots);
+        long closedLots = Math.min(Math.abs(trade.lots()), heldLots);
+        long olderLots = today.olderLots(closedLots, heldLots, trade.reference().endsWith(CLOSE_TODAY));
+        List<DayLots.Parcel> closed = new ArrayList<>();
+        if (olderLots > 0) {
+            closed.add(new DayLots.Parcel(olderLots, previousPriceMicros, false));
+        }
+        closed.addAll(today.take(closedLots - olderLots));
+        today.add(Math.abs(trade.lots()) - closedLots, trade.priceMicros());
+        positionLots += trade.lots();
+        return closed;
     }
 }

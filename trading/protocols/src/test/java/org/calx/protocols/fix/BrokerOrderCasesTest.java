@@ -26,97 +26,113 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The venue's table of order cases, through the broker's reading of FIX and its state machine, in virtual time. */
 class BrokerOrderCasesTest {
-private static final String SYMBOL = Samples.H100.name();
-private static final long TICK_MICROS = 10_000;
-private static final long FIRST_DAY = 20_822;
+    private static final String SYMBOL = Samples.H100.name();
+    private static final long TICK_MICROS = 10_000;
+    private static final long FIRST_DAY = 20_822;
 
-/** Longer than a market order looks for liquidity. */
-private static final long STEP_MS = 11_000;
+    /** Longer than a market order looks for liquidity. */
+    private static final long STEP_MS = 11_000;
 
-private static final Set<String> TERMS = Set.of("side", "lots", "price", "trigger", "type", "tif", "effect");
-private static final Map<String, String> TYPES = Map.of("", "2", "limit", "2", "market", "1", "stop_limit", "4", "stop_market", "3");
-private static final Map<String, String> TIMES = Map.of("day", "0", "gtc", "1", "ioc", "3", "fok", "4");
-private static final Map<String, String> EFFECTS = Map.of("open", "O", "close", "C", "close_today", "T");
+    private static final Set<String> TERMS = Set.of("side", "lots", "price", "trigger", "type", "tif", "effect");
+    private static final Map<String, String> TYPES =
+            Map.of("", "2", "limit", "2", "market", "1", "stop_limit", "4", "stop_market", "3");
+    private static final Map<String, String> TIMES = Map.of("day", "0", "gtc", "1", "ioc", "3", "fok", "4");
+    private static final Map<String, String> EFFECTS = Map.of("open", "O", "close", "C", "close_today", "T");
 
-private final Rig rig = new Rig(Samples.setup(List.of(Samples.venue("a", 1, 0, 0)), List.of(Samples.client("ann", "", Samples.FREE)), true), List.of("a"));
-private final Map<String, Map<String, String>> stated = new HashMap<>();
-private long day = FIRST_DAY;
+    private final Rig rig = new Rig(
+            Samples.setup(List.of(Samples.venue("a", 1, 0, 0)), List.of(Samples.client("ann", "", Samples.FREE)), true),
+            List.of("a"));
+    private final Map<String, Map<String, String>> stated = new HashMap<>();
+    private long day = FIRST_DAY;
 
-static Stream<Named<OrderCase>> cases() {
-return OrderCase.all().stream()
- .filter(each -> each.steps().stream().allMatch(step -> "expect".equals(step.verb()) || TERMS.containsAll(step.terms().keySet()) && TYPES.containsKey(step.text("type"))))
- .map(each -> Named.of(each.title(), each));
-}
+    static Stream<Named<OrderCase>> cases() {
+        return OrderCase.all().stream()
+                .filter(each -> each.steps().stream()
+                        .allMatch(step -> "expect".equals(step.verb())
+                                || TERMS.containsAll(step.terms().keySet()) && TYPES.containsKey(step.text("type"))))
+                .map(each -> Named.of(each.title(), each));
+    }
 
-@ParameterizedTest
-@MethodSource("cases")
-void meansWhatItDoesAtTheVenue(OrderCase given) {
-rig.pace(50, () -> {});
-rig.venue("a").mark(SYMBOL, 250 * TICK_MICROS);
-rig.venue("a").book(SYMBOL).add(Side.BUY, 249 * TICK_MICROS, 10);
-rig.venue("a").book(SYMBOL).add(Side.SELL, 251 * TICK_MICROS, 10);
-rig.run(STEP_MS);
-days(List.of());
-for (OrderCase.Step step : given.steps()) {
-switch (step.verb()) {
-case "expect" -> expect(step);
-case "other" -> rig.venue("a").book(SYMBOL).add("buy".equals(step.text("side")) ? Side.BUY : Side.SELL, step.number("price") * TICK_MICROS, step.number("lots"));
-case "next_day" -> days(List.of(new VenueNews.Settlement(SYMBOL, day++, 250 * TICK_MICROS, false)));
-default -> assertThat(isAccepted(step)).as(step.line()).isEqualTo(step.isAccepted());
-}
-rig.run("expect".equals(step.verb()) ? 0 : STEP_MS);
-}
-}
+    @ParameterizedTest
+    @MethodSource("cases")
+    void meansWhatItDoesAtTheVenue(OrderCase given) {
+        rig.pace(50, () -> {});
+        rig.venue("a").mark(SYMBOL, 250 * TICK_MICROS);
+        rig.venue("a").book(SYMBOL).add(Side.BUY, 249 * TICK_MICROS, 10);
+        rig.venue("a").book(SYMBOL).add(Side.SELL, 251 * TICK_MICROS, 10);
+        rig.run(STEP_MS);
+        days(List.of());
+        for (OrderCase.Step step : given.steps()) {
+            switch (step.verb()) {
+                case "expect" -> expect(step);
+                case "other" ->
+                    rig.venue("a")
+                            .book(SYMBOL)
+                            .add(
+                                    "buy".equals(step.text("side")) ? Side.BUY : Side.SELL,
+                                    step.number("price") * TICK_MICROS,
+                                    step.number("lots"));
+                case "next_day" -> days(List.of(new VenueNews.Settlement(SYMBOL, day++, 250 * TICK_MICROS, false)));
+                default -> assertThat(isAccepted(step)).as(step.line()).isEqualTo(step.isAccepted());
+            }
+            rig.run("expect".equals(step.verb()) ? 0 : STEP_MS);
+        }
+    }
 
-private void days(List<VenueNews.Settlement> settlements) {
-rig.apply(new Input.Extended(new Change.News("a", new VenueNews.Days(day, settlements))));
-}
+    private void days(List<VenueNews.Settlement> settlements) {
+        rig.apply(new Input.Extended(new Change.News("a", new VenueNews.Days(day, settlements))));
+    }
 
-private boolean isAccepted(OrderCase.Step step) {
-Map<String, String> terms = new HashMap<>("order".equals(step.verb()) ? Map.of() : stated.get(step.id()));
-terms.putAll(step.terms());
-try {
-OrderRequest request = OrderTerms.order(message(step.id(), terms), "ann", null);
-if ("amend".equals(step.verb())) {
-OrderView order = rig.reports().order("ann", step.id());
-OrderTerms.checkReplace(message(step.id(), terms), request, order, rig.reports().submitted(order.orderId()));
-}
-rig.apply(switch (step.verb()) {
-case "order" -> new Input.Submit("ann", request);
-case "amend" -> new Input.Replace("ann", step.id(), step.id(), request.lots(), request.limitPriceMicros());
-default -> new Input.Cancel("ann", step.id());
-});
-stated.put(step.id(), terms);
-return true;
-} catch (BrokerException | MisfitException _) {
-return false;
-}
-}
+    private boolean isAccepted(OrderCase.Step step) {
+        Map<String, String> terms = new HashMap<>("order".equals(step.verb()) ? Map.of() : stated.get(step.id()));
+        terms.putAll(step.terms());
+        try {
+            OrderRequest request = OrderTerms.order(message(step.id(), terms), "ann", null);
+            if ("amend".equals(step.verb())) {
+                OrderView order = rig.reports().order("ann", step.id());
+                OrderTerms.checkReplace(
+                        message(step.id(), terms), request, order, rig.reports().submitted(order.orderId()));
+            }
+            rig.apply(
+                    switch (step.verb()) {
+                        case "order" -> new Input.Submit("ann", request);
+                        case "amend" ->
+                            new Input.Replace("ann", step.id(), step.id(), request.lots(), request.limitPriceMicros());
+                        default -> new Input.Cancel("ann", step.id());
+                    });
+            stated.put(step.id(), terms);
+            return true;
+        } catch (BrokerException | MisfitException _) {
+            return false;
+        }
+    }
 
-private static Fields message(String id, Map<String, String> terms) {
-StringBuilder fields = new StringBuilder("11=" + id + "|55=" + SYMBOL + "|40=" + TYPES.get(terms.getOrDefault("type", "")));
-terms.forEach((key, value) -> fields.append(switch (key) {
-case "side" -> "|54=" + ("buy".equals(value) ? 1 : 2);
-case "lots" -> "|38=" + value;
-case "price" -> "|44=" + BigDecimal.valueOf(Long.parseLong(value), 2);
-case "trigger" -> "|99=" + BigDecimal.valueOf(Long.parseLong(value), 2);
-case "tif" -> "|59=" + TIMES.get(value);
-case "effect" -> "|77=" + EFFECTS.get(value);
-default -> "";
-}));
-return Fields.of(fields.toString().replace('|', '\u0001'));
-}
+    private static Fields message(String id, Map<String, String> terms) {
+        StringBuilder fields =
+                new StringBuilder("11=" + id + "|55=" + SYMBOL + "|40=" + TYPES.get(terms.getOrDefault("type", "")));
+        terms.forEach((key, value) -> fields.append(
+                switch (key) {
+                    case "side" -> "|54=" + ("buy".equals(value) ? 1 : 2);
+                    case "lots" -> "|38=" + value;
+                    case "price" -> "|44=" + BigDecimal.valueOf(Long.parseLong(value), 2);
+                    case "trigger" -> "|99=" + BigDecimal.valueOf(Long.parseLong(value), 2);
+                    case "tif" -> "|59=" + TIMES.get(value);
+                    case "effect" -> "|77=" + EFFECTS.get(value);
+                    default -> "";
+                }));
+        return Fields.of(fields.toString().replace('|', '\u0001'));
+    }
 
-/** An order's own terms are not seen at the venue, which gets only limit orders. */
-private void expect(OrderCase.Step step) {
-OrderView order = rig.reports().order("ann", step.id());
-boolean isOpen = order.status() == OrderView.Status.OPEN;
-Map<String, String> seen = new HashMap<>(Map.of(
- "state", !isOpen ? "done" : order.workingLots() > 0 ? "open" : "waiting",
- "filled", Long.toString(order.filledLots()),
- "live", Long.toString(isOpen ? order.lots() - order.filledLots() : 0),
- "price", Long.toString(order.limitPriceMicros() / TICK_MICROS)));
-seen.keySet().retainAll(step.terms().keySet());
-assertThat(step.terms()).as(step.line() + ": " + order).containsAllEntriesOf(seen);
-}
+    /** An order's own terms are not seen at the venue, which gets only limit orders. */
+    private void expect(OrderCase.Step step) {
+        OrderView order = rig.reports().order("ann", step.id());
+        boolean isOpen = order.status() == OrderView.Status.OPEN;
+        Map<String, String> seen = new HashMap<>(Map.of(
+                "state", !isOpen ? "done" : order.workingLots() > 0 ? "open" : "waiting",
+                "filled", Long.toString(order.filledLots()),
+                "live", Long.toString(isOpen ? order.lots() - order.filledLots() : 0),
+                "price", Long.toString(order.limitPriceMicros() / TICK_MICROS)));
+        seen.keySet().retainAll(step.terms().keySet());
+        assertThat(step.terms()).as(step.line() + ": " + order).containsAllEntriesOf(seen);
+    }
 }
