@@ -6,7 +6,6 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.broadcast.BroadcastBufferDescriptor;
-import org.agrona.concurrent.broadcast.BroadcastReceiver;
 import org.agrona.concurrent.broadcast.BroadcastTransmitter;
 import org.calx.api.client.EventCursor;
 import org.calx.api.event.EventReader;
@@ -87,7 +86,7 @@ public final class LiveEvents {
 
     /** One thread's place among the live events. */
     public final class Reader {
-        private final BroadcastReceiver receiver = new BroadcastReceiver(ring);
+        private final RingReader receiver = new RingReader(ring);
         private final EventDecoder batches = new EventDecoder();
         private final UnsafeBuffer batch = new UnsafeBuffer(new byte[EventDecoder.MAX_BATCH_LENGTH]);
         private final EventCursor cursor;
@@ -108,7 +107,7 @@ public final class LiveEvents {
          */
         public int poll(EventReader reader, int limit) {
             int taken = 0;
-            while (taken < limit && (length > 0 || receiver.receiveNext())) {
+            while (taken < limit && (length > 0 || receiver.next())) {
                 long before = cursor.lastSequence();
                 if (length == 0 && deliverDecoded(reader)) {
                     taken++;
@@ -151,12 +150,7 @@ public final class LiveEvents {
         }
 
         private boolean copy() {
-            // The writer may overwrite the record meanwhile, its length too.
-            int stated = receiver.length();
-            if (stated > 0 && stated <= Math.min(batch.capacity(), ring.capacity() - receiver.offset())) {
-                batch.putBytes(0, ring, receiver.offset(), stated);
-                length = receiver.validate() ? stated : 0;
-            }
+            length = receiver.copyTo(batch);
             return length > 0;
         }
     }
