@@ -1,11 +1,16 @@
 package org.calx.records;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 import org.calx.service.store.Transaction;
 import org.calx.support.internal.cold.ColdFile;
 
@@ -109,14 +114,22 @@ final class ColdStatements {
     }
 
     private static byte[] read(Transaction sql, String file, long offset, int bytes) {
-        try (RandomAccessFile in = new RandomAccessFile(
-                sql.coldFiles().orElseThrow().open(ColdFile.parse(file)).toFile(), "r")) {
-            byte[] content = new byte[bytes];
-            in.seek(offset);
-            in.readFully(content);
-            return content;
+        try {
+            return sql.coldFiles().orElseThrow().read(ColdFile.parse(file), path -> readChecked(path, offset, bytes));
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
+    }
+
+    private static byte[] readChecked(Path path, long offset, int bytes) throws IOException {
+        byte[] content = new byte[bytes];
+        try (RandomAccessFile in = new RandomAccessFile(path.toFile(), "r")) {
+            in.seek(offset);
+            in.readFully(content);
+        }
+        try (InputStream text = new GZIPInputStream(new ByteArrayInputStream(content))) {
+            text.transferTo(OutputStream.nullOutputStream());
+        }
+        return content;
     }
 }

@@ -123,6 +123,10 @@ final class SegmentFile {
     }
 
     private static ByteBuffer read(FileChannel channel, long position, int bytes) throws IOException {
+        // The trailer has no checksum, and must not ask for any amount of memory.
+        if (position < 0) {
+            throw new EOFException();
+        }
         ByteBuffer buffer = ByteBuffer.allocate(bytes);
         while (buffer.hasRemaining()) {
             if (channel.read(buffer, position + buffer.position()) < 0) {

@@ -85,7 +85,7 @@ final class Tiers {
             throw new IllegalStateException("this store has history in cold files, and none were given");
         }
         try {
-            List<Object[]> rows = SegmentFile.read(files.open(ColdFile.parse(file)), table, owner);
+            List<Object[]> rows = files.read(ColdFile.parse(file), path -> SegmentFile.read(path, table, owner));
             failures.remove(file);
             return rows;
         } catch (IOException e) {

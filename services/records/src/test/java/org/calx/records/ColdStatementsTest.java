@@ -1,7 +1,9 @@
 package org.calx.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,12 @@ class ColdStatementsTest {
                             .isEqualTo(Files.readString(folder.resolve("statements/" + date + "/2." + format)));
                 }
             }
+
+            for (File file : folder.resolve("cold/records/statements").toFile().listFiles()) {
+                Files.write(file.toPath(), new byte[(int) file.length()]);
+            }
+            assertThatThrownBy(() -> store.transact(sql -> Statements.read(sql, 2, FIRST, FORMATS.getFirst())))
+                    .hasMessageContaining(".gz is damaged");
         }
     }
 

@@ -101,6 +101,17 @@ class TiersTest {
                 Path file =
                         files.filter(Files::isRegularFile).sorted().findFirst().orElseThrow();
                 byte[] bytes = Files.readAllBytes(file);
+                Tiers running = new Tiers(ColdFiles.in(folder.resolve("cold/records")));
+                // The length and the format in the trailer, and the checksum of the list of blocks.
+                for (int fromEnd = 1; fromEnd <= 3 * Integer.BYTES; fromEnd++) {
+                    venue.store.transact(sql -> rows(sql, running, Tables.JOURNAL));
+                    byte[] damaged = bytes.clone();
+                    damaged[bytes.length - fromEnd] ^= Byte.MAX_VALUE;
+                    Files.write(file, damaged);
+                    assertThatThrownBy(() -> venue.store.transact(sql -> rows(sql, running, Tables.JOURNAL)))
+                            .hasMessageContaining(file + " is damaged");
+                    Files.write(file, bytes);
+                }
                 bytes[random.nextInt(bytes.length)] ^= 1;
                 Files.write(file, bytes);
                 Tiers tiers = new Tiers(ColdFiles.in(folder.resolve("cold/records")));

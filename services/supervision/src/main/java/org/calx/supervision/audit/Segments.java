@@ -131,7 +131,7 @@ final class Segments {
             lastRead = place("first_leaf <= ? ORDER BY first_leaf DESC", leaf)
                     .filter(place -> leaf < place.endLeaf)
                     .or(() -> place("first_leaf > ? ORDER BY first_leaf", leaf))
-                    .map(place -> decode(place, () -> ByteReader.ofCompressed(body(place))))
+                    .map(place -> decode(place, () -> body(place)))
                     .orElseGet(() -> open().isEmpty() || leaf > open.getLast().leaf() ? List.of() : open);
         }
         return lastRead;
@@ -146,9 +146,10 @@ final class Segments {
                 : Optional.empty();
     }
 
-    private byte[] body(Place place) {
+    private ByteReader body(Place place) {
         return transaction
                 .first("SELECT body FROM audit_body WHERE first_leaf = ?", row -> row.getBytes(1), place.firstLeaf)
+                .map(ByteReader::ofCompressed)
                 .orElseGet(() -> {
                     try {
                         return ColdSegments.read(transaction, place.firstLeaf);

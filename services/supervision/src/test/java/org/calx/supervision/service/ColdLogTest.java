@@ -117,6 +117,19 @@ class ColdLogTest {
     }
 
     @Test
+    void aFileThatIsDamagedWithinTheHourIsWrittenAgainAndLaterIsNamed() throws IOException {
+        Path file = coldFile();
+        Files.write(file, new byte[(int) Files.size(file)]);
+        passAnHour();
+        passAnHour();
+        assertThat(count("audit_body")).isZero();
+        assertThat(records(venue.store)).isEqualTo(records);
+
+        Files.write(file, new byte[(int) Files.size(file)]);
+        assertThatThrownBy(() -> records(venue.store)).hasMessageContaining(file + " is damaged");
+    }
+
+    @Test
     void aFileThatIsLostLaterIsNamedAndStopsNothingElse() throws IOException {
         passAnHour();
         Path file = coldFile();

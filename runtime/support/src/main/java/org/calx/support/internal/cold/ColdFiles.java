@@ -56,6 +56,13 @@ public final class ColdFiles {
         void writeTo(OutputStream out) throws IOException;
     }
 
+    /** Takes something from a file. It fails if the checksums of the parts that it reads are wrong. */
+    @FunctionalInterface
+    public interface Reader<T> {
+        /** Reads from a local path. */
+        T readFrom(Path path) throws IOException;
+    }
+
     private final Path folder;
     private final Set<ColdFile> verified = ConcurrentHashMap.newKeySet();
     private final Map<ColdFile, FutureTask<Path>> downloads = new ConcurrentHashMap<>();
@@ -153,6 +160,26 @@ public final class ColdFiles {
         }
         verified.add(file);
         return path;
+    }
+
+    /** As {@link #open}, but verifies the checksum now, since the file may have been damaged after its first use. */
+    public Path verify(ColdFile file) throws IOException {
+        verified.remove(file);
+        return open(file);
+    }
+
+    /**
+     * Opens a file and reads it. If that fails, the file is verified, and a damaged copy of the bucket's is fetched again.
+     *
+     * @throws IOException naming the file if it is missing or damaged
+     */
+    public <T> T read(ColdFile file, Reader<T> reader) throws IOException {
+        Path path = open(file);
+        try {
+            return reader.readFrom(path);
+        } catch (IOException | RuntimeException _) {
+            return reader.readFrom(verify(file));
+        }
     }
 
     /** The cached copy of a file that has moved to the bucket. */

@@ -136,6 +136,15 @@ class ColdBucketTest {
     }
 
     @Test
+    void aCachedCopyThatIsDamagedAfterItsFirstUseIsFetchedAgain() throws IOException {
+        bucket.moveOld(root, LATER);
+        ColdFiles files = files();
+        Files.write(files.open(file), new byte[] {-1, -1, -1});
+
+        assertThat(files.<String>read(file, Files::readString)).isEqualTo("abc");
+    }
+
+    @Test
     void aDamagedOrMissingObjectIsNamed() throws IOException {
         String address = "s3://history/venue/records/" + file.path();
         bucket.moveOld(root, LATER);

@@ -15,7 +15,7 @@ import org.calx.support.internal.cold.ColdFiles;
 
 /**
  * Moves closed segments from the store to cold files, each of which is several segments one after the other. The store keeps its copy for
- * an hour, in which a second site gets the file, and drops it only if the file is still there.
+ * an hour, in which a second site gets the file, and drops it only if the file is still whole.
  */
 public final class ColdSegments {
     private static final long KEEP_BOTH_NS = Duration.ofHours(1).toNanos();
@@ -44,7 +44,7 @@ public final class ColdSegments {
      *
      * @throws IOException if it has no file, or that is missing or damaged
      */
-    public static byte[] read(Transaction transaction, long firstLeaf) throws IOException {
+    public static ByteReader read(Transaction transaction, long firstLeaf) throws IOException {
         long[] place = transaction
                 .first(
                         "SELECT cold_offset, bytes FROM audit_segment WHERE first_leaf = ? AND cold_offset IS NOT NULL",
@@ -55,12 +55,14 @@ public final class ColdSegments {
         ColdFiles files = transaction
                 .coldFiles()
                 .orElseThrow(() -> new IOException("they are in " + file.path() + "; name its folder with --cold"));
-        try (RandomAccessFile in = new RandomAccessFile(files.open(file).toFile(), "r")) {
-            byte[] body = new byte[Math.clamp(place[1], 0, (int) Math.min(Integer.MAX_VALUE, file.bytes()))];
-            in.seek(place[0]);
-            in.readFully(body);
-            return body;
-        }
+        return files.read(file, path -> {
+            try (RandomAccessFile in = new RandomAccessFile(path.toFile(), "r")) {
+                byte[] body = new byte[Math.clamp(place[1], 0, (int) Math.min(Integer.MAX_VALUE, file.bytes()))];
+                in.seek(place[0]);
+                in.readFully(body);
+                return ByteReader.ofCompressed(body);
+            }
+        });
     }
 
     /**
@@ -146,10 +148,10 @@ public final class ColdSegments {
         };
     }
 
-    /** A file that has been lost is written again, with those after it, which the store also still has. */
+    /** A file that is lost or damaged is written again, with those after it, which the store also still has. */
     private static Consumer<Transaction> confirm(ColdFiles files, ColdFile file) {
         try {
-            files.open(file);
+            files.verify(file);
             return transaction -> transaction.update(
                     "DELETE FROM audit_body WHERE first_leaf < (SELECT end_leaf FROM audit_cold WHERE file = ?)",
                     file.toString());
