@@ -2,6 +2,7 @@ package org.calx.venue.internal;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.calx.app.UserError;
 import org.calx.venue.JsonFile;
 import org.calx.venue.VenueFolder;
 
@@ -66,6 +68,14 @@ final class BackupShelf {
             }
             Files.move(file, target);
             JsonFile.sync(path);
+        } catch (IOException | UncheckedIOException | UserError e) {
+            // Otherwise the pieces of repeated attempts would fill the disk, and no backup could succeed again.
+            try {
+                deleteUnusedPieces();
+            } catch (IOException notDeleted) {
+                e.addSuppressed(notDeleted);
+            }
+            throw e;
         } finally {
             IoUtil.delete(partial.toFile(), true);
         }
@@ -81,19 +91,28 @@ final class BackupShelf {
             JsonFile.sync(path);
             Files.deleteIfExists(BackupPieces.listOf(old.file));
         }
-        List<Path> left = all().stream().map(Kept::file).toList();
+        deleteUnusedPieces();
+    }
+
+    private void deleteUnusedPieces() throws IOException {
+        File[] files = list();
         // A folder that cannot be listed for a moment must not pass for one without backups.
-        if (!left.isEmpty()) {
+        if (files != null) {
             new BackupPieces(pieces())
-                    .keepOnlyOf(left.stream()
+                    .keepOnlyOf(Stream.of(files)
+                            .map(File::toPath)
                             .filter(file -> file.toString().endsWith(INCREMENTAL_ENDING))
                             .toList());
         }
     }
 
+    /** @return null if the folder cannot be listed */
+    private File[] list() {
+        return path.toFile().listFiles((_, name) -> name.matches(prefix + "\\d{8}T\\d{6}Z\\.(zip|index)\\.age"));
+    }
+
     private List<Kept> all() {
-        File[] files =
-                path.toFile().listFiles((_, name) -> name.matches(prefix + "\\d{8}T\\d{6}Z\\.(zip|index)\\.age"));
+        File[] files = list();
         return Stream.of(files == null ? new File[0] : files)
                 .map(file -> new Kept(
                         TIME.parse(

@@ -114,6 +114,25 @@ class IncrementalBackupTest {
     }
 
     @Test
+    void aFailedAttemptLeavesNoPiecesAndTheLastBackupWhole() throws Exception {
+        schedule().step(MONDAY);
+        List<Path> before = pieces();
+        Map<String, byte[]> ofMonday = Map.copyOf(files);
+        write("prices/large.csv", MIB);
+        BackupShelf kept = new BackupShelf(folder, shelf);
+        List<String> recipients = List.of(AgeKeys.create(temp.resolve("other.key")));
+
+        assertThatThrownBy(() -> kept.add(MONDAY.plus(Duration.ofDays(1)), file -> {
+                    Backup.writeIncremental(folder, file, recipients, kept.pieces());
+                    throw new IOException("No space left on device");
+                }))
+                .hasMessage("No space left on device");
+
+        assertThat(pieces()).containsExactlyInAnyOrderElementsOf(before);
+        assertRestores(new BackupSource(backups().getLast(), Optional.of(key)), ofMonday);
+    }
+
+    @Test
     void noBackupGoesWhileHistoryIsDamagedOrMissing() throws Exception {
         byte[] content = randomBytes(1_000);
         ColdFile file = ColdFiles.in(folder.path().resolve("cold/records")).put("b", out -> out.write(content));
