@@ -41,7 +41,7 @@ public final class VenueConnection implements AutoCloseable {
         long recorded = AeronExchangeClient.lastRecordedEvent(endpoint, PATIENCE);
         Optional<VenueMirror> kept = KeptViews.take(detail)
                 .filter(view -> recorded - view.lastSequence() <= MAX_CATCH_UP_EVENTS
-                        && AeronExchangeClient.firstRecordedEvent(endpoint, PATIENCE) <= view.lastSequence() + 1);
+                        && AeronExchangeClient.hasEventsAfter(endpoint, view.lastSequence(), PATIENCE));
         long after = kept.map(VenueMirror::lastSequence).orElse(recorded);
         client = AeronExchangeClient.connect(endpoint, access.sender(), access.key(), after);
         try {

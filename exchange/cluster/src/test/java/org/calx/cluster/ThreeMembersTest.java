@@ -74,6 +74,25 @@ class ThreeMembersTest {
     }
 
     @Test
+    void theOthersAnswerAboutTheRecordingWhileTheFirstMemberIsDown() {
+        try (ClientDriver driver = ClientDriver.start(IdleMode.BACKOFF)) {
+            AeronEndpoint endpoint = driver.endpoint(members.addresses(), "localhost");
+            long last;
+            try (ExchangeClient client = AeronExchangeClient.connect(endpoint, OPERATOR, 1, 0)) {
+                new TradingDay(client, 1).open();
+                last = client.lastEventSequence();
+            }
+            read(1, 0, last);
+            read(2, 0, last);
+            members.node(0).closeNow();
+
+            Duration timeout = Duration.ofSeconds(30);
+            assertThat(AeronExchangeClient.lastRecordedEvent(endpoint, timeout)).isEqualTo(last);
+            assertThat(AeronExchangeClient.hasEventsAfter(endpoint, 0, timeout)).isTrue();
+        }
+    }
+
+    @Test
     void clientsOfASharedConnectionReadEveryEventOnceThoughItForgetsOldOnesAndTheLeaderIsLost() throws IOException {
         int leader = members.leader();
         EventTape live = new EventTape(0);

@@ -3,17 +3,14 @@ package org.calx.api.client;
 import io.aeron.archive.client.AeronArchive;
 import java.io.Closeable;
 import java.time.Duration;
-import java.util.List;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongPredicate;
 import java.util.function.ToLongBiFunction;
 
 /** Clients of an exchange node over Aeron. */
 public final class AeronExchangeClient {
-    /** Stands for the archive beside the media driver in a list of addresses. */
-    private static final String LOCAL_ARCHIVE = "";
-
+    private static final long NO_ANSWER = Long.MAX_VALUE;
     private static final long RETRY_NS = Duration.ofMillis(10).toNanos();
 
     private AeronExchangeClient() {}
@@ -85,7 +82,7 @@ public final class AeronExchangeClient {
     }
 
     static long askForLastEvent(AeronEndpoint endpoint, Duration timeout) {
-        return ask(endpoint, timeout, (link, address) -> OptionalLong.of(lastRecordedEvent(link, address)));
+        return ask(endpoint, timeout, AeronExchangeClient::lastRecordedEvent, last -> true);
     }
 
     /**
@@ -96,79 +93,60 @@ public final class AeronExchangeClient {
      * @throws IllegalStateException if none answers in time
      */
     public static long firstRecordedEvent(AeronEndpoint endpoint, Duration patience) {
-        long[] least = {Long.MAX_VALUE};
-        int[] asked = {0};
-        return ask(endpoint, patience, (link, address) -> {
-            boolean isLast = ++asked[0] % archives(endpoint).size() == 0;
-            try {
-                least[0] = Math.min(least[0], firstRecordedEvent(link, address));
-            } catch (RuntimeException e) {
-                if (least[0] == Long.MAX_VALUE) {
-                    throw e;
-                }
-            }
-            return isLast || least[0] == 1 ? OptionalLong.of(least[0]) : OptionalLong.empty();
-        });
+        return ask(endpoint, patience, AeronExchangeClient::firstRecordedEvent, first -> first == 1);
     }
 
-    private interface Question {
-        OptionalLong of(AeronLink link, String address);
+    /**
+     * Whether a member still has the events after this one. Unlike {@link #firstRecordedEvent}, it waits for no other once one has them.
+     *
+     * @throws IllegalStateException if none answers in time
+     */
+    public static boolean hasEventsAfter(AeronEndpoint endpoint, long sequence, Duration timeout) {
+        LongPredicate hasThem = first -> first <= sequence + 1;
+        return hasThem.test(ask(endpoint, timeout, AeronExchangeClient::firstRecordedEvent, hasThem));
     }
 
-    /** Asks one member after the other until the answer is there. */
-    private static long ask(AeronEndpoint endpoint, Duration patience, Question question) {
-        long deadlineNs = System.nanoTime() + patience.toNanos();
+    /** Asks the members until an answer is enough, or else all of them. @return the lowest answer */
+    private static long ask(
+            AeronEndpoint endpoint,
+            Duration timeout,
+            ToLongBiFunction<AeronLink, AeronArchive> question,
+            LongPredicate isEnough) {
+        long deadlineNs = System.nanoTime() + timeout.toNanos();
         RuntimeException reason = new IllegalStateException("no node was contacted");
+        long lowest = NO_ANSWER;
         try (AeronLink link = new AeronLink(endpoint)) {
-            while (System.nanoTime() - deadlineNs < 0) {
-                for (String address : archives(endpoint)) {
-                    try {
-                        OptionalLong answer = question.of(link, address);
-                        if (answer.isPresent()) {
-                            return answer.getAsLong();
+            while (lowest == NO_ANSWER && System.nanoTime() - deadlineNs < 0) {
+                try (ArchiveRound round = new ArchiveRound(link)) {
+                    while (round.hasNext() && (lowest == NO_ANSWER || !isEnough.test(lowest))) {
+                        try (AeronArchive archive = round.next()) {
+                            lowest = Math.min(lowest, question.applyAsLong(link, archive));
+                        } catch (RuntimeException e) {
+                            reason = e;
+                            LockSupport.parkNanos(RETRY_NS);
                         }
-                    } catch (RuntimeException e) {
-                        reason = e;
-                        LockSupport.parkNanos(RETRY_NS);
                     }
                 }
             }
         }
-        throw new IllegalStateException("no cluster node answers at " + endpoint.archives(), reason);
-    }
-
-    private static long lastRecordedEvent(AeronLink link, String address) {
-        return read(
-                link,
-                address,
-                0,
-                (recording, archive) ->
-                        recording.lastSequence(archive, link.endpoint().egressChannel(), link::idle));
-    }
-
-    private static long firstRecordedEvent(AeronLink link, String address) {
-        return read(
-                link,
-                address,
-                1,
-                (recording, archive) ->
-                        recording.firstSequence(archive, link.endpoint().egressChannel(), link::idle));
-    }
-
-    private static long read(
-            AeronLink link, String address, long ifNone, ToLongBiFunction<EventRecording, AeronArchive> reader) {
-        AeronArchive.Context context = LOCAL_ARCHIVE.equals(address)
-                ? link.localArchive()
-                : EventStream.remoteArchive(address, link.endpoint().egressChannel())
-                        .aeron(link.aeron());
-        try (AeronArchive archive = AeronArchive.connect(context)) {
-            EventRecording recording = EventRecording.find(archive);
-            return recording == null ? ifNone : reader.applyAsLong(recording, archive);
+        if (lowest == NO_ANSWER) {
+            throw new IllegalStateException("no cluster node answers at " + endpoint.archives(), reason);
         }
+        return lowest;
     }
 
-    private static List<String> archives(AeronEndpoint endpoint) {
-        return endpoint.archives().isEmpty() ? List.of(LOCAL_ARCHIVE) : endpoint.archives();
+    private static long lastRecordedEvent(AeronLink link, AeronArchive archive) {
+        EventRecording recording = EventRecording.find(archive);
+        return recording == null
+                ? 0
+                : recording.lastSequence(archive, link.endpoint().egressChannel(), link::idle);
+    }
+
+    private static long firstRecordedEvent(AeronLink link, AeronArchive archive) {
+        EventRecording recording = EventRecording.find(archive);
+        return recording == null
+                ? 1
+                : recording.firstSequence(archive, link.endpoint().egressChannel(), link::idle);
     }
 
     private static CommandLog log(AeronLink link) {
