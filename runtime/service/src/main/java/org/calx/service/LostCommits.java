@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.api.event.ExchangeEvent.BlockTraded;
 import org.calx.api.event.ExchangeEvent.HoldChanged;
 import org.calx.api.event.ExchangeEvent.Posted;
+import org.calx.model.BlockKind;
 import org.calx.model.Decimals;
 import org.calx.model.JournalKind;
 import org.calx.model.RejectReason;
@@ -19,7 +21,7 @@ import org.calx.service.store.Transaction;
 /**
  * Notices a PostgreSQL store that has lost commits, as after a failover to a standby that lagged. Every payment is in the outbox before it
  * is sent, so one in the log that the outbox does not know proves the loss. The service then sends nothing until an operator consents, and
- * from then on sets those {@link LostPayments} off against its next ones.
+ * from then on sets those {@link LostPayments} off against its next ones. A lost exchange for physical is reported too, but not set off.
  */
 final class LostCommits {
     static final String MIGRATION = """
@@ -39,6 +41,7 @@ final class LostCommits {
     private final IntSupplier protocolVersion;
     private HoldChanged hold;
     private Posted entry;
+    private BlockTraded block;
 
     LostCommits(int senderId, Outbox outbox, IntSupplier protocolVersion) {
         this.outbox = outbox;
@@ -93,33 +96,50 @@ final class LostCommits {
         } else if (event instanceof Posted posted
                 && (posted.kind() == JournalKind.HOLD || posted.kind() == JournalKind.HOLD_PAYMENT)) {
             entry = posted;
+        } else if (event instanceof BlockTraded traded && traded.kind() == BlockKind.EXCHANGE_FOR_PHYSICAL) {
+            block = traded;
         } else if (event instanceof ExchangeEvent.CommandResult result) {
-            boolean isUnknownPayment = !isKnown && result.senderId() == senderId && hold != null && entry != null;
-            if (isUnknownPayment && !sql.isSqlite() && sequence > sql.number("SELECT first_event FROM calx_failover")) {
-                add(sql, sequence);
+            boolean isPayment = hold != null && entry != null;
+            boolean isUnknown = !isKnown && result.senderId() == senderId && (isPayment || block != null);
+            if (isUnknown && !sql.isSqlite() && sequence > sql.number("SELECT first_event FROM calx_failover")) {
+                report(sql, isPayment ? addPayment(sql, sequence) : describeBlock(sequence));
             }
             hold = null;
             entry = null;
+            block = null;
         }
     }
 
-    private void add(Transaction sql, long sequence) {
+    private String describeBlock(long sequence) {
+        return "the exchange for physical of event %d: account %d bought %d lots of instrument %d from account %d"
+                .formatted(
+                        sequence,
+                        block.buyerAccountId(),
+                        block.quantityLots(),
+                        block.instrumentId(),
+                        block.sellerAccountId());
+    }
+
+    /** @return its description */
+    private String addPayment(Transaction sql, long sequence) {
         boolean isHold = entry.debitAccountId() == hold.accountId();
         int toAccountId = isHold ? CashCommand.HELD : entry.creditAccountId();
         LostPayments.add(
                 sql,
                 new CashCommand(
                         hold.accountId(), toAccountId, entry.currency(), entry.amountMicros(), hold.reference()));
-        LOG.log(
-                System.Logger.Level.ERROR,
-                "the store has lost the payment of event %d: %s %s of account %d, %s, reference %d"
-                        .formatted(
-                                sequence,
-                                Decimals.format(entry.amountMicros(), MICRO_DIGITS),
-                                entry.currency(),
-                                hold.accountId(),
-                                isHold ? "held" : "paid to account " + entry.creditAccountId(),
-                                hold.reference()));
+        return "the payment of event %d: %s %s of account %d, %s, reference %d"
+                .formatted(
+                        sequence,
+                        Decimals.format(entry.amountMicros(), MICRO_DIGITS),
+                        entry.currency(),
+                        hold.accountId(),
+                        isHold ? "held" : "paid to account " + entry.creditAccountId(),
+                        hold.reference());
+    }
+
+    private static void report(Transaction sql, String lost) {
+        LOG.log(System.Logger.Level.ERROR, "the store has lost " + lost);
         StoredProblems.raise(
                 sql,
                 StoreMark.LOST_COMMITS_SUBJECT,

@@ -138,6 +138,18 @@ class LostCommitsTest {
     }
 
     @Test
+    void aLostExchangeForPhysicalIsReported() {
+        copy(store, lagging);
+        service.exchangeForPhysical();
+        assertThat(service.results).containsExactly(RejectReason.NONE);
+        assertThat(service.reported()).isEmpty();
+
+        failOver();
+
+        assertThat(service.reported()).singleElement().asString().contains("has lost commits");
+    }
+
+    @Test
     void neitherARestartNorAStoreThatWasGivenUpIsALoss() {
         rent();
         service.start(store);

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.calx.api.client.CommandOutcome;
@@ -12,7 +13,11 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.JournalKind;
+import org.calx.model.MarketPhase;
+import org.calx.model.Privilege;
+import org.calx.model.PrivilegeSet;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 import org.calx.service.internal.StoreMark;
@@ -36,6 +41,8 @@ final class RentingService implements Service, ServiceProvider {
     private static final int GATEWAY = 10;
     private static final long STEP_NS = 50_000_000;
     private static final int STEPS = 40;
+    private static final LocalDate TODAY = LocalDate.of(2027, 1, 15);
+    private static final String EXCHANGE_TAG = "exchange";
 
     /** The ledger's holds, releases and payments, in micros. */
     final List<Long> moved = new ArrayList<>();
@@ -49,8 +56,7 @@ final class RentingService implements Service, ServiceProvider {
     long heldMicros;
     int losses;
 
-    private final ClockedVenue venue =
-            new ClockedVenue(Instant.parse("2027-01-15T12:00:00Z"), LocalDate.of(2027, 1, 15));
+    private final ClockedVenue venue = new ClockedVenue(Instant.parse("2027-01-15T12:00:00Z"), TODAY);
     private ServiceRuntime runtime;
     private long nowNs;
 
@@ -103,7 +109,9 @@ final class RentingService implements Service, ServiceProvider {
 
     @Override
     public void onResult(Transaction sql, String tag, ExchangeEvent.CommandResult result) {
-        payments().answer(sql, Long.parseLong(tag), result.reason());
+        if (!EXCHANGE_TAG.equals(tag)) {
+            payments().answer(sql, Long.parseLong(tag), result.reason());
+        }
         results.add(result.reason());
     }
 
@@ -132,6 +140,22 @@ final class RentingService implements Service, ServiceProvider {
 
     void release(long micros) {
         send((sql, payments) -> payments.release(sql, LEASE, BUYER, new Money(micros)));
+    }
+
+    /** Lists a future, and has the buyer take one lot of it from the seller. */
+    void exchangeForPhysical() {
+        int day = (int) TODAY.toEpochDay();
+        venue.done(venue.operator.listInstrument(new InstrumentSpec(
+                1, "H100-26FEB27", ClockedVenue.PRODUCT, day + 17, day + 44, day + 42, 730, 2_500_000)));
+        venue.done(venue.operator.setMark(1, 2_500_000));
+        venue.done(venue.operator.setRiskArray(1, 1, new long[16]));
+        venue.done(venue.operator.setMarketPhase(ClockedVenue.MARKET, day, MarketPhase.OPEN));
+        venue.done(venue.operator.setPrivileges(SENDER, PrivilegeSet.of(Set.of(Privilege.EXCHANGE_FOR_PHYSICAL))));
+        venue.done(venue.operator.deposit(BUYER, Currency.USD, 10_000_000_000L));
+        venue.done(venue.operator.deposit(SELLER, Currency.USD, 10_000_000_000L));
+        venue.publishFixing(TODAY);
+        send((sql, _) -> runtime.enqueue(
+                sql, EXCHANGE_TAG, commands -> commands.exchangeForPhysical(BUYER, SELLER, 1, 250, 1, 0)));
     }
 
     void send(BiConsumer<Transaction, Payments> order) {
