@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.Map;
@@ -106,10 +107,19 @@ final class Admission {
             throw new IOException(address + " and " + own + " cannot reach each other; give another --address");
         }
         for (int other = 0; other < Roster.SIZE; other++) {
-            if (other != node && roster.hosts().get(other).address().equals(address)) {
+            if (other != node && isSame(roster.hosts().get(other).address(), resolved)) {
                 throw new IOException(address + " is the address of host " + other
                         + "; give another --address, or run calx host replace for that host");
             }
+        }
+    }
+
+    /** A lost host's name may no longer resolve. */
+    private static boolean isSame(String listed, InetAddress address) {
+        try {
+            return !listed.isEmpty() && InetAddress.getByName(listed).equals(address);
+        } catch (UnknownHostException _) {
+            return false;
         }
     }
 }

@@ -202,8 +202,19 @@ public final class Hosts {
             if (!address.matches(ADDRESS) || socket.getLocalAddress().isAnyLocalAddress()) {
                 throw new UserError(ExitCode.USAGE, "--address must be a host name or one IPv4 address");
             }
+            requireSameForOthers(address, socket.getLocalAddress());
         } catch (IOException e) {
             throw new UserError(ExitCode.USAGE, "--address: " + address + " is not an address of this machine", e);
+        }
+    }
+
+    /** Debian lists a machine's own name as 127.0.1.1. The node would listen there, while the others call its real address. */
+    static void requireSameForOthers(String address, InetAddress resolved) {
+        if (resolved.isLoopbackAddress() && !address.matches("(?i)localhost|[\\d.]+")) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    "--address: on this machine %s is %s, which no other reaches; give its IP address, or correct /etc/hosts"
+                            .formatted(address, resolved.getHostAddress()));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -102,6 +103,14 @@ class JoiningTest {
 
         join("third", invite(), "127.0.0.3");
         assertThatThrownBy(() -> join("fourth", invite(), "127.0.0.4")).hasMessageContaining("all its three hosts");
+    }
+
+    @Test
+    void aNameMustLeadToAMachineOfItsOwn() throws IOException {
+        assertThatThrownBy(() -> join("second", invite(), "localhost")).hasMessageContaining("the address of host 0");
+        InetAddress debians = InetAddress.ofLiteral("127.0.1.1");
+        assertThatThrownBy(() -> Hosts.requireSameForOthers("gpu1.example", debians))
+                .hasMessageContaining("gpu1.example is 127.0.1.1");
     }
 
     @Test

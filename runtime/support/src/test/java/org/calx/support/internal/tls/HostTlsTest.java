@@ -154,6 +154,19 @@ class HostTlsTest {
         }
     }
 
+    @Test
+    void aCertificateFromAClockThatIsAheadWorksAtOnce() throws Exception {
+        Instant now = Instant.now();
+        for (Duration ahead : List.of(Duration.ofHours(14), Duration.ofDays(400))) {
+            second.issue(List.of(SECOND_HOST), now.plus(ahead));
+            RenewingKeyManager keys = new RenewingKeyManager(second, () -> now);
+
+            X509Certificate shown = keys.getCertificateChain(keys.chooseServerAlias("EC", null, null))[0];
+
+            assertThat(shown.getNotBefore().toInstant()).isBefore(now);
+        }
+    }
+
     private void list(String... endpoints) throws IOException {
         Path file = first.folder().resolve(HostTls.ENDPOINTS);
         Files.createDirectories(file.getParent());
