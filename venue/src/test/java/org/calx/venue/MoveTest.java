@@ -167,6 +167,18 @@ class MoveTest {
     }
 
     @Test
+    void aDatabaseThatCannotHoldEveryTextIsRejected() throws SQLException {
+        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE DATABASE latin ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
+        }
+        Optional<String> url = Optional.of("postgresql://postgres@127.0.0.1:%d/latin".formatted(postgres.getPort()));
+
+        assertThatThrownBy(() -> new Move(venue.folder, _ -> {}).run(url, Optional.empty(), Map.of()))
+                .hasMessageContaining("has the encoding LATIN1");
+    }
+
+    @Test
     void aLostStoreIsNotReplacedByAnEmptyOne() throws IOException {
         Files.writeString(path("keys/service-notes.store"), "used");
         Files.delete(store);

@@ -41,7 +41,14 @@ final class SocketTimeouts {
         if (passwordFile.find()) {
             settings.setProperty("password", password(passwordFile.group(1)));
         }
-        return DriverManager.getConnection(url, settings);
+        Connection connection = DriverManager.getConnection(url, settings);
+        try {
+            Poolers.adapt(connection);
+            return connection;
+        } catch (SQLException e) {
+            CloseHelper.quietClose(connection);
+            throw e;
+        }
     }
 
     /** Read for each connection, so that a new password needs no restart. */

@@ -184,7 +184,9 @@ public final class Store implements AutoCloseable {
         String name = "the store " + shown;
         Store store = null;
         try {
-            String begin = "BEGIN; SET LOCAL lock_timeout = %d; SET LOCAL idle_in_transaction_session_timeout = %d;"
+            // At a stricter default level, a transaction would not see what was committed while it waited for the lock.
+            String begin = "BEGIN ISOLATION LEVEL READ COMMITTED;"
+                    + " SET LOCAL lock_timeout = %d; SET LOCAL idle_in_transaction_session_timeout = %d;"
                             .formatted(LOCK_TIMEOUT_MS, IDLE_TIMEOUT_MS)
                     + " SET LOCAL search_path = \"%s\"; DO 'BEGIN PERFORM pg_advisory_xact_lock(%d); END'"
                             .formatted(schema, checksum(schema));

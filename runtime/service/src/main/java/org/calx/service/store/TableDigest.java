@@ -36,7 +36,7 @@ final class TableDigest {
     private static String text(Object cell) {
         return cell instanceof Number number && Double.isFinite(number.doubleValue())
                 ? new BigDecimal(number.toString()).stripTrailingZeros().toPlainString()
-                : String.valueOf(cell);
+                : Transaction.withoutNul(String.valueOf(cell));
     }
 
     @Override

@@ -42,6 +42,7 @@ public final class Transaction {
     }
 
     private static final int MAX_DEFERRED_ROWS = 4_096;
+    private static final char REPLACEMENT = 0xFFFD;
     private static final Executor WRITERS = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("calx-store-writer").daemon().factory());
 
@@ -298,11 +299,20 @@ public final class Transaction {
         }
     }
 
-    private static PreparedStatement bind(PreparedStatement statement, Object... arguments) throws SQLException {
+    private PreparedStatement bind(PreparedStatement statement, Object... arguments) throws SQLException {
         for (int i = 0; i < arguments.length; i++) {
-            statement.setObject(i + 1, arguments[i]);
+            statement.setObject(
+                    i + 1,
+                    arguments[i] instanceof String text && text.indexOf(0) >= 0 && !isSqlite()
+                            ? withoutNul(text)
+                            : arguments[i]);
         }
         return statement;
+    }
+
+    /** A text as PostgreSQL keeps it. It rejects NUL, so one customer's text could otherwise stop a service or a move. */
+    static String withoutNul(String text) {
+        return text.replace('\0', REPLACEMENT);
     }
 
     private StoreException failed(String sql, SQLException cause) {

@@ -3,6 +3,8 @@ package org.calx.venue.internal.move;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,8 +38,21 @@ record DatabaseUrl(String jdbc, Optional<String> password) {
     /** Above the 30 s that a process waits for another's transaction, and short enough to follow a failover within a minute. */
     private static final String SOCKET_TIMEOUT_S = "40";
 
-    /** @throws UserError if it is no such address */
-    static DatabaseUrl parse(String text) {
+    /** The variables of {@code psql} for options that the URL leaves out. The services would not have them. */
+    private static final Map<String, String> VARIABLES = Map.of(
+            "PGUSER", "user",
+            "PGSSLMODE", "sslmode",
+            "PGSSLROOTCERT", "sslrootcert",
+            "PGSSLCERT", "sslcert",
+            "PGSSLKEY", "sslkey");
+
+    /**
+     * Reads an address.
+     *
+     * @param variables the environment
+     * @throws UserError if it is no such address
+     */
+    static DatabaseUrl parse(String text, Map<String, String> variables) {
         Matcher url = URL.matcher(text);
         if (!url.matches()) {
             throw wrong("must be a URL such as postgresql://user@host:5432/database");
@@ -53,9 +68,12 @@ record DatabaseUrl(String jdbc, Optional<String> password) {
             boolean isJdbc = url.group(1) != null;
             options.put(isJdbc ? parts[0] : jdbcName(parts[0]), decode(isJdbc ? parts[1].replace('+', ' ') : parts[1]));
         }
-        if (options.containsKey("sslpassword")) {
-            throw wrong("has sslpassword, which venue.conf must not hold; use a key file without one");
-        }
+        VARIABLES.forEach((variable, option) -> {
+            if (!variables.getOrDefault(variable, "").isEmpty()) {
+                options.putIfAbsent(option, variables.get(variable));
+            }
+        });
+        adaptTls(options);
         options.replace("targetServerType", "read-write", "primary");
         if (!"primary".equals(options.getOrDefault("targetServerType", "primary"))) {
             throw wrong("must lead to the primary server, since services write");
@@ -65,6 +83,28 @@ record DatabaseUrl(String jdbc, Optional<String> password) {
                 .map(option -> option.getKey() + "=" + URLEncoder.encode(option.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
         return new DatabaseUrl("jdbc:postgresql://" + url.group(4) + "/" + url.group(5) + "?" + query, password);
+    }
+
+    /** Gives the driver the meaning that these options have for {@code psql}. */
+    private static void adaptTls(Map<String, String> options) {
+        if (options.containsKey("sslpassword")) {
+            throw wrong("has sslpassword, which venue.conf must not hold; use a key file without one");
+        }
+        if (options.remove("sslrootcert", "system")) {
+            options.putIfAbsent("sslmode", "verify-full");
+            options.putIfAbsent("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
+        } else if (options.containsKey("sslrootcert")) {
+            // The driver would not look at the file.
+            options.replace("sslmode", "require", "verify-ca");
+        }
+        // Services run in another directory than this command.
+        for (String file : List.of("sslrootcert", "sslcert", "sslkey")) {
+            options.computeIfPresent(
+                    file,
+                    (_, path) -> path.isEmpty()
+                            ? path
+                            : Path.of(path).toAbsolutePath().toString());
+        }
     }
 
     private static String jdbcName(String name) {

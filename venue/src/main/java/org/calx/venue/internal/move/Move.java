@@ -62,11 +62,11 @@ public final class Move {
      *
      * @param database a PostgreSQL URL
      * @param files an S3 address
-     * @param variables the environment, with {@code PGPASSWORD} and those of AWS's tools
+     * @param variables the environment, with those of {@code psql} and of AWS's tools
      * @throws UserError if a target is in use or fails; the venue then goes on as before
      */
     public void run(Optional<String> database, Optional<String> files, Map<String, String> variables) {
-        Optional<DatabaseUrl> url = database.map(DatabaseUrl::parse);
+        Optional<DatabaseUrl> url = database.map(text -> DatabaseUrl.parse(text, variables));
         requireMovable();
         try (FileChannel lock = FileChannel.open(
                 Files.createDirectories(folder.run()).resolve("move.lock"),

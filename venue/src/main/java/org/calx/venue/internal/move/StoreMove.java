@@ -64,9 +64,22 @@ final class StoreMove implements Part {
         // Missing rights show before any service stops.
         sources.keySet().stream().filter(this::exists).forEach(service -> {
             try (Store copy = Store.at(database, service)) {
+                requireUnicode(copy);
                 ServiceHost.migrate(ServiceProvider.named(service).orElseThrow(), copy);
             }
         });
+    }
+
+    /** Otherwise the move would succeed, and a service fail at the first text that the encoding lacks. SQL_ASCII keeps any bytes. */
+    private void requireUnicode(Store copy) {
+        String encoding = copy.transact(sql -> sql.first("SHOW server_encoding", row -> row.getString(1)))
+                .orElseThrow();
+        if (!List.of("UTF8", "SQL_ASCII").contains(encoding)) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    "%s has the encoding %s, which cannot hold every text; create it with ENCODING 'UTF8'"
+                            .formatted(target(), encoding));
+        }
     }
 
     private boolean exists(String service) {

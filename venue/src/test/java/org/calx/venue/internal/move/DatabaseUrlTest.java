@@ -3,6 +3,10 @@ package org.calx.venue.internal.move;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Random;
 import org.calx.app.UserError;
 import org.junit.jupiter.api.Test;
@@ -19,7 +23,7 @@ class DatabaseUrlTest {
         jdbc:postgresql://db/calx?user=u&password=a@b&socketTimeout=9 | a@b | //db/calx?socketTimeout=9&user=u
         """)
     void thePasswordIsKeptApart(String given, String password, String expected) {
-        DatabaseUrl url = DatabaseUrl.parse(given);
+        DatabaseUrl url = DatabaseUrl.parse(given, Map.of());
         assertThat(url.jdbc()).isEqualTo("jdbc:postgresql:" + expected);
         assertThat(url.password().orElse(null)).isEqualTo(password);
     }
@@ -35,9 +39,29 @@ class DatabaseUrlTest {
                 "jdbc:postgresql://db/calx?sslpassword=hunter2"
             })
     void anErrorDoesNotRepeatThePassword(String given) {
-        assertThatThrownBy(() -> DatabaseUrl.parse(given))
+        assertThatThrownBy(() -> DatabaseUrl.parse(given, Map.of()))
                 .isInstanceOf(UserError.class)
                 .hasMessageNotContaining("hunter2");
+    }
+
+    /** The expectations are those of libpq's manual. */
+    @Test
+    void tlsIsCheckedAsByPsql() {
+        Map<String, String> variables = Map.of("PGSSLMODE", "verify-full", "PGSSLROOTCERT", "ca.pem", "PGUSER", "v");
+        assertThat(options("postgresql://u@db/calx", variables))
+                .contains(
+                        "sslmode=verify-full",
+                        "sslrootcert=" + Path.of("ca.pem").toAbsolutePath(),
+                        "user=u");
+        assertThat(options("postgresql://db/calx?sslmode=require", variables)).contains("sslmode=verify-ca", "user=v");
+        assertThat(options("postgresql://db/calx?sslrootcert=system", Map.of()))
+                .contains("sslmode=verify-full", "sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory")
+                .noneMatch(option -> option.startsWith("sslrootcert"));
+    }
+
+    private static String[] options(String url, Map<String, String> variables) {
+        return URLDecoder.decode(DatabaseUrl.parse(url, variables).jdbc(), StandardCharsets.UTF_8)
+                .split("[?&]");
     }
 
     @Test
@@ -48,7 +72,7 @@ class DatabaseUrlTest {
         for (int round = 0; round < 2_000; round++) {
             StringBuilder password = new StringBuilder();
             random.ints(8, 0, letters.length()).forEach(at -> password.append(letters.charAt(at)));
-            DatabaseUrl url = DatabaseUrl.parse("postgresql://u:" + password + "@db/calx");
+            DatabaseUrl url = DatabaseUrl.parse("postgresql://u:" + password + "@db/calx", Map.of());
             assertThat(url.password()).as("seed %d", seed).contains(password.toString());
             assertThat(url.jdbc()).as("seed %d", seed).endsWith("//db/calx?socketTimeout=40&user=u");
         }
