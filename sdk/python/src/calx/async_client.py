@@ -16,6 +16,7 @@ from calx.operations import Operations
 from calx.paging import turn_page
 from calx.renting import rental
 from calx.request import Price, R, Request
+from calx.retry import ORDER_TIMEOUT_S
 from calx.streams import AccountStream, BookStream, MessageStream
 
 _AFTER_EVERY_EVENT = 2**53 - 1
@@ -31,13 +32,24 @@ class AsyncClient(Operations):
         client_secret: str | None = None,
         *,
         timeout_s: float = 30,
+        order_timeout_s: float = ORDER_TIMEOUT_S,
         ssl: SSLContext | None = None,
     ) -> None:
-        self._connection = Connection(Gateway(url, client_id, client_secret, ssl), timeout_s)
+        self._connection = Connection(Gateway(url, client_id, client_secret, ssl), timeout_s, order_timeout_s)
+
+    @property
+    def connection_id(self) -> int | None:
+        """A number that changes with each reconnection, or None while there is no connection."""
+        return self._connection.id
 
     async def send(self, request: Request[R]) -> R:
         """Sends a request from `calx.api`."""
         result: R = await self._connection.send(request)
+        return result
+
+    async def send_once(self, request: Request[R]) -> R:
+        """Sends a request on the open connection, with no retry. Raises `Unreachable` at once if there is none."""
+        result: R = await self._connection.send_once(request)
         return result
 
     async def history(self, first_page: Request[Any]) -> AsyncIterator[Any]:

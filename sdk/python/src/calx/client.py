@@ -18,7 +18,7 @@ from calx.operations import Operations
 from calx.paging import turn_page
 from calx.renting import perform, rental
 from calx.request import Price, R, Request
-from calx.retry import Retry
+from calx.retry import ORDER_TIMEOUT_S, Retry
 from calx.streams import Gap, Message, Stream
 from calx.transport import Transport
 
@@ -27,8 +27,8 @@ class Client(Operations):
     """A client of one gateway. Without a key it can call the public methods. Threads that share it take turns.
 
     Every method raises `ApiError` if the venue rejects the request, `OutcomeUnknown` if no answer comes, and
-    `Unreachable` if no connection can be made within `timeout_s`. Calls use HTTP, and streams a WebSocket on a
-    background thread, so the client also works in a notebook.
+    `Unreachable` if no connection can be made within `timeout_s`. An order waits at most `order_timeout_s` for the
+    venue. Calls use HTTP, and streams a WebSocket on a background thread, so the client also works in a notebook.
     """
 
     def __init__(
@@ -38,21 +38,23 @@ class Client(Operations):
         client_secret: str | None = None,
         *,
         timeout_s: float = 30,
+        order_timeout_s: float = ORDER_TIMEOUT_S,
         ssl: SSLContext | None = None,
     ) -> None:
         self._transport = Transport(Gateway(url, client_id, client_secret, ssl), timeout_s)
         self._timeout_s = timeout_s
+        self._order_timeout_s = order_timeout_s
         self._turn = threading.Lock()
         self._streams = AsyncClient(url, client_id, client_secret, timeout_s=timeout_s, ssl=ssl)
         self._background = _Background()
 
     def send(self, request: Request[R]) -> R:
         """Sends a request from `calx.api`."""
-        retry = Retry(request, self._timeout_s)
+        retry = Retry(request, self._timeout_s, self._order_timeout_s)
         while True:
             try:
                 with self._turn:
-                    result: R = self._transport.send(request)
+                    result: R = self._transport.send(request, retry.require_fresh)
                     return result
             except (CalxError, OSError) as error:
                 time.sleep(retry.delay_s(error))

@@ -5,10 +5,10 @@ import contextlib
 from collections.abc import Collection
 from typing import Any, Protocol
 
-from calx.errors import ApiError, CalxError, Unreachable
+from calx.errors import ApiError, CalxError, OutcomeUnknown, Unreachable
 from calx.gateway import Gateway
 from calx.request import Request
-from calx.retry import Retry, backoff_s, is_transient
+from calx.retry import ORDER_TIMEOUT_S, Retry, backoff_s, is_transient, was_not_executed
 from calx.session import Session
 
 _CHANNELS_PER_REQUEST = 200
@@ -29,9 +29,12 @@ class Listener(Protocol):
 class Connection:
     """Opens on first use. A subscription is `active` while the gateway is known to have it."""
 
-    def __init__(self, gateway: Gateway, timeout_s: float) -> None:
+    def __init__(self, gateway: Gateway, timeout_s: float, order_timeout_s: float = ORDER_TIMEOUT_S) -> None:
         self._gateway = gateway
         self._timeout_s = timeout_s
+        self._order_timeout_s = order_timeout_s
+        self._delayed_orders: set[asyncio.Event] = set()
+        self._sessions_opened = 0
         self._scope = "public" if gateway.client_id is None else "private"
         self._session: Session | None = None
         self._opening: asyncio.Task[Session] | None = None
@@ -43,15 +46,44 @@ class Connection:
         self._changed = asyncio.Event()
         self._is_closed = False
 
+    @property
+    def id(self) -> int | None:
+        """The number of the open session, or None."""
+        return self._sessions_opened if self._session and not self._session.reader.done() else None
+
     async def send(self, request: Request[Any]) -> Any:
         """Returns the result. Retries with backoff until the timeout, where that is safe."""
-        retry = Retry(request, self._timeout_s)
-        while not self._is_closed:
-            try:
-                return await (await self._open()).send(request)
-            except (CalxError, OSError) as error:
-                await asyncio.sleep(retry.delay_s(error))
-        raise CalxError("the client is closed")
+        if request.is_cancel:
+            # A cancel that overtook a delayed order would leave it working.
+            for order in list(self._delayed_orders):
+                await order.wait()
+        retry = Retry(request, self._timeout_s, self._order_timeout_s)
+        ended = asyncio.Event()
+        if request.is_order and self.id is None:
+            self._delayed_orders.add(ended)
+        try:
+            while not self._is_closed:
+                try:
+                    return await (await self._open()).send(request, retry.require_fresh)
+                except (CalxError, OSError) as error:
+                    if request.is_order:
+                        self._delayed_orders.add(ended)
+                    await asyncio.sleep(retry.delay_s(error))
+            raise CalxError("the client is closed")
+        finally:
+            self._delayed_orders.discard(ended)
+            ended.set()
+
+    async def send_once(self, request: Request[Any]) -> Any:
+        """One attempt on the open session. Raises `OutcomeUnknown` if it may have been executed without a result."""
+        if self._session is None:
+            raise Unreachable("there is no connection")
+        try:
+            return await self._session.send(request)
+        except (CalxError, OSError) as error:
+            if is_transient(error) and not was_not_executed(error):
+                raise OutcomeUnknown(request.method, request.params, error) from error
+            raise
 
     async def listen(self, channels: Collection[str], listener: Listener) -> None:
         """Returns once the gateway has subscribed all channels. Raises `ApiError` if one does not exist."""
@@ -110,6 +142,7 @@ class Connection:
 
     async def _connect(self) -> Session:
         self._session = await Session.open(self._gateway, self._dispatch)
+        self._sessions_opened += 1
         self._session.reader.add_done_callback(lambda _: self._lose())
         return self._session
 

@@ -1,8 +1,12 @@
 """Where a gateway is, and how requests to it are signed."""
 
+import contextlib
 import hmac
 import importlib
 import secrets
+import socket
+import struct
+import sys
 import time
 from collections.abc import Callable
 from ssl import SSLContext
@@ -12,6 +16,13 @@ from urllib.parse import urlsplit
 HTTP_PATH = "/api/v2"
 # The gateway answers within ten seconds, if only with `timed_out`.
 ANSWER_TIMEOUT_S = 15
+
+
+def discard_unsent_on_close(connection: socket.socket) -> None:
+    """Without this, the system keeps sending after a close, and an abandoned order arrives when the line returns."""
+    no_linger = struct.pack("HH" if sys.platform == "win32" else "ii", 1, 0)
+    with contextlib.suppress(OSError):  # It is closed already.
+        connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, no_linger)
 
 
 class Gateway:

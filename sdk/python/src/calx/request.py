@@ -17,6 +17,8 @@ Price = Decimal | str | int | float
 _QUERY = re.compile(
     r"\w+/(\w+\.)?((get|list|plan)_\w+|ticker|test|hello|status|subscribe|simulate_portfolio|what_if|resolve_order)"
 )
+_ORDER = re.compile(r"private/(buy|sell|edit|edit_by_label|close_position|mass_quote)")
+_CANCEL = re.compile(r"private/cancel(_all|_all_by_\w+|_by_label|_quotes)?")
 # The methods that recognise a repeat, each with the parameter that identifies it. Others may ignore such a parameter.
 _ID_PARAMS = {
     "private/buy": "client_order_id",
@@ -51,6 +53,16 @@ class Request(Generic[R]):
     def is_query(self) -> bool:
         """Whether it changes nothing."""
         return bool(_QUERY.fullmatch(self.method))
+
+    @property
+    def is_order(self) -> bool:
+        """Whether it enters or changes orders, whose prices go stale while it waits."""
+        return bool(_ORDER.fullmatch(self.method))
+
+    @property
+    def is_cancel(self) -> bool:
+        """Whether it cancels orders."""
+        return bool(_CANCEL.fullmatch(self.method))
 
     @property
     def is_idempotent(self) -> bool:

@@ -1,5 +1,6 @@
 """When a failed request is sent again."""
 
+import math
 import random
 import time
 from collections.abc import Iterator
@@ -9,6 +10,7 @@ from typing import Any
 from calx.errors import ApiError, CalxError, OutcomeUnknown, Unreachable
 from calx.request import Request
 
+ORDER_TIMEOUT_S = 5
 _NOT_EXECUTED = frozenset(
     {"too_many_requests", "matching_engine_queue_full", "retry", "system_maintenance", "service_unavailable"}
 )
@@ -30,14 +32,26 @@ def is_transient(error: BaseException) -> bool:
     return not isinstance(error.__cause__, SSLCertVerificationError)
 
 
+def was_not_executed(error: BaseException) -> bool:
+    """Whether a transient error proves that the request had no effect."""
+    return isinstance(error, Unreachable) or (isinstance(error, ApiError) and error.name in _NOT_EXECUTED)
+
+
 class Retry:
     """The attempts of one request. None of them can execute it a second time."""
 
-    def __init__(self, request: Request[Any], timeout_s: float) -> None:
+    def __init__(self, request: Request[Any], timeout_s: float, order_timeout_s: float = ORDER_TIMEOUT_S) -> None:
         self._request = request
         self._deadline = time.monotonic() + timeout_s
+        self._order_timeout_s = order_timeout_s if request.is_order else math.inf
+        self._stale_s = time.monotonic() + self._order_timeout_s
         self._delays = backoff_s()
         self._lost: Exception | None = None
+
+    def require_fresh(self) -> None:
+        """Raises `Unreachable` for an order whose time ran out while it waited for a connection."""
+        if time.monotonic() > self._stale_s:
+            raise Unreachable("there was no connection in time for the order")
 
     def delay_s(self, error: CalxError | OSError) -> float:
         """How long to wait before the next attempt. Raises if there is to be none."""
@@ -46,9 +60,13 @@ class Retry:
             if self._lost and not self._request.is_query:
                 raise OutcomeUnknown(self._request.method, self._request.params, error) from error
             raise error
-        if not (isinstance(error, Unreachable) or (isinstance(error, ApiError) and error.name in _NOT_EXECUTED)):
+        if not was_not_executed(error):
             self._lost = error
         delay_s = next(self._delays)
-        if (self._lost and not self._request.is_idempotent) or time.monotonic() + delay_s > self._deadline:
+        next_s = time.monotonic() + delay_s
+        if isinstance(error, ApiError) and error.name == "too_many_requests":
+            # The venue is there, and the order only waits for the caller's own earlier requests.
+            self._stale_s = next_s + self._order_timeout_s
+        if (self._lost and not self._request.is_idempotent) or next_s > min(self._deadline, self._stale_s):
             raise OutcomeUnknown(self._request.method, self._request.params, self._lost) if self._lost else error
         return delay_s

@@ -9,7 +9,7 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, WebSocketException
 
 from calx.errors import Unreachable
-from calx.gateway import ANSWER_TIMEOUT_S, Gateway
+from calx.gateway import ANSWER_TIMEOUT_S, Gateway, discard_unsent_on_close
 from calx.request import Request, channel_data, decode
 
 _PING_S = 5
@@ -41,6 +41,7 @@ class Session:
                 ping_timeout=ANSWER_TIMEOUT_S,
                 close_timeout=1,
             )
+            discard_unsent_on_close(socket.transport.get_extra_info("socket"))
             session = Session(socket, on_message)
             try:
                 if gateway.client_id is not None:
@@ -52,11 +53,12 @@ class Session:
             raise Unreachable(f"cannot reach {gateway.url}: {error}") from error
         return session
 
-    async def send(self, request: Request[Any]) -> Any:
+    async def send(self, request: Request[Any], before_sending: Callable[[], None] = lambda: None) -> Any:
         """One attempt. Raises `Unreachable` if nothing was sent, and an `OSError` if the answer was lost."""
         async with self._in_flight:
             if self.reader.done():
                 raise Unreachable("the connection is closed")
+            before_sending()
             request_id = next(self._ids)
             answer = self._pending[request_id] = asyncio.get_running_loop().create_future()
             try:

@@ -2,10 +2,11 @@
 
 import http.client
 import selectors
+from collections.abc import Callable
 from typing import Any
 
 from calx.errors import Unreachable
-from calx.gateway import ANSWER_TIMEOUT_S, HTTP_PATH, Gateway
+from calx.gateway import ANSWER_TIMEOUT_S, HTTP_PATH, Gateway, discard_unsent_on_close
 from calx.request import Request, decode
 
 
@@ -21,10 +22,11 @@ class Transport:
             else http.client.HTTPConnection(gateway.host, gateway.port, timeout=timeout)
         )
 
-    def send(self, request: Request[Any]) -> Any:
+    def send(self, request: Request[Any], before_sending: Callable[[], None] = lambda: None) -> Any:
         """One attempt. Raises `Unreachable` if nothing was sent, and an `OSError` if the answer was lost."""
         body = request.encode(1)
         self._connect()
+        before_sending()
         headers = {"Content-Type": "application/json"}
         if self._gateway.client_id is not None:
             headers["Authorization"] = self._gateway.authorization(body)
@@ -36,6 +38,8 @@ class Transport:
             self.close()
             raise ConnectionError(repr(error)) from error
         except BaseException:  # Also after Ctrl-C: the next request must not read this one's answer.
+            if self._connection.sock:
+                discard_unsent_on_close(self._connection.sock)
             self.close()
             raise
         try:

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +19,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.agrona.concurrent.SystemEpochNanoClock;
 import org.calx.acceptance.sdk.FaultyProxy.Fate;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.client.SigningKey;
+import org.calx.cluster.InProcessExchange;
 import org.calx.gateway.GatewayConfig;
 import org.calx.gateway.GatewayServer;
 import org.calx.gateway.auth.MemoryKeyStore;
@@ -37,6 +40,8 @@ import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.model.ApiKey;
 import org.calx.model.KeyKind;
 import org.calx.model.KeyTerms;
+import org.calx.model.MarketPhase;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.Side;
 import org.calx.sdk.CalxClient;
 import org.calx.sdk.api.ServiceStatus;
@@ -56,7 +61,9 @@ import org.calx.view.VenueMirror;
  */
 final class SdkVenue extends SmallVenue {
     static final String ED25519_KEY = "ed25519-key";
+    private static final String MAKER_KEY = "maker-key";
     private static final int FIRST_SERVICE = 10;
+    private static final int LAST_OPTION = 4;
     private static final int SPREAD = 5;
     private static final Rate UNLIMITED = new Rate(100_000, 100_000);
 
@@ -82,11 +89,17 @@ final class SdkVenue extends SmallVenue {
     private volatile Consumer<String> watcher = unused -> {};
 
     SdkVenue() throws IOException {
-        this(null);
+        this(null, Duration.ZERO);
     }
 
-    /** @param folder for the files of the services and of an Ed25519 key; null for a venue without them */
-    private SdkVenue(Path folder) throws IOException {
+    /**
+     * @param folder for the files of the services and of an Ed25519 key; null for a venue without them
+     * @param lag how far the log's clock is behind the system's
+     */
+    private SdkVenue(Path folder, Duration lag) throws IOException {
+        super(
+                ProtocolVersion.newest(),
+                new InProcessExchange(() -> SystemEpochNanoClock.INSTANCE.nanoTime() - lag.toNanos()));
         long seed = seed();
         if (folder != null) {
             addServices(folder);
@@ -109,7 +122,17 @@ final class SdkVenue extends SmallVenue {
 
     /** A venue that keeps records and rents out two simulated nodes of eight H100s at 2.00 an hour. */
     static SdkVenue withServices(Path folder) throws IOException {
-        return new SdkVenue(folder);
+        return new SdkVenue(folder, Duration.ZERO);
+    }
+
+    /** A venue with options, whose maker has the key {@code maker-key}, and whose trades fall in finished minutes. */
+    static SdkVenue forDesk() throws IOException {
+        SdkVenue venue = new SdkVenue(null, Duration.ofMinutes(2));
+        venue.keys.put(MAKER_KEY, SECRET);
+        venue.done(venue.operator.registerApiKey(new ApiKey(MAKER_KEY, MAKER_ACCOUNT, ApiKey.READ | ApiKey.TRADE)));
+        venue.listOptions();
+        venue.awaitGateway();
+        return venue;
     }
 
     static long seed() {
@@ -192,6 +215,9 @@ final class SdkVenue extends SmallVenue {
                 listSpread();
                 done(operator.submitOrder(OrderRequest.limit(MAKER_ACCOUNT, SPREAD, Side.SELL, 1, 100)));
             }
+            case "halt" -> halt();
+            case "resume" -> phase(MarketPhase.OPEN);
+            case "next-day" -> nextDay();
             case "offer-gpus" -> cluster.tick();
             case "lose-answer" -> losesNextOrderAnswer.set(true);
             case "digest" -> {
@@ -207,6 +233,15 @@ final class SdkVenue extends SmallVenue {
     public void awaitGateway() {
         long last = exchange.lastEventSequence();
         Poll.until("the gateway has caught up", () -> gatewayClient.lastEventSequence() >= last);
+    }
+
+    /** Settles the first day of {@link #forDesk}'s futures and options, and opens the second. */
+    private void nextDay() {
+        endDay();
+        for (int instrumentId = INSTRUMENT; instrumentId <= LAST_OPTION; instrumentId++) {
+            done(operator.settleInstrument(instrumentId, FIRST_DAY));
+        }
+        done(operator.setMarketPhase(1, FIRST_DAY + 1, MarketPhase.OPEN));
     }
 
     private Fate fate(String message) {

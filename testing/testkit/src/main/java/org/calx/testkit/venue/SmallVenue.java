@@ -79,7 +79,12 @@ public class SmallVenue implements AutoCloseable {
 
     /** One that has not gone further than to this protocol version. */
     public SmallVenue(ProtocolVersion version) {
-        exchange = new InProcessExchange();
+        this(version, new InProcessExchange());
+    }
+
+    /** One on a new exchange that has, for example, a clock of its own. */
+    protected SmallVenue(ProtocolVersion version, InProcessExchange exchange) {
+        this.exchange = exchange;
         operator = exchange.client(OPERATOR, 1);
         define(version);
         openAccounts(version);

@@ -1,0 +1,38 @@
+"""Whether the gateway is online."""
+
+import asyncio
+import time
+
+from calx import AsyncClient
+
+# A line that has not answered for so long counts as down, although its socket is still open.
+_SILENCE_S = 5
+
+
+class Link:
+    """A client, which is online once vn.py has heard of all that happened while it was not."""
+
+    def __init__(self, client: AsyncClient) -> None:
+        self.client = client
+        #: Set to have the account's changes fetched now.
+        self.changed = asyncio.Event()
+        self._caught_up_on: int | None = None
+        self._asked_s: float | None = None
+
+    @property
+    def is_online(self) -> bool:
+        is_silent = self._asked_s is not None and time.monotonic() - self._asked_s > _SILENCE_S
+        return self._caught_up_on is not None and self._caught_up_on == self.client.connection_id and not is_silent
+
+    def on_asking(self) -> int | None:
+        """Call it before fetching changes, and pass its result to `on_caught_up`."""
+        self._asked_s = self._asked_s or time.monotonic()
+        return self.client.connection_id
+
+    def on_caught_up(self, connection_id: int | None) -> None:
+        self._caught_up_on, self._asked_s = connection_id, None
+        if connection_id != self.client.connection_id:
+            self.changed.set()
+
+    def on_ended(self) -> None:
+        self._caught_up_on = None
