@@ -24,6 +24,9 @@ final class ImageDisk implements AutoCloseable {
     private static final int READ_ONLY = 0;
     private static final String MOUNT = "mount -o loop \"$1\" \"$2\"";
 
+    /** Well above the gibibyte that a venue reserves for its log, or {@code calx status} fails. The image is sparse. */
+    private static final String SIZE = "4G";
+
     private final Path image;
     private final Path root;
 
@@ -31,7 +34,7 @@ final class ImageDisk implements AutoCloseable {
     ImageDisk(Path folder) throws IOException {
         image = Files.createFile(folder.resolve("disk.img")).toRealPath();
         root = Files.createDirectory(folder.resolve("disk")).toRealPath();
-        try (Running mount = shell("truncate -s 1G \"$1\" && mkfs.ext4 -q -m 0 -b 4096 \"$1\" && " + MOUNT)) {
+        try (Running mount = shell("truncate -s " + SIZE + " \"$1\" && mkfs.ext4 -q -m 0 -b 4096 \"$1\" && " + MOUNT)) {
             assumeTrue(
                     mount.exitCode() == 0,
                     () -> "cannot mount a disk image; run as root, with loop devices and e2fsprogs: " + mount.errors());
@@ -46,10 +49,10 @@ final class ImageDisk implements AutoCloseable {
     void fill() {
         run("""
                 for n in 1 2; do
-                  fallocate -l 1G "$2/filler-$n"
+                  fallocate -l %s "$2/filler-$n"
                   cat /dev/zero >"$2/filler-rest-$n"
                   sync -f "$2"
-                done""");
+                done""".formatted(SIZE));
     }
 
     void makeRoom() {
