@@ -70,9 +70,9 @@ export function createExchange(url: string) {
   });
 
   // Orders and positions in options and spreads are shown, changed and closed like others.
-  account.store.subscribe(({ orders, positions }, before) => {
+  account.store.subscribe(({ orders, positions, sides }, before) => {
     if (orders === before.orders && positions === before.positions) return;
-    for (const { instrument } of [...orders, ...positions]) void instruments.know(instrument);
+    for (const { instrument } of [...orders, ...positions, ...sides]) void instruments.know(instrument);
   });
 
   const reloadInstruments = oneAtATime(instruments.reload);

@@ -4,7 +4,8 @@ import { OrdersTable } from '../../src/screens/blotter/OrdersTable';
 import { PositionsTable } from '../../src/screens/blotter/PositionsTable';
 import { notices } from '../../src/screens/notices/noticesStore';
 import { marginCallPrice } from '../../src/services/account/marginCall';
-import { parseOrder, parsePosition } from '../../src/services/account/records';
+import { parseOrder, parsePosition, parseSides } from '../../src/services/account/records';
+import { orderParams } from '../../src/services/account/tradingService';
 import { h100, stubExchange } from './stubExchange';
 
 const order = parseOrder({
@@ -100,6 +101,30 @@ describe('a position', () => {
     await act(() => Promise.resolve(screen.getByTestId('confirm-order').click()));
     expect(place).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ side: 'buy', lots: 3, priceTicks: null }));
     expect(notices.getState().list.at(-1)?.text).toContain('2 lots of H100-31DEC26 are still open');
+  });
+
+  it('has a row for each side that is kept apart, whose button closes that side', async () => {
+    const sides = parseSides({
+      instrument_name: h100.name,
+      size: 0,
+      direction: 'zero',
+      sides: [
+        { direction: 'buy', size: 2, average_entry_price: 2.51 },
+        { direction: 'sell', size: 2, average_entry_price: 2.49 },
+      ],
+    });
+    const { wrapper, place } = stubExchange();
+    place.mockResolvedValue({ order: null, filledLots: 2 });
+    render(<PositionsTable positions={sides} />, { wrapper });
+    const [long, short] = screen.getAllByRole('row').slice(1);
+    expect(long!.textContent).toContain('2.51');
+    expect(short!.textContent).toContain('2.49');
+    act(() => screen.getAllByLabelText(`Close the position in ${h100.name}`)[1]!.click());
+    await act(() => Promise.resolve(screen.getByTestId('confirm-order').click()));
+    expect(place).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ side: 'buy', lots: 2, closesSide: true }));
+    const closing = { instrument: h100, side: 'buy', lots: 2, priceTicks: null, postOnly: false } as const;
+    const params = orderParams({ ...closing, timeInForce: 'immediate_or_cancel', closesSide: true });
+    expect(params.position_effect).toBe('close');
   });
 });
 

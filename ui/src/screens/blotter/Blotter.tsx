@@ -28,9 +28,10 @@ export function Blotter() {
   const { account, session } = useExchange();
   const state = useStore(account.store);
   const signedIn = useStore(session.store, ({ status }) => status === 'signedIn');
+  const positions = state.sides.length > 0 ? state.sides : state.positions;
   const counts = {
     orders: state.orders.length,
-    positions: state.positions.length,
+    positions: positions.length,
     fills: state.fills.length,
   };
 
@@ -77,7 +78,7 @@ export function Blotter() {
         {!signedIn && tab !== 'alerts' && <Empty>{t('blotter.signedOut')}</Empty>}
         {loading && <Empty>{t('app.loading')}</Empty>}
         {signedIn && !loading && tab === 'orders' && <OrdersTable orders={state.orders} />}
-        {signedIn && !loading && tab === 'positions' && <PositionsTable positions={state.positions} />}
+        {signedIn && !loading && tab === 'positions' && <PositionsTable positions={positions} />}
         {signedIn && !loading && tab === 'fills' && <FillsTable fills={state.fills} />}
         {signedIn && tab === 'log' && <TransactionsTable />}
         {tab === 'alerts' && <AlertsList />}

@@ -27,6 +27,7 @@ export function ClosePosition({ position }: { position: Position }) {
       priceTicks: null,
       timeInForce: 'immediate_or_cancel',
       postOnly: false,
+      closesSide: position.netLots !== undefined,
     });
   };
   const close = async (order: NewOrder) => {

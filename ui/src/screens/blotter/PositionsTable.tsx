@@ -69,7 +69,7 @@ export function PositionsTable({ positions }: { positions: Position[] }) {
       label={t('blotter.positions')}
       columns={[...columns, actions]}
       rows={positions}
-      rowKey={({ instrument }) => instrument}
+      rowKey={({ instrument, lots, netLots }) => (netLots === undefined ? instrument : `${instrument} ${lots > 0}`)}
     />
   );
 }

@@ -11,6 +11,7 @@ export function useMarginCallPrice(): (position: Position) => number | null {
   return (position) => {
     const instrument = byName[position.instrument];
     const money = balances.find(({ currency }) => currency === instrument?.settlementCurrency);
-    return instrument && money ? marginCallPrice(position, instrument, money) : null;
+    const lots = position.netLots ?? position.lots;
+    return instrument && money && lots ? marginCallPrice({ ...position, lots }, instrument, money) : null;
   };
 }

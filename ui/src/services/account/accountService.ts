@@ -10,6 +10,7 @@ import {
   parseFill,
   parseOrder,
   parsePosition,
+  parseSides,
   type Balance,
   type Fill,
   type Order,
@@ -25,12 +26,14 @@ export interface AccountState {
   /** Working orders, newest first. */
   orders: Order[];
   positions: Position[];
+  /** Long and short lots, in an account that keeps them apart. */
+  sides: Position[];
   balances: Balance[];
   /** Newest first. */
   fills: Fill[];
 }
 
-const EMPTY: AccountState = { answered: {}, orders: [], positions: [], balances: [], fills: [] };
+const EMPTY: AccountState = { answered: {}, orders: [], positions: [], sides: [], balances: [], fills: [] };
 const FILLS_KEPT = 200;
 const REFRESH_EVERY_MS = 5_000;
 
@@ -77,7 +80,8 @@ export function createAccountService(rpc: RpcClient, hub: ChannelHub, instrument
 
   const refreshPositions = async () => {
     const raw = await everyCurrency('private/get_positions', {}, 'positions');
-    if (signedIn) store.setState({ positions: raw.flatMap((position) => parsePosition(position) ?? []) });
+    const positions = raw.flatMap((position) => parsePosition(position) ?? []);
+    if (signedIn) store.setState({ positions, sides: raw.flatMap(parseSides) });
     answered('positions');
   };
   const positionsSoon = oncePerFrame(oneAtATime(refreshPositions));

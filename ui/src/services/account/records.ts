@@ -51,6 +51,8 @@ export interface Position {
   floatingPnl: number | null;
   totalPnl: number | null;
   initialMargin: number | null;
+  /** Only on the long or the short side of a position whose lots are kept apart: the lots of the whole. */
+  netLots?: number;
 }
 
 export interface Balance {
@@ -134,6 +136,17 @@ export function parsePosition(raw: Wire): Position | null {
     totalPnl: num(raw.profit_loss_since_entry),
     initialMargin: num(raw.initial_margin),
   };
+}
+
+/** The held sides of a position whose lots are kept apart. Margin is on the net position, so the larger side has it. */
+export function parseSides(raw: Wire): Position[] {
+  const netLots = parsePosition(raw)?.lots ?? 0;
+  return rows(raw.sides).flatMap((side) => {
+    const held = parsePosition({ ...raw, ...side });
+    if (!held) return [];
+    const floatingPnl = held.lots === netLots ? held.floatingPnl : null;
+    return { ...held, netLots, floatingPnl, initialMargin: held.lots * netLots > 0 ? held.initialMargin : 0 };
+  });
 }
 
 export function parseBalance(raw: Wire): Balance | null {

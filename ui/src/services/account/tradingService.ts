@@ -27,6 +27,8 @@ export interface NewOrder {
   /** A working order of which the first fill of either cancels the other. */
   linkedOrderId?: string | null;
   exits?: Exits | null;
+  /** Whether it closes long or short lots that are kept apart, and so never opens the other side. */
+  closesSide?: boolean;
 }
 
 export interface Placed {
@@ -47,6 +49,7 @@ export function orderParams(order: NewOrder): Wire {
     label: 'web',
     ...(limit && { price: price(priceTicks), time_in_force: order.timeInForce, post_only: order.postOnly }),
     ...(triggerTicks !== null && { trigger: 'last_price', trigger_price: price(triggerTicks) }),
+    ...(order.closesSide && { position_effect: 'close' }),
     ...exitParams(order.exits ?? null, price),
     ...(linkedOrderId !== null && { linked_order_type: 'one_cancels_other', linked_order_id: linkedOrderId }),
   };

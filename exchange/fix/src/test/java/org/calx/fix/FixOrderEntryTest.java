@@ -179,6 +179,8 @@ class FixOrderEntryTest {
         trader.expect("150=F|39=2");
         trader.order("short", "54=2|38=2|40=2|44=2.49|77=O").expect("150=0");
         trader.expect("150=F|39=2");
+        trader.send("AN", "710=p|724=0|1=12|581=1|715=20261126|60=NOW").expect("35=AO|727=1");
+        trader.expect("35=AP|704=2|705=2");
         trader.order("five", "54=2|38=5|40=2|44=2.49|77=C").expect("150=8|58=CLOSABLE_LOTS_EXCEEDED*");
         trader.order("older", "54=2|38=2|40=2|44=2.49|77=Y").expect("150=8|58=OLDER_LOTS_EXCEEDED*");
         trader.order("exit", "54=2|38=2|40=2|44=2.49|77=C").expect("150=0|77=C");

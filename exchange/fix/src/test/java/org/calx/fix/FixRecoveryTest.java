@@ -157,6 +157,16 @@ class FixRecoveryTest {
         assertThat(trader.drain()).isEmpty();
     }
 
+    /** QuickFIX/Go 645, where such a Logout used up the first missing number. */
+    @Test
+    void aGapThatALogoutLeavesOpenIsRequestedAtTheNextLogon() {
+        trader.nextOut = 5;
+        trader.send("5", "").expect("35=2|7=2");
+        venue.crash();
+        venue.start(0);
+        trader.reconnect().logOn(SmallVenue.KEY, SmallVenue.SECRET, "").expect("35=2|7=2");
+    }
+
     @Test
     void cancelOnDisconnectIsReportedAtTheNextLogon() {
         trader.order("stays", BID).expect("150=0");

@@ -49,9 +49,34 @@ final class FrozenLots implements SideLots.FrozenLots {
                     ? RejectReason.TODAY_LOTS_EXCEEDED
                     : RejectReason.OLDER_LOTS_EXCEEDED;
         }
-        return sides.areApart(accountId) && lots > freeLots(accountId, instrumentId, side)
+        return sides.areApart(accountId)
+                        && (lots > freeLots(accountId, instrumentId, side)
+                                || isNetReduced(accountId, instrumentId, side))
                 ? RejectReason.CLOSABLE_LOTS_EXCEEDED
                 : RejectReason.NONE;
+    }
+
+    /**
+     * Why an order without an effect may not reduce the net position, or {@link RejectReason#NONE}. It cannot take frozen lots and
+     * would open the other side instead, after which the closes would reverse the position. So it and closes exclude each other.
+     */
+    RejectReason checkNetReduction(int accountId, int instrumentId, Side side) {
+        return sides.areApart(accountId) && of(accountId, instrumentId, side, PositionEffect.NONE) != 0
+                ? RejectReason.CLOSABLE_LOTS_EXCEEDED
+                : RejectReason.NONE;
+    }
+
+    private boolean isNetReduced(int accountId, int instrumentId, Side orderSide) {
+        ReducingOrders reducing = table.reducing();
+        for (int i = 0; i < reducing.count(accountId); i++) {
+            int slot = orders.slotOf(reducing.orderId(accountId, i));
+            if (terms.reducesNet(slot)
+                    && orders.instrumentId(slot) == instrumentId
+                    && table.sideOf(slot) == orderSide) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private long freeLots(int accountId, int instrumentId, Side side) {

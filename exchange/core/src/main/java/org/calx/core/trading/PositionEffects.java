@@ -56,6 +56,9 @@ final class PositionEffects extends RareAttribute {
     RejectReason check(OrderEntry order, long nowNs) {
         PositionEffect effect = order.positionEffect;
         boolean isApart = sides.areApart(order.accountId);
+        if (!effect.closes() && order.reduceOnly) {
+            return frozen.checkNetReduction(order.accountId, order.instrumentId, order.side);
+        }
         if (!effect.closes()) {
             // An entry's exit reduces the net position, so it would be missing where the other side offsets the entry.
             return isApart && effect == PositionEffect.OPEN && Brackets.isEntry(order)

@@ -139,6 +139,33 @@ class LongShortLotsTest {
         assertThat(restored.stateDigest()).as("seed %d", seed).isEqualTo(venue.exchange.stateDigest());
     }
 
+    /** Both would fill, and leave short an account that has only asked to end its long position. */
+    @Test
+    void aCloseAndAReduceOnlyOrderNeverClaimTheSameLots() {
+        venue.goToNewestVersion();
+        venue.exchange.accountDesk().setPositionMode(venue.next(), MIXED, true);
+        venue.exchange.submitOrder(venue.next(), venue.limit(NET, 1, Side.SELL, 250, 2));
+        venue.exchange.submitOrder(venue.next(), venue.limit(MIXED, 1, Side.BUY, 250, 2));
+
+        assertThat(reduce(PositionEffect.CLOSE, 1)).isEqualTo(RejectReason.NONE);
+        assertThat(reduce(PositionEffect.NONE, 2)).isEqualTo(RejectReason.CLOSABLE_LOTS_EXCEEDED);
+        venue.exchange.submitOrder(venue.next(), venue.limit(NET, 1, Side.BUY, 252, 1));
+
+        assertThat(reduce(PositionEffect.NONE, 1)).isEqualTo(RejectReason.NONE);
+        assertThat(reduce(PositionEffect.CLOSE, 1)).isEqualTo(RejectReason.CLOSABLE_LOTS_EXCEEDED);
+        assertThat(reduce(PositionEffect.CLOSE_TODAY, 1)).isEqualTo(RejectReason.CLOSABLE_LOTS_EXCEEDED);
+        assertThat(reduce(PositionEffect.NONE, 1)).isEqualTo(RejectReason.NONE);
+    }
+
+    private RejectReason reduce(PositionEffect effect, long lots) {
+        OrderEntry order = venue.limit(MIXED, 1, Side.SELL, 252, lots);
+        order.timeInForce = TimeInForce.DAY;
+        order.reduceOnly = true;
+        order.positionEffect = effect;
+        venue.exchange.submitOrder(venue.next(), order);
+        return venue.log.lastReason();
+    }
+
     @Test
     void openingAndClosingAllocateNothingOnceWarm() {
         CountingEvents events = new CountingEvents();

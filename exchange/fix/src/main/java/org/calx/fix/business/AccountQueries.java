@@ -8,10 +8,12 @@ import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.Tag;
 import org.calx.model.Currency;
+import org.calx.model.Side;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.PositionView;
 import org.calx.view.SettlementView;
+import org.calx.view.SideView;
 import org.calx.view.margin.Withdrawable;
 
 /** RequestForPositions and CollateralInquiry. Both give snapshots. */
@@ -35,12 +37,15 @@ final class AccountQueries {
             throw new Rejection("NOT_IMPLEMENTED", "PosReqType (724) must be 0");
         }
         InstrumentView wanted = body.has(Tag.SYMBOL) ? desk.instrument(body) : null;
-        List<PositionView> held = desk.account(request).positions().stream()
-                .filter(position -> position.lots() != 0 && (wanted == null || position.instrument() == wanted))
+        AccountView account = desk.account(request);
+        List<PositionView> held = account.positions().stream()
+                .filter(position -> position.lots() != 0 || SideView.areHeld(account, position.instrument()))
+                .filter(position -> wanted == null || position.instrument() == wanted)
                 .toList();
         request.send(header(request, "AO", request.reportId(), held.size()).set(Tag.POS_REQ_STATUS, 0));
         for (int i = 0; i < held.size(); i++) {
-            request.send(position(header(request, "AP", request.reportId() + "-" + (i + 1), held.size()), held.get(i)));
+            Reply report = header(request, "AP", request.reportId() + "-" + (i + 1), held.size());
+            request.send(position(report, account, held.get(i)));
         }
     }
 
@@ -54,7 +59,7 @@ final class AccountQueries {
                 .set(Tag.POS_REQ_RESULT, total == 0 ? 2 : 0);
     }
 
-    private static Reply position(Reply report, PositionView position) {
+    private static Reply position(Reply report, AccountView account, PositionView position) {
         InstrumentView instrument = position.instrument();
         Iterator<SettlementView> settlements = instrument.settlementsNewestFirst();
         long priorMicros = instrument.spec.referencePriceMicros();
@@ -70,10 +75,16 @@ final class AccountQueries {
                 .micros(Tag.PRIOR_SETTL_PRICE, priorMicros);
         report.add(Tag.NO_POSITIONS)
                 .set(Tag.POS_TYPE, "FIN")
-                .set(Tag.LONG_QTY, Math.max(0, position.lots()))
-                .set(Tag.SHORT_QTY, Math.max(0, -position.lots()));
+                .set(Tag.LONG_QTY, lots(account, position, Side.BUY))
+                .set(Tag.SHORT_QTY, lots(account, position, Side.SELL));
         report.add(Tag.NO_POS_AMT).set(Tag.POS_AMT_TYPE, "IMTM").micros(Tag.POS_AMT, position.floatingMicros());
         return report;
+    }
+
+    private static long lots(AccountView account, PositionView position, Side side) {
+        return SideView.areKeptBy(account)
+                ? SideView.of(account, position.instrument(), side).lots()
+                : Math.max(0, side.sign() * position.lots());
     }
 
     void collateral(Request request) {

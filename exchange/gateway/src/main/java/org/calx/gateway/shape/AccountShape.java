@@ -47,8 +47,7 @@ public final class AccountShape {
                 .put("total_profit_loss", Json.micros(position.floatingMicros()))
                 .put("profit_loss_since_entry", Json.micros(position.sinceEntryMicros()))
                 .put("delta", instrument.spec.kind().isPremiumStyle() ? null : position.units());
-        long todayLots = instrument.product.market.todayLots(account.accountId, instrument.spec.instrumentId());
-        json.put("today_size", Long.signum(position.lots()) * todayLots);
+        json.put("today_size", Long.signum(position.lots()) * todayLots(account, position));
         if (SideView.areKeptBy(account)) {
             json.putArray("sides").add(side(account, instrument, Side.BUY)).add(side(account, instrument, Side.SELL));
         }
@@ -63,6 +62,16 @@ public final class AccountShape {
                 .ifPresent(last ->
                         json.put("index_price", Json.micros(last.fixing().priceMicros())));
         return json;
+    }
+
+    /** Closing one side enlarges the net position, but opens no lots. */
+    private static long todayLots(AccountView account, PositionView position) {
+        InstrumentView instrument = position.instrument();
+        if (!SideView.areKeptBy(account)) {
+            return instrument.product.market.todayLots(account.accountId, instrument.spec.instrumentId());
+        }
+        SideView larger = SideView.of(account, instrument, position.lots() > 0 ? Side.BUY : Side.SELL);
+        return Math.min(Math.abs(position.lots()), larger.todayLots());
     }
 
     private static ObjectNode side(AccountView account, InstrumentView instrument, Side side) {

@@ -3,6 +3,8 @@ package org.calx.gateway.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.calx.model.MarketPhase;
+import org.calx.model.Side;
 import org.calx.testkit.client.TestClient;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -43,6 +45,28 @@ class PositionModeTest {
             client.result("private/buy", order(2, "2.51", "close_today"));
             assertThat(client.result("private/get_positions", "{}")).isEmpty();
             client.result(SET, "{\"mode\":\"net\"}");
+        }
+    }
+
+    @Test
+    void olderLotsStayOlderWhenTheOtherSideIsClosed() {
+        try (GatewayVenue venue = new GatewayVenue();
+                TestClient client = new TestClient(venue)) {
+            client.signIn(GatewayVenue.KEY, GatewayVenue.SECRET);
+            client.result(SET, "{\"mode\":\"long_short\"}");
+            client.result("private/buy", order(2, "2.51", "open"));
+            client.result("private/sell", order(2, "2.49", "open"));
+            venue.endDay();
+            venue.settle();
+            venue.done(venue.operator.setMarketPhase(1, GatewayVenue.FIRST_DAY + 1, MarketPhase.OPEN));
+            venue.makerOrder(Side.SELL, 251, 2);
+            venue.awaitGateway();
+
+            client.result("private/buy", order(2, "2.51", "close_yesterday"));
+
+            JsonNode position = client.result("private/get_positions", "{}").get(0);
+            assertThat(position.get("size").asLong()).isEqualTo(2);
+            assertThat(position.get("today_size").asLong()).isZero();
         }
     }
 
