@@ -21,7 +21,7 @@ import org.calx.maker.fix.FixDoor;
 import org.calx.maker.port.OrderPolicy;
 import org.calx.maker.port.PortDoor;
 import org.calx.maker.port.RateLimit;
-import org.calx.maker.vnpy.VnpyDoor;
+import org.calx.maker.vnpy.VnpyAccess;
 
 /** Reads {@code venue} of a market maker's file: a venue elsewhere, by its type. */
 final class VenueSection {
@@ -173,7 +173,7 @@ final class VenueSection {
         Set<String> keys = new HashSet<>(Sidecar.KEYS);
         keys.addAll(Set.of("folder", "rate-limit"));
         refuseUnknown(keys);
-        return new VnpyDoor(
+        return new VnpyAccess(
                 Sidecar.read(config, this::key, rateLimit().orElse(Sidecar.DEFAULT_RATE)),
                 config.optionalPath(key("folder")).orElseGet(() -> config.beside("vnpy-" + place)));
     }

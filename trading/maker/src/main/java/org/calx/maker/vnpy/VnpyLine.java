@@ -27,11 +27,11 @@ final class VnpyLine implements EmergencyLine, SidecarAdapter.Listener {
     private final List<Fill> fills = new ArrayList<>();
     private final Map<String, BigDecimal> positions = new HashMap<>();
 
-    VnpyLine(VnpyDoor door, List<String> products) {
-        List<String> options = new ArrayList<>(VnpyDoor.select(products));
+    VnpyLine(VnpyAccess access, List<String> products) {
+        List<String> options = new ArrayList<>(VnpyAccess.select(products));
         options.add("--whole-account");
         venue = new SidecarAdapter(
-                door.sidecar(), options, door.folder().resolve("panic"), Tap.NONE, new Notices(), this);
+                access.sidecar(), options, access.folder().resolve("panic"), Tap.NONE, new Notices(), this);
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.calx.model.Side;
 
 /** A venue behind a vn.py gateway. After any loss a new sidecar cancels all quotes and reads the positions before the maker goes on. */
 final class VnpyVenue implements Port, SidecarAdapter.Listener {
-    private final VnpyDoor door;
+    private final VnpyAccess access;
     private final Notices notices = new Notices();
     private final Listings listings = new Listings();
     private final SidecarAdapter venue;
@@ -36,10 +36,10 @@ final class VnpyVenue implements Port, SidecarAdapter.Listener {
 
     private long tickNs;
 
-    VnpyVenue(VnpyDoor door, List<String> products, Tap tap) {
-        this.door = door;
-        venue = new SidecarAdapter(door.sidecar(), VnpyDoor.select(products), door.folder(), tap, notices, this);
-        orders = new OwnOrders(venue, new Throttle(door.sidecar().rate()), notices, tap);
+    VnpyVenue(VnpyAccess access, List<String> products, Tap tap) {
+        this.access = access;
+        venue = new SidecarAdapter(access.sidecar(), VnpyAccess.select(products), access.folder(), tap, notices, this);
+        orders = new OwnOrders(venue, new Throttle(access.sidecar().rate()), notices, tap);
         months = new ListedMonths(products, this);
     }
 
@@ -51,7 +51,7 @@ final class VnpyVenue implements Port, SidecarAdapter.Listener {
         notices.setTime(nowNs);
         int work = venue.poll(nowNs);
         if (!venue.loginFailure().isEmpty()) {
-            throw new VenueRefusal(door + ": " + venue.loginFailure(), null);
+            throw new VenueRefusal(access + ": " + venue.loginFailure(), null);
         }
         if (venue.isReady() && !isChecked) {
             isChecked = true;

@@ -32,7 +32,7 @@ class VnpyRulesTest implements Tap, Link {
     private final Queue<Told> lines = new ArrayDeque<>();
     private final List<String> sent = new ArrayList<>();
     private final Duration wait = Duration.ofSeconds(10);
-    private final Port port = new VnpyDoor(
+    private final Port port = new VnpyAccess(
                     new Sidecar("python", "a.B", Path.of("s.json"), "", wait, wait, Sidecar.DEFAULT_RATE), Path.of("f"))
             .open(List.of("m"), this);
     private long nowNs;

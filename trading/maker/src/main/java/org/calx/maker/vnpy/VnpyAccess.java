@@ -15,7 +15,7 @@ import org.calx.maker.port.Tap;
  *
  * @param folder where the gateway keeps its files
  */
-public record VnpyDoor(Sidecar sidecar, Path folder) implements PortDoor {
+public record VnpyAccess(Sidecar sidecar, Path folder) implements PortDoor {
     @Override
     public Port open(List<String> products, Tap tap) {
         return new VnpyVenue(this, products, tap);
