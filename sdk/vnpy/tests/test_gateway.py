@@ -137,6 +137,11 @@ class MarketTest(VenueCase):
         desk.until(lambda: desk.tick(DECEMBER))
         desk.until(lambda: any("NO-SUCH failed" in line for line in desk.logs))
 
+    def test_the_first_tick_of_a_quiet_market_starts_no_bar_in_the_past(self) -> None:
+        # The test venue's last event is two minutes old.
+        start = datetime.now().astimezone().replace(microsecond=0)
+        self.assertGreaterEqual(self.open_desk().watch(DECEMBER).datetime, start)
+
     def test_history_has_every_finished_bar_whatever_the_zone_of_the_request(self) -> None:
         # vn.py 2557: history ended hours early. vnpy_ib 14: a time without a zone failed.
         self.trader.buy(DECEMBER, 1, "2.51")

@@ -8,6 +8,7 @@ import tempfile
 import unittest
 from dataclasses import replace
 from datetime import datetime, timezone
+from itertools import groupby
 from pathlib import Path
 from typing import Any
 
@@ -144,6 +145,18 @@ class SidecarTest(unittest.TestCase):
             [(order.offset, order.volume) for order in self.counter.working()],
         )
 
+    def test_a_quiet_venue_keeps_the_maker_informed_and_a_silent_one_does_not(self) -> None:
+        self.start()
+        for _ in range(10):
+            written = self.stream.tell()
+            self.run_for(1)
+            self.assertGreater(self.stream.tell(), written)
+        self.counter.is_online = False
+        self.run_for(5)
+        beats = len(self.messages("position"))
+        self.run_for(3)
+        self.assertEqual(beats, len(self.messages("position")))
+
     def test_fills_count_once_through_shuffled_callbacks_replays_and_kills(self) -> None:
         self.counter.lots[Direction.LONG, False] = 5
         self.start()
@@ -172,7 +185,8 @@ class SidecarTest(unittest.TestCase):
         self.start()
         self.counter.lots[Direction.SHORT, True] = 4
         self.run_for(30)
-        self.assertEqual([0, -4], [each["lots"] for each in self.messages("position")])
+        changes = groupby(each["lots"] for each in self.messages("position"))
+        self.assertEqual([0, -4], [lots for lots, _ in changes])
 
     def test_an_outage_ends_the_session_and_the_next_one_cancels(self) -> None:
         self.start()

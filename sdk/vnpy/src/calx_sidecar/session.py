@@ -34,6 +34,8 @@ _CONFIRM_S = 10
 # After a pause of this process, the orders that have waited for it are stale.
 _PAUSE_S = 2.0
 _STALE_S = 0.5
+# The maker withdraws its quotes after two seconds without a message, which is less than the gap between queries.
+_HEARTBEAT_S = 0.5
 
 
 @dataclass(frozen=True)
@@ -65,7 +67,7 @@ class Session:
         self._ticks: dict[str, TickData] = {}
         self._account = options.account
         self._funds: AccountData | None = None
-        self._started_s = self._now_s = self._heard_s = self._positions_s = self._fresh_s = now_s
+        self._started_s = self._now_s = self._heard_s = self._positions_s = self._fresh_s = self._beat_s = now_s
         self._ask_funds_s = now_s + _QUERY_GAP_S
         self._ask_positions_s = self._quiet_s = _NEVER
         self._is_ready = False
@@ -125,6 +127,7 @@ class Session:
                     "cancelled", symbol=order.symbol, buy=order.is_buy, lots=lots, price=order.price_micros
                 )
         self._query()
+        self._beat()
         is_settled = now_s - self._quiet_s >= self._options.settle_s and not self.open_orders()
         if is_settled and self._contracts and not self._is_ready and not self.is_stopping:
             self._become_ready()
@@ -155,6 +158,14 @@ class Session:
         elif self._now_s >= self._ask_positions_s:
             self._ask_positions_s, self._positions_s = _NEVER, self._now_s
             self._gateway.query_position()
+
+    def _beat(self) -> None:
+        """Repeats a position to the maker, which changes nothing, until the venue's next answer is overdue."""
+        is_alive = self._is_ready and not self.is_stopping and self._now_s - self._heard_s <= _QUERY_EVERY_S
+        if is_alive and self._options.products and self._holdings and self._now_s - self._beat_s >= _HEARTBEAT_S:
+            self._beat_s = self._now_s
+            symbol, holding = next(iter(self._holdings.items()))
+            self._output.send("position", symbol=symbol, lots=holding.lots)
 
     def _disturb(self, symbol: str) -> None:
         if symbol in self._holdings:

@@ -179,6 +179,7 @@ class CalxGateway(BaseGateway):
                 connection_id = link.on_asking()
                 await self._account.catch_up(link.client)
                 if time.monotonic() - refreshed_s >= _REFRESH_S:
+                    await link.read_clock()
                     self._account.repeat_positions()
                     await self._query_account(link.client)
                     refreshed_s = time.monotonic()

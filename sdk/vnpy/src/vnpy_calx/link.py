@@ -1,9 +1,11 @@
-"""Whether the gateway is online."""
+"""Whether the gateway is online, and what time it is at the venue."""
 
 import asyncio
 import time
+from datetime import datetime
 
 from calx import AsyncClient
+from calx.api import exchange as api
 
 # A line that has not answered for so long counts as down, although its socket is still open.
 _SILENCE_S = 5
@@ -18,6 +20,16 @@ class Link:
         self.changed = asyncio.Event()
         self._caught_up_on: int | None = None
         self._asked_s: float | None = None
+        self._clock_offset_s = 0.0
+
+    @property
+    def now(self) -> datetime:
+        """The venue's time since `read_clock`, behind by at most the delay of an answer."""
+        return datetime.fromtimestamp(time.monotonic() + self._clock_offset_s).astimezone()
+
+    async def read_clock(self) -> None:
+        venue_ms = await self.client.send(api.get_time())
+        self._clock_offset_s = venue_ms / 1000 - time.monotonic()
 
     @property
     def is_online(self) -> bool:

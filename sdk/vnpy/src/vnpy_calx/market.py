@@ -34,6 +34,7 @@ class Market:
         self._latest: dict[tuple[str, str], tuple[int | None, Json]] = {}
         self._held: set[str] = set()
         self._paused: set[str] = set()
+        self._emitted_on: dict[str, int | None] = {}
         self._ticks: dict[str, TickData] = {}
 
     async def list_contracts(self) -> None:
@@ -95,6 +96,10 @@ class Market:
         if not ticker_on == book_on == self._link.client.connection_id:
             return
         tick, before = convert.tick(self._gateway.gateway_name, ticker, book, self._exchange), self._ticks.get(symbol)
+        if self._emitted_on.get(symbol) != ticker_on:
+            # A snapshot has the time of the venue's last event, which would start a bar in a past minute.
+            self._emitted_on[symbol] = ticker_on
+            tick.datetime = max(tick.datetime, self._link.now)
         tick.datetime = max(tick.datetime, before.datetime) if before else tick.datetime
         self._ticks[symbol] = tick
         # `replace` leaves out the mark, which is in `extra`.

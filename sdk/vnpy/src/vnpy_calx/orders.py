@@ -67,7 +67,9 @@ class Orders:
         except CalxError as error:
             if not is_transient(error):
                 self._to_cancel.discard(orderid)
-                self._gateway.write_log(f"cancel of {orderid} failed: {error}")
+                # An order that has just ended is reported as that.
+                if not (isinstance(error, ApiError) and error.name == "not_open_order"):
+                    self._gateway.write_log(f"cancel of {orderid} failed: {error}")
         finally:
             self._cancelling.discard(orderid)
 
