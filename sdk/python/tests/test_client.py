@@ -164,8 +164,7 @@ class ClientTest(unittest.TestCase):
 
 class AsyncClientTest(unittest.IsolatedAsyncioTestCase):
     async def asyncSetUp(self) -> None:
-        # On a busy machine, signing in alone can outlast an order's default wait.
-        self.client = calx.AsyncClient(URL, KEY, SECRET, order_timeout_s=30)
+        self.client = calx.AsyncClient(URL, KEY, SECRET)
         self.addAsyncCleanup(self.client.close)
         self.addAsyncCleanup(self.client.cancel_all)
 

@@ -16,7 +16,6 @@ from calx.operations import Operations
 from calx.paging import turn_page
 from calx.renting import rental
 from calx.request import Price, R, Request
-from calx.retry import ORDER_TIMEOUT_S
 from calx.streams import AccountStream, BookStream, MessageStream
 
 _AFTER_EVERY_EVENT = 2**53 - 1
@@ -32,7 +31,7 @@ class AsyncClient(Operations):
         client_secret: str | None = None,
         *,
         timeout_s: float = 30,
-        order_timeout_s: float = ORDER_TIMEOUT_S,
+        order_timeout_s: float | None = None,
         ssl: SSLContext | None = None,
     ) -> None:
         self._connection = Connection(Gateway(url, client_id, client_secret, ssl), timeout_s, order_timeout_s)

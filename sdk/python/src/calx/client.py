@@ -18,7 +18,7 @@ from calx.operations import Operations
 from calx.paging import turn_page
 from calx.renting import perform, rental
 from calx.request import Price, R, Request
-from calx.retry import ORDER_TIMEOUT_S, Retry
+from calx.retry import Retry
 from calx.streams import Gap, Message, Stream
 from calx.transport import Transport
 
@@ -27,8 +27,8 @@ class Client(Operations):
     """A client of one gateway. Without a key it can call the public methods. Threads that share it take turns.
 
     Every method raises `ApiError` if the venue rejects the request, `OutcomeUnknown` if no answer comes, and
-    `Unreachable` if no connection can be made within `timeout_s`. An order waits at most `order_timeout_s` for the
-    venue. Calls use HTTP, and streams a WebSocket on a background thread, so the client also works in a notebook.
+    `Unreachable` if no connection can be made within `timeout_s`. For orders, `order_timeout_s` can set a shorter
+    wait. Calls use HTTP, and streams a WebSocket on a background thread, so the client also works in a notebook.
     """
 
     def __init__(
@@ -38,7 +38,7 @@ class Client(Operations):
         client_secret: str | None = None,
         *,
         timeout_s: float = 30,
-        order_timeout_s: float = ORDER_TIMEOUT_S,
+        order_timeout_s: float | None = None,
         ssl: SSLContext | None = None,
     ) -> None:
         self._transport = Transport(Gateway(url, client_id, client_secret, ssl), timeout_s)

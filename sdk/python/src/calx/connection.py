@@ -8,7 +8,7 @@ from typing import Any, Protocol
 from calx.errors import ApiError, CalxError, OutcomeUnknown, Unreachable
 from calx.gateway import Gateway
 from calx.request import Request
-from calx.retry import ORDER_TIMEOUT_S, Retry, backoff_s, is_transient, was_not_executed
+from calx.retry import Retry, backoff_s, is_transient, was_not_executed
 from calx.session import Session
 
 _CHANNELS_PER_REQUEST = 200
@@ -29,7 +29,7 @@ class Listener(Protocol):
 class Connection:
     """Opens on first use. A subscription is `active` while the gateway is known to have it."""
 
-    def __init__(self, gateway: Gateway, timeout_s: float, order_timeout_s: float = ORDER_TIMEOUT_S) -> None:
+    def __init__(self, gateway: Gateway, timeout_s: float, order_timeout_s: float | None = None) -> None:
         self._gateway = gateway
         self._timeout_s = timeout_s
         self._order_timeout_s = order_timeout_s

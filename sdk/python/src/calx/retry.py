@@ -10,7 +10,6 @@ from typing import Any
 from calx.errors import ApiError, CalxError, OutcomeUnknown, Unreachable
 from calx.request import Request
 
-ORDER_TIMEOUT_S = 5
 _NOT_EXECUTED = frozenset(
     {"too_many_requests", "matching_engine_queue_full", "retry", "system_maintenance", "service_unavailable"}
 )
@@ -40,10 +39,10 @@ def was_not_executed(error: BaseException) -> bool:
 class Retry:
     """The attempts of one request. None of them can execute it a second time."""
 
-    def __init__(self, request: Request[Any], timeout_s: float, order_timeout_s: float = ORDER_TIMEOUT_S) -> None:
+    def __init__(self, request: Request[Any], timeout_s: float, order_timeout_s: float | None = None) -> None:
         self._request = request
         self._deadline = time.monotonic() + timeout_s
-        self._order_timeout_s = order_timeout_s if request.is_order else math.inf
+        self._order_timeout_s = order_timeout_s if request.is_order and order_timeout_s is not None else math.inf
         self._stale_s = time.monotonic() + self._order_timeout_s
         self._delays = backoff_s()
         self._lost: Exception | None = None

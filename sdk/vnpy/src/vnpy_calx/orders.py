@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from calx import ApiError, CalxError, OutcomeUnknown, Request
 from calx.api import exchange as api
-from calx.retry import ORDER_TIMEOUT_S, is_transient
+from calx.retry import is_transient
 from vnpy.trader.constant import Direction, Offset, Status
 from vnpy.trader.gateway import BaseGateway
 from vnpy.trader.object import OrderData, OrderRequest
@@ -18,6 +18,7 @@ from vnpy_calx.link import Link
 # The API's bound on how long a command can still be on its way from a gateway to the exchange.
 _IN_FLIGHT_S = 10
 _BUSY_DELAY_S = 0.1
+_ORDER_TIMEOUT_S = 5
 # Below the SDK's own limit, beyond which it would queue an order.
 _MAX_UNANSWERED = 50
 
@@ -87,7 +88,7 @@ class Orders:
     async def _enter(self, link: Link, request: OrderRequest, order: OrderData) -> str:
         method = "private/buy" if request.direction is Direction.LONG else "private/sell"
         entry: Request[convert.Json] = Request(method, convert.order_params(request, order.orderid))
-        deadline_s = time.monotonic() + ORDER_TIMEOUT_S
+        deadline_s = time.monotonic() + _ORDER_TIMEOUT_S
         # On a net account the venue would shrink such a close, and vn.py would show it as all traded.
         closes = order.offset not in (Offset.NONE, Offset.OPEN)
         if link.is_online and self._account.is_net and closes and order.volume > self._account.free_lots(order):
