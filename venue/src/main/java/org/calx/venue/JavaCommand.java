@@ -60,7 +60,7 @@ public record JavaCommand(String mainClass, long heapBytes) {
     /** The command line of a venue in one process, where a service that runs out of memory ends alone. */
     public List<String> ofWholeVenue(List<String> arguments) {
         List<String> options = new ArrayList<>(WHOLE_VENUE_OPTIONS);
-        // An order passes through many threads and much code, so small pages cost it a tenth of its CPU time.
+        // An order passes through many threads and much code, which small pages spread over many entries of the TLB.
         if (hasHugePagesOnRequest()) {
             options.add("-XX:+UseTransparentHugePages");
         }
