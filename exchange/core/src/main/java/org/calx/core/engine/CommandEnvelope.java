@@ -12,7 +12,7 @@ import org.calx.model.SenderRole;
  * found, a command that came before gets its first answer again, who must sign has signed, and the answer to a new one is
  * remembered. What is not the sender's own is not remembered either: it could take the place of what is.
  *
- * <p>Queries for an outcome and notes take no place in the window: they change nothing and are answered anew each time.
+ * <p>Queries for an outcome and notes take no place in the window: they change nothing and get a new answer each time.
  */
 final class CommandEnvelope {
     private final ExchangeEvents events;

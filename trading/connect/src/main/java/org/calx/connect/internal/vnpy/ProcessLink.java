@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.calx.maker.port.Link;
 
-/** A child process, with a line for each message. The end of its input tells it to cancel its orders and exit. */
+/** A child process, with a line for each message. When its input ends, it cancels its orders and exits. */
 final class ProcessLink implements Link {
     /** The sidecar waits up to 4 s for the next cancel to succeed, and 2 s to log out. */
     private static final Duration EXIT_WAIT = Duration.ofSeconds(8);
