@@ -125,10 +125,12 @@ public record UsageProof(
             require(json.isObject(), "it is not a JSON object");
             return READER.treeToValue(json, UsageProof.class);
         } catch (JacksonException e) {
+            // The parser's own messages name Java classes and its settings.
+            String field = e.getPath().isEmpty()
+                    ? "a field"
+                    : "the field " + e.getPath().getFirst().getPropertyName();
             throw new IllegalArgumentException(
-                    "it is not a proof of usage: "
-                            + e.getOriginalMessage().lines().findFirst().orElse(""),
-                    e);
+                    "it is not a proof of usage: " + field + " is unknown, missing or has a wrong value", e);
         }
     }
 

@@ -115,6 +115,18 @@ class UsageProofTest {
     }
 
     @Test
+    void aWrongFieldIsNamed() {
+        List<Consumer<ObjectNode>> edits = List.of(
+                json -> json.putNull("min_gpu_s"),
+                json -> json.remove("min_gpu_s"),
+                json -> json.put("min_gpu_s", 1.5));
+        for (Consumer<ObjectNode> edit : edits) {
+            assertThatThrownBy(() -> edited(edit)).hasMessageContaining("the field min_gpu_s ");
+        }
+        assertThatThrownBy(() -> edited(json -> json.put("extra", 1))).hasMessageContaining("the field extra ");
+    }
+
+    @Test
     void aDamagedFileIsRejectedWithAReason() {
         long seed = System.nanoTime();
         System.out.println("seed " + seed);
