@@ -13,6 +13,8 @@ interface Props {
 }
 
 interface Method {
+  /** The row's key. The name changes with the language, which would close an open dialog. */
+  id: string;
   name: string;
   state: string;
   action: ReactNode;
@@ -127,19 +129,29 @@ function Methods({ own, options, onCodes }: Props & { onCodes: (codes: string[])
     />
   );
   const ofBoth: Method[] = [
-    { name: texts.authenticator, state: state(own.has_authenticator), action: <NewAuthenticator own={own} /> },
-    { name: texts.backupCodes, state: texts.left(own.backup_codes), action: codes },
+    {
+      id: 'app',
+      name: texts.authenticator,
+      state: state(own.has_authenticator),
+      action: <NewAuthenticator own={own} />,
+    },
+    { id: 'codes', name: texts.backupCodes, state: texts.left(own.backup_codes), action: codes },
   ];
   const ofOwnSignIn: Method[] = [
-    { name: texts.password, state: own.has_authenticator ? state(own.has_password) : texts.needsApp, action: password },
+    {
+      id: 'password',
+      name: texts.password,
+      state: own.has_authenticator ? state(own.has_password) : texts.needsApp,
+      action: password,
+    },
     ...ofBoth,
-    { name: texts.email, state: own.username, action: email },
+    { id: 'email', name: texts.email, state: own.username, action: email },
   ];
   return (
     <List<Method>
       title={texts.others}
       answer={{ value: own.uses_oidc ? ofBoth : ofOwnSignIn }}
-      rowKey={(row) => row.name}
+      rowKey={(row) => row.id}
       empty=""
       rowActions={(row) => row.action}
       columns={[
