@@ -37,7 +37,10 @@ record Desk(
             new ApiError(34_003, "replay_too_long", "The replay takes too long for a call; use the command line.");
 
     private static final System.Logger LOG = System.getLogger("org.calx.supervision");
-    private static final Duration MAX_REPLAY = Duration.ofSeconds(8);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(8);
+
+    /** Below the five seconds that a gateway waits, so that the caller gets {@link #TOO_LONG} and not a timeout. */
+    private static final Duration MAX_REPLAY = Duration.ofSeconds(4);
 
     ServiceMethods<Transaction> methods() {
         return new ServiceMethods<>(runtime, api, this::transactHere);
@@ -51,7 +54,7 @@ record Desk(
     <T> T transact(Function<Transaction, T> work) {
         try {
             return CompletableFuture.supplyAsync(() -> transactHere(work), serviceThread)
-                    .orTimeout(MAX_REPLAY.toSeconds(), TimeUnit.SECONDS)
+                    .orTimeout(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof TimeoutException) {
@@ -67,7 +70,7 @@ record Desk(
     /** From a blocking method: reads beside the service's thread, which must not wait for a cold file. */
     <T> T read(Function<Transaction, T> work) {
         try {
-            return runtime.read(MAX_REPLAY, work);
+            return runtime.read(MAX_WAIT, work);
         } catch (UserError | StoreException e) {
             // The message may name the venue's files.
             LOG.log(System.Logger.Level.WARNING, e.getMessage());
