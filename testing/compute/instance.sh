@@ -4,7 +4,7 @@
 #
 #   instance.sh [SHOTDIR]
 #
-# Needs what rig.sh and stock-image.sh do, nginx, Chromium, the built page, and a $PYTHON with pip and the package websockets.
+# Needs what rig.sh and stock-image.sh do, nginx, Chromium, the built page, and a $PYTHON with pip and the Python SDK's dependencies.
 shots=${1:+$(realpath "$1")}
 # shellcheck source=testing/compute/rig.sh
 . "$(dirname "$0")/rig.sh"

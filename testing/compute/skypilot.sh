@@ -4,7 +4,7 @@
 #   skypilot.sh CHECKOUT java|python
 #
 # SkyPilot's default image cannot be fetched here, so the provider mirrors it with one that is built like it: Debian, a user with sudo,
-# conda, and the one wheel that the examples install. Needs what rig.sh and stock-image.sh do; $PYTHON must have the package websockets.
+# conda, and the one wheel that the examples install. Needs what rig.sh and stock-image.sh do; $PYTHON must have the Python SDK's dependencies.
 checkout=$(realpath "$1") client=$2
 # shellcheck source=testing/compute/rig.sh
 . "$(dirname "$0")/rig.sh"

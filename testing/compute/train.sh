@@ -4,7 +4,7 @@
 #   train.sh local|slurm java|python
 #
 # On Slurm it is a torchrun on two nodes, whose GPUs are simulated. The second word picks the buyer's command line; $PYTHON must have
-# the package websockets. Needs what rig.sh does, and micromamba, which fetches PyTorch, SeaweedFS, rclone and Apptainer once.
+# the Python SDK's dependencies. Needs what rig.sh does, and micromamba, which fetches PyTorch, SeaweedFS, rclone and Apptainer once.
 engine=$1 client=$2
 # shellcheck source=testing/compute/rig.sh
 . "$(dirname "$0")/rig.sh"

@@ -36,8 +36,9 @@ class InstanceStoryTest {
                                 .allMatch(program -> tools.find(program).isPresent()),
                 "needs root, micromamba, Node, and: apt-get install debootstrap docker-registry podman jq nginx chromium");
         assumeTrue(Files.exists(Launcher.root().resolve("ui/dist/index.html")), "needs the built page");
-        List<String> python = List.of(System.getenv().getOrDefault("PYTHON", "python3"), "-c", "import websockets");
-        assumeTrue(tools.attempt(python, "").status() == 0, "needs: pip install websockets");
+        List<String> python = List.of(
+                System.getenv().getOrDefault("PYTHON", "python3"), "-c", "import websockets, typing_extensions");
+        assumeTrue(tools.attempt(python, "").status() == 0, "needs: pip install websockets typing-extensions");
 
         Tools.Result result = tools.attempt(
                 List.of(Launcher.root().resolve("testing/compute/instance.sh").toString()), "");

@@ -34,11 +34,11 @@ class TrainingStoryTest {
                                                 List.of(
                                                         System.getenv().getOrDefault("PYTHON", "python3"),
                                                         "-c",
-                                                        "import websockets"),
+                                                        "import websockets, typing_extensions"),
                                                 "")
                                         .status()
                                 == 0,
-                "needs: pip install websockets");
+                "needs: pip install websockets typing-extensions");
 
         Tools.Result result = tools.attempt(
                 List.of(Launcher.root().resolve("testing/compute/train.sh").toString(), engine, client), "");
