@@ -101,7 +101,14 @@ class ContractToolsTest {
                 + Duration.ofMinutes(Long.getLong("calx.fuzz.minutes", 10)).toNanos();
         long seed = SEED;
         // A run in parts ends in time on a slow machine too.
-        List<String> parts = List.of("public/", "private/[a-f]", "private/get", "private/grid", "private/[h-z]");
+        List<String> parts = List.of(
+                "public/",
+                "private/[a-e]",
+                "private/f",
+                "private/get",
+                "private/grid",
+                "private/[h-r]",
+                "private/[s-z]");
         do {
             for (String part : parts) {
                 fuzz(seed++, 15, part);
