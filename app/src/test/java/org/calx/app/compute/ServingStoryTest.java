@@ -33,6 +33,6 @@ class ServingStoryTest {
                 List.of(Launcher.root().resolve("testing/compute/serve.sh").toString(), client), "");
 
         assertThat(result.status()).as("%s%s", result.text(), result.errors()).isZero();
-        assertThat(result.text()).contains("after kill -9", "after a restart", "the bill and both ledgers");
+        assertThat(result.text()).contains("after kill -9", "after a restart", "and the ledger holds");
     }
 }
