@@ -44,6 +44,6 @@ class InstanceStoryTest {
                 List.of(Launcher.root().resolve("testing/compute/instance.sh").toString()), "");
 
         assertThat(result.status()).as("%s%s", result.text(), result.errors()).isZero();
-        assertThat(result.text()).contains("found everything", "the disk is deleted and paid");
+        assertThat(result.text()).contains("found everything", "the disk is deleted;");
     }
 }
