@@ -93,10 +93,11 @@ python-buyer release "$taken" --yes >/dev/null 2>&1
 say "its files are in reach while its cores are taken"
 
 summary='private/get_account_summary?currency=USD'
+# Within the dispute window only release fees are billed, and they pay no commission.
 agree() {
   billed=$(python-buyer bill | awk -F, 'NR > 1 { sum += $1 } END { printf "%.6f", sum }')
   held=$(api private/grid.get_leases | jq '[.leases[].held] | add')
-  holds "$summary" "(1000 - .balance - $held - $billed | fabs) < 1e-7" && as_seller holds "$summary" "(.balance - 1000 - 0.975 * $billed | fabs) < 1e-7" &&
+  holds "$summary" "(1000 - .balance - $held - $billed | fabs) < 1e-7" && as_seller holds "$summary" "(.balance - 1000 - $billed | fabs) < 1e-7" &&
     holds private/calx.get_holds "([.[].held] | add) - $held | fabs < 1e-7"
 }
 await agree
