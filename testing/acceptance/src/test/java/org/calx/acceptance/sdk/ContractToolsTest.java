@@ -103,12 +103,12 @@ class ContractToolsTest {
         // A run in parts ends in time on a slow machine too.
         List<String> parts = List.of(
                 "public/",
-                "private/[a-e]",
-                "private/f",
+                "private/[a-f]",
                 "private/get",
-                "private/grid",
-                "private/[h-r]",
-                "private/[s-z]");
+                "private/grid.[a-f]",
+                "private/grid.g",
+                "private/grid.[h-z]",
+                "private/[h-z]");
         do {
             for (String part : parts) {
                 fuzz(seed++, 15, part);
