@@ -2,7 +2,7 @@
 """Takes a venue of the last release, with its customers, to three hosts in network namespaces, and destroys the first.
 
 Usage: testing/hosts/grow_a_release.py FOLDER PREVIOUS [STAGE...]
-PREVIOUS is a built checkout of that release, and JAVA_HOME a JDK 25.
+PREVIOUS is a built checkout of that release.
 Without stages it runs them all, and then `stop`.
 Named stages leave the venue running, so a failed one can be repeated. The logs stay in FOLDER.
 
@@ -29,11 +29,10 @@ from pathlib import Path
 from typing import Any
 
 from network import DATA, DATABASE_PASSWORD, EDGE, HOSTS, HTTP_PORT, Machine, Network, address, run, start
-from three_hosts import CALX, ENVIRONMENT, HTTP, IBAN, PASSWORD, NotYetError, one_time_code, step, until
+from three_hosts import CALX, ENVIRONMENT, HTTP, IBAN, PASSWORD, NotYetError, one_time_code, simulated_gpus, step, until
 
 BEFORE = ("wire", "open_venue", "rent", "borrow")
 STAGES = (*BEFORE, "upgrade", "move", "grow", "serve", "lose", "replace", "listen", "bill", "back_up", "chaos")
-GPUS = Path(__file__).with_name("simulated-gpus.java.txt")
 MAX_COMMANDS = 8
 MAX_OUTAGE_S = 60
 DEPOSIT = 5_000
@@ -177,9 +176,7 @@ class Story:
 
     def borrow(self) -> None:
         """Cores have no titles, so she pledges simulated GPUs to bob."""
-        java = [Path(os.environ.get("JAVA_HOME", "/usr"), "bin/java"), *ENVIRONMENT["CALX_JAVA_OPTS"].split()]
-        program = ["-cp", Path(self.previous).with_name("app") / "target/calx.jar", "--source", 25, GPUS]
-        run(*java, *program, self.edge.url, self.insist("carol", "grid.create_join_token")["token"])
+        run(*simulated_gpus(self.previous), self.edge.url, self.insist("carol", "grid.create_join_token")["token"])
         finance = self.edge.call("public/finance.get_info")["agent_id"]
         for customer in ("bob", "carol"):
             self.insist(customer, "calx.set_allowance", agent_id=finance, currency="USD", amount=DEPOSIT)

@@ -52,6 +52,15 @@ def calx(*words: object) -> str:
     return done.stdout
 
 
+def simulated_gpus(launcher: str) -> list[str]:
+    """The command of simulated-gpus.java.txt without its arguments, on the build of that launcher and the JDK that it finds."""
+    search = '. packaging/launcher/jdk.sh; find_jdk && echo "$jdk"'
+    jdk = subprocess.check_output(["sh", "-c", search], cwd=Path(CALX).parent, text=True).strip()
+    jar = Path(launcher).with_name("app") / "target/calx.jar"
+    source = Path(__file__).resolve().with_name("simulated-gpus.java.txt")
+    return [f"{jdk}/bin/java", *ENVIRONMENT["CALX_JAVA_OPTS"].split(), "-cp", str(jar), "--source", "25", str(source)]
+
+
 def until(subject: str, attempt: Callable[[], Any], interval_s: float = 0.5) -> Any:
     deadline_s = time.monotonic() + TIMEOUT_S
     report_s = time.monotonic() + REPORT_S
