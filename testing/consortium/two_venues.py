@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs two venues of `calx init` and four validators through a late join, a double pledge, a halt and a restore.
+"""Runs two venues of `calx init` and four validators through a late join, a double pledge, a halt, a restore and a contract.
 
 Usage: testing/consortium/two_venues.py FOLDER [COMETBFT]
 It needs a built checkout. Without the program COMETBFT, it needs Go to build one. The GPUs are simulated.
@@ -16,6 +16,7 @@ import re
 import signal
 import subprocess
 import sys
+import time
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
@@ -25,17 +26,17 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "hosts"))
 
 from one_host import free_ports
-from three_hosts import CALX, ENVIRONMENT, Host, NotYetError, calx, step, until
+from three_hosts import CALX, ENVIRONMENT, Host, NotYetError, calx, simulated_gpus, step, until
 
-STAGES = ("found", "open_venues", "pledge", "verify", "halt", "move", "restore", "vote")
+STAGES = ("found", "open_venues", "pledge", "verify", "halt", "move", "restore", "vote", "contract")
 MEMBERS = {"north": "venue", "south": "venue", "bank": "lender", "regulator": "regulator"}
-GPUS = Path(__file__).resolve().parents[1] / "hosts/simulated-gpus.java.txt"
 # Simulated UUIDs count from the first cluster and node, so south's only node has the GPUs of north's first.
 NODES = {"north": 3, "south": 1}
 SHARED_GPU = "SIM-1-n1-0"
 DEPOSIT = 5_000
 TERMS = {"model": "H100", "gpus": 8, "commitment": 100, "rate": 0.1, "months": 12, "running_cost": 0, "covenants": []}
 STATUS_INTERVAL_S = 8
+DAY_S = 86_400
 
 
 def refusal(attempt: Callable[[], object]) -> str:
@@ -103,9 +104,7 @@ class Story:
     def start_provider(self, name: str) -> None:
         if f"gpus-{name}" not in self.processes:
             token = self.once(f"{name} token", lambda: self.insist(name, "provider", "grid.create_join_token")["token"])
-            java = [Path(os.environ.get("JAVA_HOME", "/usr"), "bin/java"), *ENVIRONMENT["CALX_JAVA_OPTS"].split()]
-            program = ["-cp", Path(CALX).with_name("app") / "target/calx.jar", "--source", 25, GPUS]
-            self.start(f"gpus-{name}", *java, *program, self.venues[name].urls()[-1], token, NODES[name])
+            self.start(f"gpus-{name}", *simulated_gpus(CALX), self.venues[name].urls()[-1], token, NODES[name])
 
     def call(self, venue: str, customer: str, method: str, **params: object) -> Any:
         return self.venues[venue].call(f"private/{method}", self.state[f"{venue} {customer}"], **params)
@@ -307,10 +306,49 @@ class Story:
         self.decide(
             self.await_status("north", rf"calx (consortium vote discharge \S+ north {self.state['forgotten']})")
         )
+        # A checkpoint goes with the lien only if the audit log has grown since the fork.
+        self.trade()
         self.lend("north", self.request("north", "after the vote"))
         answer = until("a checkpoint", lambda: self.venues["north"].call("public/consortium.get_checkpoint_receipt"))
         assert "forks of this log before it: 1" in self.verified("checkpoint-after-fork", answer)
         self.await_no_problem("north")
+
+    def sign_contract(self) -> int:
+        """North's lender buys two months of one GPU from its provider."""
+        agent = self.venues["north"].call("public/grid.get_info")["agent_id"]
+        for customer in ("provider", "lender"):
+            self.insist("north", customer, "calx.set_allowance", agent_id=agent, currency="USD", amount=DEPOSIT)
+        terms = {"model": "H100", "gpus": 1, "months": 2, "start_s": int(time.time()) + 10 * DAY_S}
+        tender = self.insist("north", "lender", "grid.post_tender", request_id="tender", terms=terms)["tender_id"]
+        answer = self.insist("north", "provider", "grid.answer_tender", tender_id=tender, price=2.5)["answers"][0]
+        signed = self.insist("north", "lender", "grid.accept_answer", tender_id=tender, answer_id=answer["answer_id"])
+        return int(signed["contract_id"])
+
+    def contract(self) -> None:
+        """The title that a repaid loan has freed gets a new owner, comes back, and secures a firm contract."""
+
+        def title() -> str:
+            return calx("consortium", "title", self.node("bank"), "SIM-1-n2-0")
+
+        def transfer(customer: str, account: int) -> None:
+            owner = re.findall(r"owner \w+", title())[0]
+            self.insist("north", customer, "finance.transfer_title", title_id=2, to_account=account, reference="sale")
+            until("the ledger has the new owner", lambda: owner not in title())
+
+        self.insist("north", "provider", "finance.prepay", request_id="prepay 2", id=2)
+        until("the lien is released", lambda: "no lien" in title())
+        transfer("provider", 2)
+        transfer("lender", 1)
+
+        number = self.once("contract", self.sign_contract)
+        statement = self.insist("north", "provider", "grid.get_contract_statement", contract_id=number)
+        offer = {"contract": statement, "model": "H100", "gpus": 8, "amount": 100}
+        loan = self.insist("north", "provider", "finance.pledge_titles", request_id="titles", **offer)["loan"]["id"]
+        self.insist("north", "lender", "finance.accept_titles", request_id="accept", id=loan)
+        lien = self.lien("north", loan)["lien_id"]
+        assert lien in title()
+        answer = self.insist("north", "lender", "consortium.get_lien_receipt", lien_id=lien)
+        assert lien in self.verified("contract", answer)
 
     def run(self) -> None:
         try:
