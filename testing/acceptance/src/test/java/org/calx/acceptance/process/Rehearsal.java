@@ -128,6 +128,8 @@ final class Rehearsal implements AutoCloseable {
         sources.setSouthDead(isSourceDead);
         operate("clock", "--set", date + "T20:30:00Z", "--hold");
         Poll.slowlyUntil("the fixing of " + date, () -> fixings().containsKey(date));
+        // The publisher sets the marks after the fixing, and margin follows the marks.
+        Poll.slowlyUntil("the mark follows that fixing", () -> fixings().get(date) == heldReferencePrice());
         Poll.slowlyUntil(
                 "the dead source is reported, and only that",
                 () -> status("index").contains("collector south has no prices") == isSourceDead);
@@ -154,6 +156,14 @@ final class Rehearsal implements AutoCloseable {
                     operate("risk", "approve", proposal.path("change_id").asLong()));
             approvals++;
         }
+    }
+
+    private double heldReferencePrice() {
+        return customers
+                .getFirst()
+                .result("public/ticker?instrument_name=" + HELD)
+                .at("/mark_evidence/reference_price")
+                .asDouble();
     }
 
     private boolean trades(String side) {
