@@ -85,10 +85,12 @@ public final class Recorded {
 
         /** The member that signs entries with this key. */
         public Optional<Member> signer(Hash entryKey) {
-            return seats.stream()
-                    .map(Seat::member)
-                    .filter(member -> member.entryKey().equals(entryKey))
-                    .findFirst();
+            for (Seat seat : seats) {
+                if (seat.member().entryKey().equals(entryKey)) {
+                    return Optional.of(seat.member());
+                }
+            }
+            return Optional.empty();
         }
 
         /** The votes that a motion needs: more than two thirds of the members. */

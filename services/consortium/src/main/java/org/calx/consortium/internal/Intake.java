@@ -24,6 +24,8 @@ final class Intake {
     private static final int MAX_CACHED_BYTES = 2 * MEMPOOL_BYTES;
     private static final int MAX_CACHED_SIGNATURES = 4_096;
 
+    private record Parsed(ByteString bytes, SignedEntry entry, boolean isCached) {}
+
     private final Machine machine;
     private final Map<ByteString, SignedEntry> authentic = new LinkedHashMap<>();
     private final SequencedSet<Hash> verifiedSignatures = new LinkedHashSet<>();
@@ -37,19 +39,23 @@ final class Intake {
 
     /** The code for the mempool: 0, {@link #BUSY} or that of a rejection. */
     int check(ByteString bytes, boolean isRecheck) {
-        Optional<SignedEntry> entry = parse(bytes);
-        Optional<Rejection> reason = entry.isEmpty() ? Optional.of(Rejection.MALFORMED) : screen(bytes, entry.get());
-        return reason.map(Rejection::code).orElseGet(() -> enqueue(entry.get().signer(), bytes.size(), isRecheck));
+        Parsed parsed = parse(bytes).orElse(null);
+        if (parsed == null) {
+            return Rejection.MALFORMED.code();
+        }
+        return screen(parsed)
+                .map(Rejection::code)
+                .orElseGet(() -> enqueue(parsed.entry.signer(), bytes.size(), isRecheck));
     }
 
     /** The entry, if it may enter the next block. */
     Optional<SignedEntry> admissible(ByteString bytes) {
-        return parse(bytes).filter(entry -> screen(bytes, entry).isEmpty());
+        return parse(bytes).filter(parsed -> screen(parsed).isEmpty()).map(Parsed::entry);
     }
 
     /** The entry, if it is well formed and its signature is valid. */
     Optional<SignedEntry> authentic(ByteString bytes) {
-        return parse(bytes).filter(entry -> isAuthentic(bytes, entry));
+        return parse(bytes).filter(this::isAuthentic).map(Parsed::entry);
     }
 
     /** After a block, the engine checks again what still waits. After its restart, nothing waits. */
@@ -64,11 +70,11 @@ final class Intake {
     }
 
     /** The signature comes last, so that a stranger's entries cost little. */
-    private Optional<Rejection> screen(ByteString bytes, SignedEntry entry) {
-        return machine.isDecided(entry)
+    private Optional<Rejection> screen(Parsed parsed) {
+        return machine.isDecided(parsed.entry)
                 ? Optional.of(Rejection.DUPLICATE)
-                : machine.screen(entry)
-                        .or(() -> isAuthentic(bytes, entry) ? Optional.empty() : Optional.of(Rejection.BAD_SIGNATURE));
+                : machine.screen(parsed.entry)
+                        .or(() -> isAuthentic(parsed) ? Optional.empty() : Optional.of(Rejection.BAD_SIGNATURE));
     }
 
     /** Equal shares keep a member that floods the ledger from shutting out the votes to remove it. */
@@ -86,28 +92,30 @@ final class Intake {
         return 0;
     }
 
-    private Optional<SignedEntry> parse(ByteString bytes) {
+    private Optional<Parsed> parse(ByteString bytes) {
+        SignedEntry known = cached(bytes);
         try {
-            return cached(bytes).or(() -> Optional.of(SignedEntry.parse(bytes.toByteArray())));
+            return Optional.of(
+                    new Parsed(bytes, known == null ? SignedEntry.parse(bytes.toByteArray()) : known, known != null));
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
     }
 
-    private boolean isAuthentic(ByteString bytes, SignedEntry entry) {
-        if (cached(bytes).isPresent()) {
+    private boolean isAuthentic(Parsed parsed) {
+        if (parsed.isCached) {
             return true;
         }
-        Hash signature = entry.signatureId();
-        boolean valid = isVerified(signature) || entry.isAuthentic();
+        Hash signature = parsed.entry.signatureId();
+        boolean valid = isVerified(signature) || parsed.entry.isAuthentic();
         if (valid) {
-            remember(bytes, entry, signature);
+            remember(parsed.bytes, parsed.entry, signature);
         }
         return valid;
     }
 
-    private synchronized Optional<SignedEntry> cached(ByteString bytes) {
-        return Optional.ofNullable(authentic.get(bytes));
+    private synchronized SignedEntry cached(ByteString bytes) {
+        return authentic.get(bytes);
     }
 
     private synchronized boolean isVerified(Hash signature) {
