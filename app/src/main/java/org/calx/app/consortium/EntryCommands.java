@@ -16,6 +16,7 @@ import org.calx.consortium.SignedEntry;
 import org.calx.consortium.TreeHead;
 import org.calx.consortium.internal.NodeFolder;
 import org.calx.consortium.internal.NodeLedger;
+import org.calx.consortium.internal.rules.Machine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -29,7 +30,15 @@ final class EntryCommands {
     @Command(
             name = "vote",
             description = "Vote for a motion. The first vote opens it.",
-            subcommands = {Admit.class, Remove.class, Fork.class, Discharge.class, Award.class, Open.class})
+            subcommands = {
+                Admit.class,
+                Remove.class,
+                Fork.class,
+                Discharge.class,
+                Award.class,
+                Upgrade.class,
+                Open.class
+            })
     static final class Vote implements Runnable {
         @Spec
         private CommandSpec spec;
@@ -48,6 +57,12 @@ final class EntryCommands {
         int run(NodeLedger ledger) throws IOException {
             Motion motion = motion(ledger);
             System.out.println("Motion " + motion.id() + ": " + Words.of(motion));
+            // A version that no build has would stop the ledger for good.
+            if (motion instanceof Motion.Upgrade upgrade && upgrade.rulesVersion() > Machine.MAX_RULES_VERSION) {
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "this build lacks that version; run the node with a Calx that has it, then vote");
+            }
             submit(folder(), ledger, new Entry.Vote(motion));
             Recorded.Council council = ledger.council();
             System.out.println(council.votes().stream()
@@ -150,6 +165,16 @@ final class EntryCommands {
         Motion motion(Ledger ledger) {
             // The venue passes the titles on to its own id of the owner.
             return new Motion.Award(uuids.stream().map(Hash::ofGpu).toList(), venue, Hash.of("awarded"));
+        }
+    }
+
+    @Command(
+            name = "upgrade",
+            description = "Adopt the newest rules of this build. Restart the node with this build first.")
+    static final class Upgrade extends Voting {
+        @Override
+        Motion motion(Ledger ledger) {
+            return new Motion.Upgrade(Machine.MAX_RULES_VERSION);
         }
     }
 

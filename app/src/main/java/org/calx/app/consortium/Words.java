@@ -32,6 +32,7 @@ final class Words {
             case Motion.Discharge discharge -> "discharge lien " + discharge.lien() + " of " + discharge.venue();
             case Motion.Award award ->
                 "award to owner " + award.toOwner() + " at " + award.toVenue() + " the GPUs " + award.gpus();
+            case Motion.Upgrade upgrade -> "adopt version " + upgrade.rulesVersion() + " of the rules";
         };
     }
 

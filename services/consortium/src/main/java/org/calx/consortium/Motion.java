@@ -65,4 +65,13 @@ public sealed interface Motion {
             Limits.requireAll(toOwner);
         }
     }
+
+    /** Adopts a newer version of the rules from the next block on. A node whose build lacks that version stops there. */
+    @JsonTypeName("upgrade")
+    record Upgrade(int rulesVersion) implements Motion {
+        /** Checks the limits. */
+        public Upgrade {
+            Limits.require(rulesVersion > 0, "a version is positive");
+        }
+    }
 }

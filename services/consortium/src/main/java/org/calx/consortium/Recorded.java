@@ -66,10 +66,12 @@ public final class Recorded {
      * The members and their decisions.
      *
      * @param chainId the id that each entry's signature covers
+     * @param rulesVersion the version of the rules for the next block
      * @param validatorChanges the heights of the blocks that changed the validators
      */
     public record Council(
             String chainId,
+            int rulesVersion,
             List<Seat> seats,
             List<OpenVote> votes,
             List<Fork> forks,

@@ -24,7 +24,8 @@ public enum Rejection {
     TOO_MANY_VOTES("the member has started too many open votes"),
     TOO_MANY_MEMBERS("the consortium has its maximum of members"),
     KEY_IN_USE("another member has this key"),
-    LAST_VALIDATOR("the last validator cannot be removed");
+    LAST_VALIDATOR("the last validator cannot be removed"),
+    NOT_NEWER("the ledger already has this version of the rules, or a newer one");
 
     private final String message;
 

@@ -28,6 +28,7 @@ class SignedEntryTest {
             new Entry.Vote(new Motion.Remove("b")),
             new Entry.Vote(new Motion.Fork("a", HEAD, HEAD)),
             new Entry.Vote(new Motion.Discharge("a", ID)),
+            new Entry.Vote(new Motion.Upgrade(2)),
             new Entry.Vote(new Motion.Award(List.of(ID), "a", ID)));
 
     @Test

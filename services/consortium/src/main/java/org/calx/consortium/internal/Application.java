@@ -43,6 +43,16 @@ final class Application {
     /** The answer to the query {@code progress}. */
     record Pulse(long height, long storedMs, boolean halted) {}
 
+    /** The members have adopted rules that this build lacks. The state is intact, and a newer build goes on from it. */
+    static final class UnknownRulesException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        UnknownRulesException(int version) {
+            super("the members have adopted version " + version + " of the rules, and this build has none after "
+                    + Machine.MAX_RULES_VERSION + "; install a newer Calx and run the node again");
+        }
+    }
+
     private final Genesis genesis;
     private final Rows rows;
     private final Machine machine;
@@ -55,6 +65,7 @@ final class Application {
         this.rows = rows;
         this.machine = new Machine(rows);
         this.intake = new Intake(machine);
+        requireKnownRules();
     }
 
     /** Forgets the mempool of an engine that has ended. */
@@ -83,10 +94,10 @@ final class Application {
         return new Proto().message(type + 1, response);
     }
 
-    private static Proto info(Machine.Tip tip) {
+    private Proto info(Machine.Tip tip) {
         return new Proto()
                 .text(1, "calx-consortium")
-                .number(3, Genesis.RULES_VERSION)
+                .number(3, machine.council().rulesVersion())
                 .number(4, tip.height())
                 .bytes(5, tip.height() == 0 ? new byte[0] : tip.appHash().bytes());
     }
@@ -144,16 +155,28 @@ final class Application {
         List<ByteString> updates = new ArrayList<>();
         executed.seated().forEach(key -> updates.add(Headers.validator(key, Genesis.POWER)));
         executed.unseated().forEach(key -> updates.add(Headers.validator(key, 0)));
-        return new Proto()
+        Proto response = new Proto()
                 .all(2, executed.results().stream().map(Headers::result).toList())
                 .all(3, updates)
                 .bytes(5, executed.appHash().bytes());
+        int rulesVersion = executed.council().rulesVersion();
+        // This consensus parameter puts the version into each later header.
+        return rulesVersion == machine.council().rulesVersion()
+                ? response
+                : response.message(4, new Proto().message(4, new Proto().number(1, rulesVersion)));
     }
 
     /** It lets the engine prune nothing: receipts and new members need the old blocks. */
     private synchronized Proto commit() {
         machine.commit(executed, System.currentTimeMillis());
         intake.reset(executedEntries);
+        requireKnownRules();
         return new Proto();
+    }
+
+    private void requireKnownRules() {
+        if (machine.council().rulesVersion() > Machine.MAX_RULES_VERSION) {
+            throw new UnknownRulesException(machine.council().rulesVersion());
+        }
     }
 }

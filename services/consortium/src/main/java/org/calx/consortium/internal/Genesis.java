@@ -22,8 +22,6 @@ import tools.jackson.databind.JsonNode;
 public record Genesis(String name, String time, List<Card> founders) {
     /** The voting power of every validator. */
     static final int POWER = 1;
-    /** The version of the rules, which each block's header states. */
-    static final int RULES_VERSION = 1;
 
     /** With the longest name, a chain id has the 50 characters that the engine allows. */
     private static final int MAX_NAME_LENGTH = 17;
@@ -84,8 +82,8 @@ public record Genesis(String name, String time, List<Card> founders) {
                         POWER,
                         Base64.getEncoder().encodeToString(member.validatorKey().bytes())))
                 .collect(Collectors.joining(","));
-        return LedgerJson.pretty(
-                LedgerJson.tree(FILE.formatted(time, chainId(), RULES_VERSION, validators, LedgerJson.write(this))));
+        return LedgerJson.pretty(LedgerJson.tree(
+                FILE.formatted(time, chainId(), Machine.FIRST_RULES_VERSION, validators, LedgerJson.write(this))));
     }
 
     List<Member> members() {

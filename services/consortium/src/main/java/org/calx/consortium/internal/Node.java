@@ -53,6 +53,9 @@ public final class Node implements AutoCloseable {
         try {
             rows = new SqliteRows(file("ledger.db"));
             application = new Application(genesis, rows);
+        } catch (Application.UnknownRulesException e) {
+            lock.close();
+            throw new IOException(e.getMessage(), e);
         } catch (IllegalStateException | IllegalArgumentException e) {
             lock.close();
             throw new IOException(withRemedy(e.getMessage()), e);
@@ -61,7 +64,7 @@ public final class Node implements AutoCloseable {
             log.accept("the engine waits until the genesis time " + genesis.time()
                     + "; check this host's clock and the founder's");
         }
-        server = new AbciServer(application, failure -> end.complete(Optional.of(failure.toString())));
+        server = new AbciServer(application, failure -> end.complete(Optional.of(describe(failure))));
         Thread.ofPlatform().daemon().name("consortium-engine").start(this::supervise);
     }
 
@@ -160,6 +163,10 @@ public final class Node implements AutoCloseable {
                 .completeOnTimeout(engineProcess, STOP_TIMEOUT_S, TimeUnit.SECONDS)
                 .join();
         engineProcess.destroyForcibly();
+    }
+
+    private static String describe(RuntimeException failure) {
+        return failure instanceof Application.UnknownRulesException ? failure.getMessage() : failure.toString();
     }
 
     /** The engine stores a wrong state's hash too, so deleting the application's store alone does not help. */

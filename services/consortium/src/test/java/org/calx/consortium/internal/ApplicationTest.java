@@ -2,6 +2,7 @@ package org.calx.consortium.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import java.nio.file.Path;
@@ -104,6 +105,41 @@ class ApplicationTest {
             assertThat(finalizeBlock(2, 0, fixing("a", "y"))).isEqualTo(second);
             assertThat(finalizeBlock(2, 0).bytes(5)).as("an empty block").isEqualTo(firstHash);
         }
+    }
+
+    @Test
+    void anEntryThatWaitedIsADuplicateOnceItIsStored(@TempDir Path folder) {
+        try (SqliteRows store = new SqliteRows(folder.resolve("ledger.db"))) {
+            application = founded(store);
+            ByteString entry = fixing("a", "x");
+            assertThat(check(entry)).isZero();
+            finalizeBlock(1, 0, entry);
+            ask(COMMIT, new Proto());
+            assertThat(check(entry)).isEqualTo(Rejection.DUPLICATE.code());
+        }
+    }
+
+    @Test
+    void aNodeStoresTheBlockThatAdoptsRulesThatItLacksAndThenStops() {
+        int next = Machine.MAX_RULES_VERSION + 1;
+        Entry upgrade = new Entry.Vote(new Motion.Upgrade(next));
+        Proto.Read open = finalizeBlock(
+                1,
+                0,
+                sign("a", new Entry.Vote(new Motion.Upgrade(Machine.FIRST_RULES_VERSION))),
+                sign("a", upgrade),
+                sign("b", upgrade));
+        ask(COMMIT, new Proto());
+        assertThat(Proto.read(open.all(2).getFirst()).number(1)).isEqualTo(Rejection.NOT_NEWER.code());
+        assertThat(open.all(4)).as("changes of the consensus parameters").isEmpty();
+
+        Proto.Read passed = finalizeBlock(2, 0, sign("c", upgrade));
+        assertThat(passed.message(4).message(4).number(1))
+                .as("the headers' next version")
+                .isEqualTo(next);
+        assertThatThrownBy(() -> ask(COMMIT, new Proto())).hasMessageContaining("adopted version " + next);
+        assertThat(new Machine(rows).tip().height()).isEqualTo(2);
+        assertThatThrownBy(() -> new Application(GENESIS, rows)).hasMessageContaining("install a newer Calx");
     }
 
     @Test

@@ -22,6 +22,7 @@ final class CouncilRules {
     private final List<Fork> forks;
     private final List<Evidence> evidence;
     private final List<Long> validatorChanges;
+    private int rulesVersion;
 
     CouncilRules(Draft state) {
         Council council = state.council();
@@ -31,6 +32,7 @@ final class CouncilRules {
         this.forks = new ArrayList<>(council.forks());
         this.evidence = new ArrayList<>(council.evidence());
         this.validatorChanges = new ArrayList<>(council.validatorChanges());
+        this.rulesVersion = council.rulesVersion();
     }
 
     static List<Hash> validators(List<Seat> seats) {
@@ -125,6 +127,10 @@ final class CouncilRules {
             case Motion.Remove remove -> remove(state.requireMember(remove.member()));
             case Motion.Discharge discharge -> new TitleRules(state).discharge(discharge);
             case Motion.Award award -> new TitleRules(state).award(award);
+            case Motion.Upgrade upgrade -> {
+                Rejected.unless(upgrade.rulesVersion() > rulesVersion, Rejection.NOT_NEWER);
+                yield () -> rulesVersion = upgrade.rulesVersion();
+            }
             case Motion.Fork fork -> {
                 Runnable moveHead = new HistoryRules(state).fork(fork);
                 yield () -> {
@@ -170,6 +176,7 @@ final class CouncilRules {
     private void save() {
         state.council(new Council(
                 state.council().chainId(),
+                rulesVersion,
                 List.copyOf(seats),
                 List.copyOf(votes),
                 List.copyOf(forks),

@@ -20,6 +20,11 @@ import org.calx.supervision.audit.Sha256;
 
 /** Turns blocks of authentic entries into state. Its caller checks the signatures, and lets one thread at a time change it. */
 public final class Machine {
+    /** The version of the rules with which every ledger starts. */
+    public static final int FIRST_RULES_VERSION = 1;
+    /** The newest version in this build. A new member replays all blocks, so the earlier versions must stay in every build. */
+    public static final int MAX_RULES_VERSION = 1;
+
     private static final int ADDRESS_BYTES = 20;
 
     /**
@@ -224,6 +229,6 @@ public final class Machine {
     }
 
     private static Council empty(String chainId) {
-        return new Council(chainId, List.of(), List.of(), List.of(), List.of(), List.of());
+        return new Council(chainId, FIRST_RULES_VERSION, List.of(), List.of(), List.of(), List.of(), List.of());
     }
 }
