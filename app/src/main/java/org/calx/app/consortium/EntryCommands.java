@@ -16,7 +16,6 @@ import org.calx.consortium.SignedEntry;
 import org.calx.consortium.TreeHead;
 import org.calx.consortium.internal.NodeFolder;
 import org.calx.consortium.internal.NodeLedger;
-import org.calx.consortium.internal.rules.Machine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -51,17 +50,17 @@ final class EntryCommands {
 
     /** A command that votes for a motion. */
     abstract static class Voting extends Step.AtNode {
-        abstract Motion motion(Ledger ledger) throws IOException;
+        abstract Motion motion(NodeLedger ledger) throws IOException;
 
         @Override
         int run(NodeLedger ledger) throws IOException {
             Motion motion = motion(ledger);
             System.out.println("Motion " + motion.id() + ": " + Words.of(motion));
             // A version that no build has would stop the ledger for good.
-            if (motion instanceof Motion.Upgrade upgrade && upgrade.rulesVersion() > Machine.MAX_RULES_VERSION) {
+            if (motion instanceof Motion.Upgrade upgrade && upgrade.rulesVersion() > ledger.maxRulesVersion()) {
                 throw new UserError(
                         ExitCode.FAILED,
-                        "this build lacks that version; run the node with a Calx that has it, then vote");
+                        "the running node lacks that version; restart it with a Calx that has it, then vote");
             }
             submit(folder(), ledger, new Entry.Vote(motion));
             Recorded.Council council = ledger.council();
@@ -83,7 +82,7 @@ final class EntryCommands {
         private String id;
 
         @Override
-        Motion motion(Ledger ledger) throws IOException {
+        Motion motion(NodeLedger ledger) throws IOException {
             Hash wanted = new Hash(id);
             return ledger.council().votes().stream()
                     .map(Recorded.OpenVote::motion)
@@ -99,7 +98,7 @@ final class EntryCommands {
         private Path card;
 
         @Override
-        Motion motion(Ledger ledger) throws IOException {
+        Motion motion(NodeLedger ledger) throws IOException {
             return new Motion.Admit(NodeFolder.readCard(card).member());
         }
     }
@@ -110,7 +109,7 @@ final class EntryCommands {
         private String member;
 
         @Override
-        Motion motion(Ledger ledger) {
+        Motion motion(NodeLedger ledger) {
             return new Motion.Remove(member);
         }
     }
@@ -128,7 +127,7 @@ final class EntryCommands {
         private String head;
 
         @Override
-        Motion motion(Ledger ledger) throws IOException {
+        Motion motion(NodeLedger ledger) throws IOException {
             TreeHead continued = TreeHead.parse(head);
             Recorded.Checkpoint last = ledger.checkpoint(venue)
                     .orElseThrow(() -> new UserError(ExitCode.NOT_FOUND, "the ledger has no checkpoint of " + venue));
@@ -145,7 +144,7 @@ final class EntryCommands {
         private String lien;
 
         @Override
-        Motion motion(Ledger ledger) {
+        Motion motion(NodeLedger ledger) {
             return new Motion.Discharge(venue, new Hash(lien));
         }
     }
@@ -162,19 +161,17 @@ final class EntryCommands {
         private List<String> uuids;
 
         @Override
-        Motion motion(Ledger ledger) {
+        Motion motion(NodeLedger ledger) {
             // The venue passes the titles on to its own id of the owner.
             return new Motion.Award(uuids.stream().map(Hash::ofGpu).toList(), venue, Hash.of("awarded"));
         }
     }
 
-    @Command(
-            name = "upgrade",
-            description = "Adopt the newest rules of this build. Restart the node with this build first.")
+    @Command(name = "upgrade", description = "Adopt the newest rules that the running node has.")
     static final class Upgrade extends Voting {
         @Override
-        Motion motion(Ledger ledger) {
-            return new Motion.Upgrade(Machine.MAX_RULES_VERSION);
+        Motion motion(NodeLedger ledger) throws IOException {
+            return new Motion.Upgrade(ledger.maxRulesVersion());
         }
     }
 

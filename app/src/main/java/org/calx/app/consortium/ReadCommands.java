@@ -21,7 +21,6 @@ import org.calx.consortium.internal.Genesis;
 import org.calx.consortium.internal.NodeFolder;
 import org.calx.consortium.internal.NodeLedger;
 import org.calx.consortium.internal.Receipt;
-import org.calx.consortium.internal.rules.Machine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,8 +41,8 @@ final class ReadCommands {
             String state = progress.halted() ? "has halted" : progress.catchingUp() ? "is catching up" : "is running";
             System.out.println(council.chainId() + " " + state + ": block " + progress.height() + " at "
                     + progress.time().truncatedTo(ChronoUnit.SECONDS));
-            System.out.println("Rules: version " + council.rulesVersion() + "; the newest in this build is "
-                    + Machine.MAX_RULES_VERSION);
+            System.out.println("Rules: version " + council.rulesVersion() + "; the newest that this node has is "
+                    + ledger.maxRulesVersion());
             for (Recorded.Seat seat : council.seats()) {
                 System.out.println(
                         "Member " + Words.of(seat.member()) + (seat.suspended() ? ": validator suspended" : ""));

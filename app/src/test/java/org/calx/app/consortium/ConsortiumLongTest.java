@@ -97,6 +97,7 @@ class ConsortiumLongTest {
         }
         FOUNDERS.forEach(this::awaitCaughtUp);
         assertThat(calx(ExitCode.UNAVAILABLE, "run", at("north"))).contains("another process runs");
+        assertThat(calx(ExitCode.FAILED, "vote", "upgrade", at("north"))).contains("already has this version");
     }
 
     private void pledgeOnce() throws IOException {

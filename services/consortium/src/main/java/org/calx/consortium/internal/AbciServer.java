@@ -58,6 +58,16 @@ final class AbciServer implements AutoCloseable {
 
     private void serve(SocketChannel connection) {
         try (connection) {
+            answerAll(connection);
+        } catch (IOException engineEnded) {
+            // Its supervisor reports that.
+            return;
+        }
+    }
+
+    /** Reports a failure while the connection is open, so that it comes before the engine's errors about losing it. */
+    private void answerAll(SocketChannel connection) throws IOException {
+        try {
             InputStream in = new BufferedInputStream(Channels.newInputStream(connection), BUFFER_BYTES);
             OutputStream out = new BufferedOutputStream(Channels.newOutputStream(connection), BUFFER_BYTES);
             for (int first = in.read(); first >= 0; first = in.read()) {
@@ -76,9 +86,6 @@ final class AbciServer implements AutoCloseable {
                     out.flush();
                 }
             }
-        } catch (IOException engineEnded) {
-            // Its supervisor reports that.
-            return;
         } catch (RuntimeException e) {
             onFailure.accept(e);
         }

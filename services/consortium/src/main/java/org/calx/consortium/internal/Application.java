@@ -41,7 +41,7 @@ final class Application {
     private static final int REJECT = 2;
 
     /** The answer to the query {@code progress}. */
-    record Pulse(long height, long storedMs, boolean halted) {}
+    record Pulse(long height, long storedMs, boolean halted, int maxRulesVersion) {}
 
     /** The members have adopted rules that this build lacks. The state is intact, and a newer build goes on from it. */
     static final class UnknownRulesException extends RuntimeException {
@@ -94,10 +94,11 @@ final class Application {
         return new Proto().message(type + 1, response);
     }
 
-    private Proto info(Machine.Tip tip) {
+    /** The engine reads the version only while its own state is before block 1, which may be behind this one. */
+    private static Proto info(Machine.Tip tip) {
         return new Proto()
                 .text(1, "calx-consortium")
-                .number(3, machine.council().rulesVersion())
+                .number(3, Machine.FIRST_RULES_VERSION)
                 .number(4, tip.height())
                 .bytes(5, tip.height() == 0 ? new byte[0] : tip.appHash().bytes());
     }
@@ -113,7 +114,11 @@ final class Application {
             Machine.Tip tip = machine.tip();
             boolean halted = intake.waitingNs() > MAX_WAIT.toNanos()
                     || System.currentTimeMillis() - tip.storedMs() > MAX_BLOCK_AGE.toMillis();
-            return new Proto().text(7, LedgerJson.write(new Pulse(tip.height(), tip.storedMs(), halted)));
+            return new Proto()
+                    .text(
+                            7,
+                            LedgerJson.write(
+                                    new Pulse(tip.height(), tip.storedMs(), halted, Machine.MAX_RULES_VERSION)));
         } else if ("keys".equals(path) && keys.size() == 2) {
             return lines(rows.keys(keys.getFirst(), keys.getLast(), Ledger.LIENS_PER_PAGE).stream());
         } else if ("values".equals(path) && keys.size() <= MAX_KEYS) {

@@ -61,12 +61,21 @@ public final class NodeLedger extends RowLedger implements AutoCloseable {
     @Override
     public Progress progress() throws IOException {
         JsonNode sync = rpc.call("status", Map.of()).path("sync_info");
-        Application.Pulse pulse = LedgerJson.read(query("progress", ""), Application.Pulse.class);
+        Application.Pulse pulse = pulse();
         return new Progress(
                 pulse.height(),
                 Instant.ofEpochMilli(pulse.storedMs()),
                 pulse.halted(),
                 sync.path("catching_up").asBoolean(true));
+    }
+
+    /** The newest version of the rules that the running node has. Its build may be older than the caller's. */
+    public int maxRulesVersion() throws IOException {
+        return pulse().maxRulesVersion();
+    }
+
+    private Application.Pulse pulse() throws IOException {
+        return LedgerJson.read(query("progress", ""), Application.Pulse.class);
     }
 
     @Override

@@ -22,7 +22,10 @@ import org.calx.supervision.audit.Sha256;
 public final class Machine {
     /** The version of the rules with which every ledger starts. */
     public static final int FIRST_RULES_VERSION = 1;
-    /** The newest version in this build. A new member replays all blocks, so the earlier versions must stay in every build. */
+    /**
+     * The newest version in this build. A new member replays all blocks, so the earlier versions must stay in every build. A block follows the
+     * version of the committed council, not that of its own draft, and {@link #screen} must reject a new kind of entry until it is adopted.
+     */
     public static final int MAX_RULES_VERSION = 1;
 
     private static final int ADDRESS_BYTES = 20;
