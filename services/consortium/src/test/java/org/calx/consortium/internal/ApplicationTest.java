@@ -139,6 +139,9 @@ class ApplicationTest {
                 .isEqualTo(next);
         assertThatThrownBy(() -> ask(COMMIT, new Proto())).hasMessageContaining("adopted version " + next);
         assertThat(new Machine(rows).tip().height()).isEqualTo(2);
+        assertThat(ask(INFO, new Proto()).number(3))
+                .as("the version with which the engine replays block 1")
+                .isEqualTo(1);
         assertThatThrownBy(() -> new Application(GENESIS, rows)).hasMessageContaining("install a newer Calx");
     }
 
