@@ -99,13 +99,15 @@ class Story:
             return bool(answer.read() == b"served\n")
 
     def sign_in(self, machine: Machine) -> None:
+        def attempt() -> Any:
+            # A code works once, and a sign-in that has timed out may have used it.
+            until("alice has a new code", lambda: time.time() // 30 > self.state["code_step"])
+            self.state["code_step"] = time.time() // 30
+            credentials = {"username": "alice", "password": PASSWORD, "code": one_time_code(self.state["secret"])}
+            return machine.call("public/identity.sign_in", **credentials)
+
         until("identity answers", lambda: machine.call("private/identity.get_bank_accounts", self.state["alice"]))
-        # A code works once.
-        until("alice has a new code", lambda: time.time() // 30 > self.state["code_step"])
-        self.state["code_step"] = time.time() // 30
-        credentials = {"username": "alice", "password": PASSWORD, "code": one_time_code(self.state["secret"])}
-        self.state["session"] = machine.call("public/identity.sign_in", **credentials)
-        step("alice has signed in")
+        self.state["session"] = until("alice has signed in", attempt)
 
     def trade(self, machine: Machine) -> None:
         """A client's order id makes a repeat harmless."""
