@@ -100,6 +100,11 @@ public final class AccountMargin {
         return sum;
     }
 
+    /** The cover that the venue holds in a currency, and that new risk and withdrawals must leave. */
+    public long requiredMicros(Currency currency) {
+        return Math.max(requirementMicros(currency), stressMicros(currency));
+    }
+
     /** The stress margin in a currency. New risk and withdrawals need cover for the larger of this and the requirement. */
     public long stressMicros(Currency currency) {
         return new AccountStress(account, hypothesis, this).micros(currency);
