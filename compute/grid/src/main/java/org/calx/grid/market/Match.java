@@ -28,6 +28,14 @@ record Match(Want want, Cluster cluster, List<Placement> placements, long priceM
         return Amounts.valueMicros(priceMicros, want.units(), want.toS() - want.fromS());
     }
 
+    /** The total without what the account's own hours pay for. */
+    long heldMicros() {
+        long drawnUnitS = placements.stream()
+                .mapToLong(placement -> placement.drawnUnitS(want.fromS(), want.toS()))
+                .sum();
+        return Amounts.valueMicros(priceMicros, 1, want.units() * (want.toS() - want.fromS()) - drawnUnitS);
+    }
+
     GradeClass grade() {
         return placements.stream()
                 .map(placement -> placement.node.spec.grade().gradeClass())

@@ -27,14 +27,13 @@ import org.calx.grid.internal.Providers;
 import org.calx.grid.internal.Relations;
 import org.calx.grid.internal.Tender;
 import org.calx.grid.internal.Unclaimed;
+import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.model.AccountStatus;
 import org.calx.service.CustomerCountries;
 import org.calx.service.NotActiveException;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
-import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.store.Transaction;
 
 /** The service's whole state, and the transactions that change it. */
@@ -196,6 +195,11 @@ public final class Grid {
         }
     }
 
+    /** Reads in the open transaction, or in a new one if there is none. */
+    public <T> T read(Supplier<T> work) {
+        return transaction == null ? transact(work) : work.get();
+    }
+
     /** The open transaction. */
     public Transaction sql() {
         return Objects.requireNonNull(transaction, "no transaction is open");
@@ -292,6 +296,9 @@ public final class Grid {
                 && placement.toS > Math.max(nowS(), placement.fromS)) {
             placement.node.bookings.add(placement);
             placement.node.cluster.leases.add(lease);
+        } else if (placement.node != null && lease.origin != Lease.Origin.DISK && lease.isLive()) {
+            // Its end has passed while the service was down, and its jobs may go on in other hours.
+            placement.node.cluster.leases.add(lease);
         }
     }
 
@@ -352,23 +359,7 @@ public final class Grid {
 
     /** Ends a job that is not over. */
     public void finish(Job job, JobState state, String message) {
-        if (job.isWaiting() || !job.hasRun && job.logBytes == 0) {
-            job.sealedSecrets = null;
-        }
-        if (!job.isWaiting()) {
-            Lease lease = leases.get(job.leaseId);
-            lease.jobs.remove(job);
-            if (job.sealedSecrets != null) {
-                changed(lease).jobsWithSecrets.add(job.id);
-            }
-        }
-        changed(job).state = state;
-        job.message = message;
-        job.endedS = nowS();
-        if (!job.isCheck && job.instanceId == 0) {
-            Notice ended = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(state.name());
-            Notices.add(runtime, sql(), job.accountId, "job " + job.id, ended);
-        }
+        new WorkloadStates(this).finish(job, state, message);
     }
 
     /** Adds a line to a lease's history. */

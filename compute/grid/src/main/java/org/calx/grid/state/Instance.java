@@ -37,6 +37,9 @@ public final class Instance extends Document {
     /** The budget that its buyer has set; null for the default. */
     public Long budgetMicros;
 
+    /** What an interruption has left of its budget; null after a start by its buyer. */
+    public Long leftBudgetMicros;
+
     /** The price of its latest start, or the highest that it waits for. */
     public long priceMicros;
 

@@ -164,6 +164,12 @@ public final class Job extends Document {
     /** How often it has started again after its node had lost it soon after a start. */
     public int quickRestarts;
 
+    /** When its attempt was interrupted, until the next one begins; otherwise 0. */
+    public long interruptedS;
+
+    /** The GPUs or cores that its attempt has brought from an earlier lease; 0 if it began on this one. */
+    public int carriedUnits;
+
     /** Whether it was cancelled only because its lease ended. */
     public boolean isCutShort;
 

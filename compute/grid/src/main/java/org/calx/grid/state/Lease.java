@@ -8,6 +8,7 @@ import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Note;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Work.Slot;
@@ -54,6 +55,7 @@ public final class Lease extends Document {
 
     public List<Placement> placements = new ArrayList<>();
     public List<Note> notes = new ArrayList<>();
+    public LeaseUse use = new LeaseUse();
 
     /** What the exchange holds of the buyer's cash. */
     public long heldMicros;
@@ -254,6 +256,11 @@ public final class Lease extends Document {
         return contractId == 0 ? id : contractId;
     }
 
+    /** The number by which its agent knows it. */
+    public long place() {
+        return use.placeId == 0 ? id : use.placeId;
+    }
+
     /** Sets its start and its only price. */
     public void begin(long fromS, long priceMicros) {
         startS = fromS;
@@ -336,8 +343,12 @@ public final class Lease extends Document {
         long value = 0;
         long untilS = toS;
         for (Map.Entry<Long, Long> price : pricesMicros.descendingMap().entrySet()) {
-            value +=
-                    Amounts.valueMicros(price.getValue(), units, Math.max(0, untilS - Math.max(fromS, price.getKey())));
+            long sinceS = Math.max(fromS, price.getKey());
+            long unitS = units * Math.max(0, untilS - sinceS);
+            for (Placement placement : placements) {
+                unitS -= placement.drawnUnitS(sinceS, Math.min(untilS, placement.toS));
+            }
+            value += Amounts.valueMicros(price.getValue(), 1, unitS);
             untilS = Math.min(untilS, price.getKey());
         }
         return value;

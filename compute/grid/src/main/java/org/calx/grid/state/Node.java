@@ -150,13 +150,19 @@ public final class Node extends Document {
     /** The units that are free throughout an interval. @param preempting whether spot leases count as free */
     public int freeUnits(long fromS, long toS, boolean preempting) {
         int peak = bookedUnits(fromS, preempting);
-        for (int i = 0; i < bookings.size() && peak < spec.units(); i++) {
-            long startS = bookings.get(i).fromS;
-            if (startS > fromS && startS < toS) {
-                peak = Math.max(peak, bookedUnits(startS, preempting));
-            }
+        for (long atS = changeAfterS(fromS); atS < toS && peak < spec.units(); atS = changeAfterS(atS)) {
+            peak = Math.max(peak, bookedUnits(atS, preempting));
         }
         return Math.max(0, spec.units() - peak);
+    }
+
+    /** The next time at which more of it may be booked; {@link Long#MAX_VALUE} if there is none. */
+    long changeAfterS(long atS) {
+        long nextS = Long.MAX_VALUE;
+        for (Placement booking : bookings) {
+            nextS = Math.min(nextS, booking.fromS > atS ? booking.fromS : booking.drawEdgeAfterS(atS));
+        }
+        return nextS;
     }
 
     /** The units that are booked at one time. */
@@ -164,7 +170,7 @@ public final class Node extends Document {
         int units = 0;
         for (Placement booking : bookings) {
             if (booking.covers(atS) && !(withoutSpot && booking.lease.tier == Tier.SPOT)) {
-                units += booking.units;
+                units += booking.boughtUnits(atS);
             }
         }
         return units;

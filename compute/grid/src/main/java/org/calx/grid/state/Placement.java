@@ -1,5 +1,9 @@
 package org.calx.grid.state;
 
+import java.util.List;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Draw;
+
 /** Units of one node that belong to a lease for some time, and what the provider has reported of them. */
 public final class Placement {
     public long nodeId;
@@ -22,6 +26,9 @@ public final class Placement {
     public long energyS;
 
     public Timeline usage = new Timeline();
+
+    /** The account's own hours that pay for it, which it neither books nor is billed for. They reach past its end if its lease renews. */
+    public List<Draw> draws = List.of();
 
     public transient Lease lease;
 
@@ -54,5 +61,55 @@ public final class Placement {
         if (node != null && toS <= Math.max(fromS, nowS)) {
             node.bookings.remove(this);
         }
+    }
+
+    /** The units that its own lease pays for at a time, also past its end. */
+    public int boughtUnits(long atS) {
+        int bought = units;
+        for (Draw draw : draws) {
+            bought -= draw.unitsAt(atS);
+        }
+        return bought;
+    }
+
+    /** The unit-seconds of an interval that other leases pay for. */
+    public long drawnUnitS(long startS, long endS) {
+        return draws.stream().mapToLong(draw -> draw.unitS(startS, endS)).sum();
+    }
+
+    /** The next start or end of a draw after a time; {@link Long#MAX_VALUE} if there is none. */
+    public long drawEdgeAfterS(long atS) {
+        long edgeS = Long.MAX_VALUE;
+        for (Draw draw : draws) {
+            if (draw.toS() > atS) {
+                edgeS = Math.min(edgeS, draw.fromS() > atS ? draw.fromS() : draw.toS());
+            }
+        }
+        return edgeS;
+    }
+
+    /** The first second from a time on for which its own lease must pay. */
+    public long drawnUntilS(long startS) {
+        long atS = startS;
+        while (units > 0 && boughtUnits(atS) == 0) {
+            atS = drawEdgeAfterS(atS);
+        }
+        return atS;
+    }
+
+    /**
+     * Until when in an interval its node has room for the units that it would have to buy.
+     *
+     * @param preempting whether spot leases count as free
+     */
+    public long fitsUntilS(long startS, long endS, boolean preempting) {
+        boolean isCounted = node.bookings.contains(this) && !(preempting && lease.tier == Tier.SPOT);
+        for (long atS = startS; atS < endS; atS = Math.min(drawEdgeAfterS(atS), node.changeAfterS(atS))) {
+            int added = isCounted && covers(atS) ? 0 : boughtUnits(atS);
+            if (boughtUnits(atS) > 0 && node.bookedUnits(atS, preempting) + added > node.spec.units()) {
+                return atS;
+            }
+        }
+        return endS;
     }
 }
