@@ -22,7 +22,7 @@
   - a block or message: text, what scenarios write of it, with {field} for a value, or "by hand".
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" xmlns:calx="urn:calx:catalogue"
-                   package="org.calx.api.codec" id="1201" version="14" semanticVersion="1"
+                   package="org.calx.api.codec" id="1201" version="15" semanticVersion="1"
                    description="Commands to and events of the exchange" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Precedes every message.">
@@ -2807,5 +2807,19 @@
         <field name="quantityLots" id="5" type="int64"/>
         <field name="postOnly" id="6" type="BooleanType" description="Whether it is rejected if it would trade immediately."/>
         <field name="validUntilNs" id="7" type="int64" description="Log time from which it is rejected."/>
+    </sbe:message>
+    <sbe:message name="PublishIndexState" id="450" sinceVersion="15" description="Publishes a product's indicative index, and the position limit that its evidence supports." calx:operator="true" calx:home="ClearingOrder" calx:protocol="KEPT_PROMISES">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="productId" id="2" type="int32"/>
+        <field name="day" id="3" type="int32" description="The date of the prices, in days since 1970-01-01."/>
+        <field name="indicativeMicros" id="4" type="int64" description="What they give so far, per unit; 0 for none."/>
+        <field name="limitLots" id="5" type="int64" description="Lowers the product's position limit; 0 leaves it."/>
+    </sbe:message>
+    <sbe:message name="IndexStatePublished" id="451" sinceVersion="15" description="A product's indicative index or its index's position limit was published.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="productId" id="2" type="int32"/>
+        <field name="day" id="3" type="int32" description="The date of the prices, in days since 1970-01-01."/>
+        <field name="indicativeMicros" id="4" type="int64" description="What they give so far, per unit; 0 for none."/>
+        <field name="limitLots" id="5" type="int64" description="Lowers the product's position limit; 0 leaves it."/>
     </sbe:message>
 </sbe:messageSchema>

@@ -375,4 +375,26 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
             return Privilege.SET_PRODUCT_PARAMETERS;
         }
     }
+
+    /**
+     * Publishes what a product's index knows between fixings. Nothing settles on it.
+     *
+     * @param day the date of the prices, in days since 1970-01-01
+     * @param indicativeMicros what they give so far, per unit; 0 for none
+     * @param limitLots lowers the product's position limit; 0 leaves it
+     */
+    record PublishIndexState(int productId, int day, long indicativeMicros, long limitLots) implements ClearingOrder {
+        /** What a product starts with. */
+        public static final PublishIndexState NONE = new PublishIndexState(0, 0, 0, 0);
+
+        /** The position limit in force, in lots. */
+        public long positionLimitLots(ProductParameters parameters) {
+            return Math.min(parameters.positionLimitLots(), limitLots == 0 ? Long.MAX_VALUE : limitLots);
+        }
+
+        @Override
+        public Privilege privilege() {
+            return Privilege.PUBLISH_FIXING;
+        }
+    }
 }

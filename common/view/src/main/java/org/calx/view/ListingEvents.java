@@ -3,6 +3,7 @@ package org.calx.view;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ClearingOrder.SetPriceWidths;
 import org.calx.model.ClearingOrder.SetStressMargin;
 import org.calx.model.Fixing;
@@ -87,6 +88,11 @@ final class ListingEvents {
             case ExchangeEvent.StressMarginSet e ->
                 change(e.productId()).stressMargin =
                         new SetStressMargin(e.productId(), e.upBps(), e.downBps(), e.allowanceMicros());
+            case ExchangeEvent.IndexStatePublished e -> {
+                listings.product(e.productId()).indexState =
+                        new PublishIndexState(e.productId(), e.day(), e.indicativeMicros(), e.limitLots());
+                touchAll(e.productId());
+            }
             case ExchangeEvent.PriceWidthsSet e -> {
                 change(e.productId()).priceWidths = new SetPriceWidths(e.productId(), e.bandBps(), e.liquidationBps());
                 touchAll(e.productId());

@@ -7,6 +7,7 @@ import org.calx.api.event.ExchangeEvent.HaltSet;
 import org.calx.margin.ProductCharges;
 import org.calx.margin.SpreadCharges;
 import org.calx.model.BlockRules;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ClearingOrder.SetPriceWidths;
 import org.calx.model.ClearingOrder.SetStressMargin;
 import org.calx.model.FeeTier;
@@ -45,6 +46,7 @@ public final class ProductView {
     private volatile long curveSetNs = Long.MIN_VALUE / 2;
     volatile SetStressMargin stressMargin;
     volatile SetPriceWidths priceWidths;
+    volatile PublishIndexState indexState = PublishIndexState.NONE;
 
     ProductView(ProductSpec spec, MarketView market, IntSupplier protocolVersion) {
         this.protocolVersion = protocolVersion;
@@ -199,5 +201,21 @@ public final class ProductView {
     /** Its widths as shares of the price; the defaults before they are set. */
     public SetPriceWidths priceWidths() {
         return priceWidths;
+    }
+
+    /** What the index has last published between fixings. */
+    public PublishIndexState indexState() {
+        return indexState;
+    }
+
+    /** What the prices since the last fixing give, in micros per unit; 0 if the last fixing is the newest value. */
+    public long indicativeMicros() {
+        PublishIndexState state = indexState;
+        return state.indicativeMicros() == 0
+                        || fixings.last()
+                                .map(last -> last.fixing().day() >= state.day())
+                                .orElse(false)
+                ? 0
+                : state.indicativeMicros();
     }
 }

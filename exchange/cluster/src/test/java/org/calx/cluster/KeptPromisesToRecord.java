@@ -22,5 +22,6 @@ final class KeptPromisesToRecord {
                 day.first,
                 c -> c.registerApiKey(ApiVersion.V1.assignedTo(new ApiKey("early", 2, scopes))),
                 RejectReason.UNKNOWN_API_KEY);
+        done(day.first, c -> c.publishIndexState(1, 20_800, 2_600_000, 900));
     }
 }

@@ -32,6 +32,7 @@ import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.ListPayoff;
 import org.calx.model.ClearingOrder.MeterDelivery;
 import org.calx.model.ClearingOrder.MeterDeliveryHours;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ClearingOrder.RaiseLimits;
 import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
@@ -62,6 +63,7 @@ final class ClearingDesk {
     final Holds holds;
     final HolidayDesk holidays;
     final PriceShareDesk priceShares;
+    final IndexStates indexStates;
     private final Venue venue;
     private final Products products;
     private final Hedgers hedgers;
@@ -92,6 +94,7 @@ final class ClearingDesk {
         finalFixings = new FinalFixings(tables);
         holds = new Holds(tables);
         priceShares = new PriceShareDesk(venue.products, venue.events);
+        indexStates = new IndexStates(venue);
         holidays = new HolidayDesk(venue.markets, venue.events);
         closeOuts = new CloseOuts(venue, tables, backstops, hedgers);
         dayEnds = new DayEnds(venue.markets, settlement, venue.events);
@@ -123,6 +126,7 @@ final class ClearingDesk {
             case SetHedger c -> hedgers.set(c);
             case SetStressMargin c -> priceShares.set(c);
             case SetPriceWidths c -> priceShares.set(c);
+            case PublishIndexState c -> indexStates.publish(c);
             case SetHolidays c -> holidays.set(c);
             case ExchangeForPhysical c -> venue.trading.blocks().exchange(c);
             case RemoveInstrument c -> venue.delisting.remove(c.instrumentId());

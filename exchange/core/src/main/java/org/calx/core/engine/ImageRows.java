@@ -167,7 +167,8 @@ final class ImageRows {
                 + venue.trading.halts().tellOf(HaltSubject.PRODUCT, productId)
                 + venue.clearing.fees().tellOfProduct(productId)
                 + venue.house.paymentTerms.tellOfProduct(productId)
-                + venue.house.priceShares.writeImage(productId);
+                + venue.house.priceShares.writeImage(productId)
+                + venue.house.indexStates.writeImage(productId);
     }
 
     private int spreads() {

@@ -220,6 +220,9 @@ final class Venue {
             house.priceShares.writeTo(writer);
             clearing.transfers().sides().writeTo(writer);
         }
+        if (protocol.has(ProtocolVersion.KEPT_PROMISES)) {
+            house.indexStates.writeTo(writer);
+        }
     }
 
     /** Reads everything into this empty venue. */
@@ -302,6 +305,9 @@ final class Venue {
             clearing.variation().readGainsFrom(reader);
             house.priceShares.readFrom(reader);
             clearing.transfers().sides().readFrom(reader);
+        }
+        if (protocol.has(ProtocolVersion.KEPT_PROMISES)) {
+            house.indexStates.readFrom(reader);
         }
     }
 

@@ -20,6 +20,7 @@ import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.ListPayoff;
 import org.calx.model.ClearingOrder.MeterDelivery;
 import org.calx.model.ClearingOrder.MeterDeliveryHours;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ClearingOrder.RaiseLimits;
 import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
@@ -67,6 +68,7 @@ public final class ClearingRows {
     private static final int EXCHANGE_FOR_PHYSICAL = 44;
     private static final int SET_STRESS_MARGIN = 45;
     private static final int SET_PRICE_WIDTHS = 46;
+    private static final int PUBLISH_INDEX_STATE = 60;
 
     private ClearingRows() {}
 
@@ -111,6 +113,8 @@ public final class ClearingRows {
             case ExchangeForPhysical c -> write(writer, c);
             case SetStressMargin c ->
                 write(writer, SET_STRESS_MARGIN, c.productId(), c.upBps(), c.downBps(), c.allowanceMicros());
+            case PublishIndexState c ->
+                write(writer, PUBLISH_INDEX_STATE, c.productId(), c.day(), c.indicativeMicros(), c.limitLots());
             case SetPriceWidths c -> write(writer, SET_PRICE_WIDTHS, c.productId(), c.bandBps(), c.liquidationBps());
             case SetHolidays c -> write(writer, SET_HOLIDAYS, c.marketId(), c.firstDay(), c.dayBits());
             case ApproveFinalSettlement c -> write(writer, APPROVE_FINAL_SETTLEMENT, c.instrumentId(), c.fixings());
@@ -248,6 +252,8 @@ public final class ClearingRows {
             case APPROVE_FINAL_SETTLEMENT -> new ApproveFinalSettlement(small(reader), small(reader));
             case SET_STRESS_MARGIN ->
                 new SetStressMargin(small(reader), small(reader), small(reader), reader.readLong());
+            case PUBLISH_INDEX_STATE ->
+                new PublishIndexState(small(reader), small(reader), reader.readLong(), reader.readLong());
             case SET_PRICE_WIDTHS -> new SetPriceWidths(small(reader), small(reader), small(reader));
             case SET_HOLIDAYS -> new SetHolidays(small(reader), small(reader), small(reader));
             case EXCHANGE_FOR_PHYSICAL -> readExchange(reader);

@@ -1,6 +1,7 @@
 package org.calx.core.reference;
 
 import org.calx.margin.ProductCharges;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ClearingOrder.SetPriceWidths;
 import org.calx.model.ClearingOrder.SetStressMargin;
 import org.calx.model.Fixing;
@@ -25,6 +26,7 @@ public final class Product {
     private Fixing lastFixing;
     private SetStressMargin stress = SetStressMargin.none(0);
     private SetPriceWidths widths = SetPriceWidths.defaults(0);
+    private PublishIndexState indexState = PublishIndexState.NONE;
 
     Product() {}
 
@@ -103,5 +105,15 @@ public final class Product {
         if (lastFixing == null || fixing.day() >= lastFixing.day()) {
             lastFixing = fixing;
         }
+    }
+
+    /** The indicative index, and the position limit that the index supports. */
+    public PublishIndexState indexState() {
+        return indexState;
+    }
+
+    /** Replaces the {@link #indexState}. */
+    public void setIndexState(PublishIndexState checked) {
+        indexState = checked;
     }
 }

@@ -37,7 +37,10 @@ final class AccountLimits {
     }
 
     long positionLots(AccountRisk risk, Instrument instrument) {
-        long lots = instrument.product().parameters().positionLimitLots();
+        long lots = instrument
+                .product()
+                .indexState()
+                .positionLimitLots(instrument.product().parameters());
         RiskRules rules = instrument.product().rules();
         if (risk.small()) {
             lots = Math.min(lots, rules.smallAccountLimitLots());

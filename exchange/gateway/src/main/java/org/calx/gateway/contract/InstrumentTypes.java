@@ -243,7 +243,13 @@ final class InstrumentTypes {
             @Field("Name of the index.") String indexName,
 
             @Field(value = "The latest fixing; null before the first.", unit = Units.PRICE, nullable = true)
-            BigDecimal indexPrice) {}
+            BigDecimal indexPrice,
+
+            @Field(
+                    value =
+                            "What the prices since the last fixing give; absent if they give the same. Nothing settles on it.",
+                    unit = Units.PRICE)
+            Optional<BigDecimal> indicativeIndexPrice) {}
 
     record IndexHistoryQuery(
             @JsonUnwrapped ByIndex byIndex,

@@ -59,6 +59,12 @@ final class TickerTypes {
             @Field(value = "Latest index fixing.", unit = Units.PRICE, nullable = true)
             BigDecimal indexPrice,
 
+            @Field(
+                    value =
+                            "What the prices since the last fixing give; absent if they give the same. Nothing settles on it.",
+                    unit = Units.PRICE)
+            Optional<BigDecimal> indicativeIndexPrice,
+
             @Field(value = "Same as `index_price`.", unit = Units.PRICE, nullable = true)
             BigDecimal estimatedDeliveryPrice,
 

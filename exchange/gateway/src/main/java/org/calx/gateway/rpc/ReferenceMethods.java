@@ -12,6 +12,7 @@ import org.calx.api.internal.env.Environment;
 import org.calx.gateway.contract.Contract;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.InstrumentShape;
+import org.calx.gateway.shape.TickerShape;
 import org.calx.model.Currency;
 import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
@@ -106,6 +107,7 @@ final class ReferenceMethods {
         return context.read(() -> {
             Optional<PublishedFixing> last = product.fixings.last();
             ObjectNode json = Json.object().put("index_name", product.spec.commodity());
+            TickerShape.addIndicative(json, product);
             return json.put(
                     "index_price",
                     last.map(fixing -> Json.micros(fixing.fixing().priceMicros()))

@@ -109,7 +109,7 @@ public final class InstrumentShape {
                     .put(
                             "max_order_value",
                             valueLimit(instrument.product.guards().maxOrderValueMicros()))
-                    .put("position_limit", parameters.positionLimitLots())
+                    .put("position_limit", instrument.product.indexState().positionLimitLots(parameters))
                     .put(
                             "market_protection",
                             Prices.price(instrument, PriceLimits.scaledTicks(instrument, parameters.protectionTicks())))

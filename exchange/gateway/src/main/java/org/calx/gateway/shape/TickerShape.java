@@ -18,6 +18,7 @@ import org.calx.view.InstrumentView;
 import org.calx.view.OptionFigures;
 import org.calx.view.OptionFigures.Figures;
 import org.calx.view.PriceLimits;
+import org.calx.view.ProductView;
 import org.calx.view.PublishedFixing;
 import org.calx.view.TradeView;
 import org.calx.view.VenueMirror;
@@ -103,8 +104,17 @@ public final class TickerShape {
                 .put("estimated_delivery_price", index)
                 .put("settlement_price", instrument.isSettled() ? Json.micros(instrument.settlementMicros()) : null)
                 .put("open_interest", instrument.openInterestLots());
+        addIndicative(json, instrument.product);
         EvidenceShape.addMark(json, instrument, logNowNs);
         EvidenceShape.addSettlement(json, instrument, instrument.settledDay(), instrument.isExpired());
+    }
+
+    /** Adds the indicative index, if it is newer than the last fixing. */
+    public static void addIndicative(ObjectNode json, ProductView product) {
+        long micros = product.indicativeMicros();
+        if (micros != 0) {
+            json.put("indicative_index_price", Json.micros(micros));
+        }
     }
 
     private static BigDecimal value(PublishedFixing published) {
