@@ -39,6 +39,7 @@ import org.calx.gateway.internal.binary.BinaryServer;
 import org.calx.gateway.internal.binary.BinarySettings;
 import org.calx.gateway.shape.VenueNotes;
 import org.calx.gateway.web.TlsFiles;
+import org.calx.service.internal.CardPayers;
 import org.calx.support.internal.due.DueRoute;
 import org.calx.support.internal.limits.Limits;
 import picocli.CommandLine.Command;
@@ -158,8 +159,9 @@ final class GatewayCommand implements Callable<Integer> {
             config = config.withTerminal(settings.terminal().get());
         }
         checkpoint.ifPresent(client::addReader);
-        MarketCloses closes = new MarketCloses(ConfigFile.readWithAnyKeys(file));
-        TrustLimits limits = new TrustLimits(Limits.read(ConfigFile.readWithAnyKeys(file)));
+        ConfigFile shared = ConfigFile.readWithAnyKeys(file);
+        MarketCloses closes = new MarketCloses(shared);
+        TrustLimits limits = new TrustLimits(Limits.read(shared), CardPayers.of(shared));
         Optional<SilenceLimit> silence =
                 GatewaySettings.maxSilence(file).map(max -> new SilenceLimit(max, Environment::nanoTime));
         try {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.calx.app.config.HostPort;
 import org.calx.cluster.IdleMode;
 import org.calx.service.internal.AccountFacts;
+import org.calx.service.internal.CardPayers;
 import org.calx.venue.Deployment.Admin;
 import org.calx.venue.internal.HostCertificates;
 import org.calx.venue.internal.Isolation;
@@ -221,6 +222,7 @@ public final class ProcessFiles {
             service.writeToken(folder);
             text += service.gatewayText(folder, deployment);
         }
+        text += facts().grant(CardPayers.GATEWAY);
         text += venue.fix().map(fix -> fix.gatewayText(node)).orElse("");
         text += BinarySection.gatewayText(folder, deployment, node) + SharedSettings.limitsText(folder);
         Switches switches = Switches.read(folder);

@@ -30,8 +30,9 @@ record CardDesk(Grid grid, Cards cards, Optional<CardWorker> worker) {
                 return grid.transact(() -> work.apply(grid.sql()));
             }
         });
-        Cards cards = new Cards(grid, settings);
-        return new CardDesk(grid, cards, settings.map(_ -> new CardWorker(grid, cards, clock)));
+        GridCardHost host = new GridCardHost(grid);
+        Cards cards = new Cards(host, settings);
+        return new CardDesk(grid, cards, settings.map(_ -> new CardWorker(host, cards, clock)));
     }
 
     void onActive() {

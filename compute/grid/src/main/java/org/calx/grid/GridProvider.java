@@ -36,6 +36,7 @@ import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
 import org.calx.service.VenueFact;
 import org.calx.service.account.AccountFact;
+import org.calx.service.internal.CardPayers;
 import org.calx.service.internal.ComputeFacts.Capacities;
 import org.calx.service.internal.ComputeFacts.Capacity;
 import org.calx.service.internal.CountryRegister;
@@ -262,6 +263,11 @@ public final class GridProvider implements ServiceProvider {
                 .map(CountryRegister::new)
                 .ifPresent(grid.bars::follow);
         FactClient.of(config, SharedFacts.SAME_FOUNDER).ifPresent(grid.cardCredit.linkedDebts::follow);
+        CardPayers.fact()
+                .serve(
+                        api,
+                        _ -> new SharedFacts.Accounts(
+                                grid.runtime.shares().levels().cardPayers()));
         SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
         SharedFacts.GRADED_NODES.serve(api, query -> grid.transact(() -> new GradeFacts(grid).answer(query)));
         SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));

@@ -4,21 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.calx.grid.api.internal.Storage.StorageView;
 import org.calx.grid.internal.CardCredit.LineKind;
 import org.calx.model.Currency;
+import org.calx.service.internal.CardPayers;
+import org.calx.service.internal.FactClient;
+import org.calx.service.method.Caller;
 import org.calx.service.method.NoParams;
 import org.calx.support.internal.limits.TrustLevels;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Card credit gives a trust level in the compute market, and in processes that only share its folder. */
+/** Card credit gives a trust level in the compute market, and in processes that read its fact. */
 class CardLevelsTest {
     private static final int PAYER = 11;
 
     @Test
     void cardCreditCountsAsFundsUntilItIsTakenBack(@TempDir Path folder) throws IOException {
-        try (Market market = new Market(folder, "limits {}, admitted-file = admitted.txt", true)) {
+        try (Market market = new Market(folder, "limits {}", true)) {
             market.venue.done(market.venue.operator.openAccount(PAYER, "payer"));
             market.work();
             book(market, LineKind.PAYMENT, 5 * Currency.MICROS);
@@ -43,6 +47,10 @@ class CardLevelsTest {
                 .isEqualTo(level);
         TrustLevels ofGateway = new TrustLevels();
         ofGateway.configure(market.grid.runtime.shares().levels().limits());
+        ofGateway.followCardPayers(new CardPayers(new FactClient<>(
+                CardPayers.fact(),
+                (method, params) -> CompletableFuture.completedFuture(
+                        market.grid.api.call(method, Caller.operator(1, "operator"), params)))));
         assertThat(ofGateway.of(PAYER).key()).isEqualTo(level);
     }
 }

@@ -11,6 +11,7 @@ import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.app.config.HostPort;
 import org.calx.service.account.AccountQuestions;
+import org.calx.service.internal.CardPayers;
 import org.calx.service.internal.Fact;
 import org.calx.service.internal.StoreMark;
 import org.calx.service.method.ApiServer;
@@ -98,6 +99,7 @@ public final class ServiceHost {
         runtime.setUnderlyings(Underlyings.read(file));
         String location = file.text(STORE, provider.name() + ".db");
         runtime.shares().configure(Limits.read(file), file.beside(Store.isUrl(location) ? "." : location));
+        runtime.shares().levels().followCardPayers(CardPayers.of(file));
         AccountExit.declare(api, provider.name(), service, store, runtime.makers());
         if (store == null) {
             runtime.start(service);

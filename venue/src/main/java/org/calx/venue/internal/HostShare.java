@@ -14,7 +14,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.calx.support.internal.limits.CardPayers;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
 
@@ -23,8 +22,7 @@ import org.calx.venue.VenueSender;
  * those that {@code venue.conf} names: a second copy of a bank's folder could be paid twice.
  */
 public final class HostShare {
-    private static final Set<String> ONLY_TO_HOSTS =
-            Set.of(Roster.FILE, Roster.APPLIED, "keys/" + Roster.KEY + ".pem", CardPayers.FILE_NAME);
+    private static final Set<String> ONLY_TO_HOSTS = Set.of(Roster.FILE, Roster.APPLIED, "keys/" + Roster.KEY + ".pem");
     private static final Set<String> SMALL_FOLDERS = Set.of("keys", "run");
 
     /** Each host writes these for itself. */

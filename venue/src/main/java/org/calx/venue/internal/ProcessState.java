@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.support.internal.limits.AdmittedAccounts;
-import org.calx.support.internal.limits.CardPayers;
 import org.calx.venue.Deployment.Admin;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.VenueDefinition;
@@ -66,8 +65,8 @@ final class ProcessState {
         return List.of(
                 files("(venue|assigned)\\.conf|run/(" + rules + ")\\.conf", BACKUP_AND_STANDBY),
                 files(Pattern.quote(AdmittedAccounts.FILE_NAME), BACKUP_AND_STANDBY),
-                // The compute market writes it again at its start.
-                files(Pattern.quote(CardPayers.FILE_NAME), NOWHERE),
+                // Version 0.5 wrote it. Nothing reads it.
+                files("card-payers\\.txt", NOWHERE),
                 // A restored venue has one host.
                 files("hosts?\\.json|keys/hosts\\.pem|venue\\.conf\\.unapplied", NOWHERE),
                 files("run/(applied\\.conf|shared\\.json|invitation-.*)", NOWHERE),

@@ -151,6 +151,7 @@ public record GatewaySettings(
             "insecure-http",
             Limits.SECTION,
             Limits.ADMITTED_FILE,
+            "facts",
             "maker-pages");
 
     /** The certificate that a file's section names, checked; empty without that section. @throws org.calx.app.UserError if it cannot be used */

@@ -125,6 +125,7 @@ public final class SharedFacts {
                 .forEach((owner, declared) ->
                         new AccountFacts(owner).of(declared).forEach(facts::add));
         facts.addAll(AccountFacts.allObligations());
+        facts.add(CardPayers.fact());
         return facts;
     }
 

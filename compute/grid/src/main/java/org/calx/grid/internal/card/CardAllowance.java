@@ -3,7 +3,6 @@ package org.calx.grid.internal.card;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
-import org.calx.grid.state.Grid;
 import org.calx.model.Currency;
 import org.calx.service.ServiceProvider.OwnAccount;
 
@@ -12,14 +11,14 @@ final class CardAllowance {
     private static final long ALLOWANCE_MICROS = 100_000_000 * Currency.MICROS;
     private static final long RETRY_S = 10;
 
-    private final Grid grid;
+    private final CardHost host;
     private final OwnAccount account;
     private ExchangeClient client;
     private CompletableFuture<CommandOutcome> answer;
     private long dueS;
 
-    CardAllowance(Grid grid, OwnAccount account) {
-        this.grid = grid;
+    CardAllowance(CardHost host, OwnAccount account) {
+        this.host = host;
         this.account = account;
     }
 
@@ -27,32 +26,32 @@ final class CardAllowance {
     int doWork() {
         if (client != null) {
             int work = client.poll();
-            if (answer.isDone() || grid.realS() >= dueS) {
-                grid.runtime.disconnect(client);
+            if (answer.isDone() || host.realS() >= dueS) {
+                host.runtime().disconnect(client);
                 client = null;
             }
             return work;
         }
-        if (grid.realS() < dueS) {
+        if (host.realS() < dueS) {
             return 0;
         }
-        dueS = grid.realS() + RETRY_S;
-        int serviceId = grid.runtime.client().senderId();
-        boolean isRegistered = grid.runtime
+        dueS = host.realS() + RETRY_S;
+        int serviceId = host.runtime().client().senderId();
+        boolean isRegistered = host.runtime()
                 .venue()
                 .senders()
                 .find(account.senderId())
                 .filter(sender -> sender.accountId() == account.accountId())
                 .isPresent();
-        boolean isEnough = grid.runtime.venue().obligations().holds(account.accountId()).stream()
+        boolean isEnough = host.runtime().venue().obligations().holds(account.accountId()).stream()
                 .anyMatch(hold -> hold.agentSenderId() == serviceId
-                        && hold.currency() == grid.settings.currency()
+                        && hold.currency() == host.currency()
                         && hold.allowanceMicros() > ALLOWANCE_MICROS / 2);
         if (!isRegistered || isEnough) {
             return 0;
         }
-        client = grid.runtime.connectAs(account.senderId());
-        answer = client.setAllowance(account.accountId(), serviceId, ALLOWANCE_MICROS, grid.settings.currency());
+        client = host.runtime().connectAs(account.senderId());
+        answer = client.setAllowance(account.accountId(), serviceId, ALLOWANCE_MICROS, host.currency());
         return 1;
     }
 }

@@ -5,11 +5,10 @@ import java.util.Map;
 import org.calx.grid.internal.CardCredit.LineKind;
 import org.calx.grid.internal.card.CardApi.CardPaymentState;
 import org.calx.grid.internal.card.CardPayment.Refund;
-import org.calx.grid.state.Grid;
 import org.calx.service.Secrets;
 
 /** Books the difference between what Stripe says of a payment and what is stored. Needs a transaction. */
-record CardBookings(Grid grid, Cards cards) {
+record CardBookings(CardHost host, Cards cards) {
     private static final long MIN_POLL_S = 5;
     private static final long MAX_POLL_S = Duration.ofMinutes(5).toSeconds();
     private static final long DISPUTE_POLL_S = Duration.ofDays(1).toSeconds();
@@ -27,7 +26,7 @@ record CardBookings(Grid grid, Cards cards) {
         }
         if (now.state == CardPaymentState.PAID) {
             if (now.fingerprint != null) {
-                grid.cardCredit.linkedDebts.onPaid(payment.accountId, now.fingerprint);
+                host.cardCredit().linkedDebts.onPaid(payment.accountId, now.fingerprint);
             }
             now.refunds.forEach((key, refund) -> bookRefund(payment, key, refund));
             bookDispute(payment, now);
@@ -40,10 +39,10 @@ record CardBookings(Grid grid, Cards cards) {
         payment.detachesCard |=
                 hasAttachedCard && !payment.savesCard && !cards.topUps().usesSavedCard(payment);
         payment.failures = 0;
-        payment.dueS = isNew && payment.isAutomatic && payment.isUnfinished() ? grid.realS() : dueS(payment);
-        CardPayment.TABLE.save(grid.sql(), payment);
+        payment.dueS = isNew && payment.isAutomatic && payment.isUnfinished() ? host.realS() : dueS(payment);
+        CardPayment.TABLE.save(host.sql(), payment);
         if (payment.savesCard && !payment.isUnfinished() && payment.state != CardPaymentState.PAID) {
-            grid.runtime.makers().forget(grid.sql(), Cards.SAVED_CARD, payment.id);
+            host.runtime().makers().forget(host.sql(), Cards.SAVED_CARD, payment.id);
         }
         if (hasAttachedCard && payment.savesCard) {
             cards.topUps().saveCard(payment);
@@ -101,19 +100,19 @@ record CardBookings(Grid grid, Cards cards) {
     /** The credit for which the customer asked has gone in another way meanwhile. */
     private void cancelUncoveredRefunds(CardPayment payment) {
         Map.copyOf(payment.refunds).forEach((key, refund) -> {
-            if (!refund.isSent() && grid.cardCredit.freeMicros(payment.accountId) < 0) {
+            if (!refund.isSent() && host.cardCredit().freeMicros(payment.accountId) < 0) {
                 bookRefund(payment, key, new Refund(refund.micros(), false, true));
             }
         });
     }
 
     private void book(CardPayment payment, LineKind kind, long micros) {
-        grid.cardCredit.book(payment.accountId, kind, micros, payment.id);
+        host.cardCredit().book(payment.accountId, kind, micros, payment.id);
         cards.topUps().notify(payment.accountId, Secrets.randomHex(NOTICE_NAME_BYTES), kind.name(), Math.abs(micros));
     }
 
     private long dueS(CardPayment payment) {
-        long nowS = grid.realS();
+        long nowS = host.realS();
         if (payment.hasUnsentRefund() || payment.detachesCard) {
             return nowS;
         }

@@ -19,7 +19,6 @@ import java.util.function.Consumer;
 import org.calx.grid.internal.Owners;
 import org.calx.grid.internal.UnclaimedItem;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.service.Problem;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.DataHandler.Reply;
@@ -37,7 +36,7 @@ public final class CardWorker implements AutoCloseable {
     private static final int MAX_WEBHOOK_BYTES = 1 << 18;
     private static final int MAX_WAITING_WEBHOOKS = 1_000;
 
-    private final Grid grid;
+    private final CardHost host;
     private final Cards cards;
     private final InstantSource clock;
     private final StripeHttp http;
@@ -55,13 +54,13 @@ public final class CardWorker implements AutoCloseable {
     private String lastFailure = "";
 
     /** Only for cards that are on. @param clock real time */
-    public CardWorker(Grid grid, Cards cards, InstantSource clock) {
-        this.grid = grid;
+    public CardWorker(CardHost host, Cards cards, InstantSource clock) {
+        this.host = host;
         this.cards = cards;
         this.clock = clock;
         http = new StripeHttp(cards.settings().proxy());
         link = new StripeLink(cards.settings(), cards.unit(), http);
-        allowance = new CardAllowance(grid, cards.settings().account());
+        allowance = new CardAllowance(host, cards.settings().account());
     }
 
     /** Drops a request that was begun before a takeover, since another process may have booked a later answer. */
@@ -85,13 +84,13 @@ public final class CardWorker implements AutoCloseable {
         if (request != null && !request.isDone()) {
             return work;
         }
-        if (request == null && !cards.takeNewWork() && pushedIntents.isEmpty() && lookedS == grid.realS()) {
+        if (request == null && !cards.takeNewWork() && pushedIntents.isEmpty() && lookedS == host.realS()) {
             return work;
         }
         Runnable booking = request == null ? null : request.join();
         request = null;
-        lookedS = grid.realS();
-        Optional<Callable<Runnable>> next = grid.transact(() -> {
+        lookedS = host.realS();
+        Optional<Callable<Runnable>> next = host.transact(() -> {
             if (booking != null) {
                 booking.run();
             }
@@ -99,7 +98,7 @@ public final class CardWorker implements AutoCloseable {
                 hint(id);
             }
             cards.topUps().startDue();
-            grid.cardCredit.linkedDebts.poll();
+            host.cardCredit().linkedDebts.poll();
             return next();
         });
         next.ifPresent(this::start);
@@ -107,18 +106,18 @@ public final class CardWorker implements AutoCloseable {
     }
 
     private Optional<Callable<Runnable>> next() {
-        if (grid.realS() >= pollS) {
-            pollS = grid.realS() + POLL_S;
+        if (host.realS() >= pollS) {
+            pollS = host.realS() + POLL_S;
             return Optional.of(poll());
         }
-        return CardPayment.TABLE.select(grid.sql(), "due_s <= ? ORDER BY due_s, id LIMIT 1", grid.realS()).stream()
+        return CardPayment.TABLE.select(host.sql(), "due_s <= ? ORDER BY due_s, id LIMIT 1", host.realS()).stream()
                 .findFirst()
                 .map(this::advance)
-                .or(() -> grid.sql()
+                .or(() -> host.sql()
                         .first(
                                 "SELECT intent FROM card_hint WHERE due_s <= ? ORDER BY due_s LIMIT 1",
                                 row -> row.getString(1),
-                                grid.realS())
+                                host.realS())
                         .map(this::identify));
     }
 
@@ -137,7 +136,7 @@ public final class CardWorker implements AutoCloseable {
 
     private void wake() {
         try {
-            grid.runtime.execute(() -> {});
+            host.runtime().execute(() -> {});
         } catch (RejectedExecutionException _) {
             // The service is awake, with a full queue.
         }
@@ -167,16 +166,16 @@ public final class CardWorker implements AutoCloseable {
     }
 
     private Callable<Runnable> poll() {
-        long latestS = grid.sql().number("SELECT event_s FROM card_cursor");
+        long latestS = host.sql().number("SELECT event_s FROM card_cursor");
         Set<String> seenIds = seenEventIds;
         return asking(
                 () -> StripeEvents.poll(link, latestS, seenIds),
                 polled -> {
                     polled.intentIds().forEach(this::hint);
                     if (polled.latestS() != latestS) {
-                        grid.sql().update("UPDATE card_cursor SET event_s = ?", polled.latestS());
+                        host.sql().update("UPDATE card_cursor SET event_s = ?", polled.latestS());
                     }
-                    grid.sql().afterCommit(() -> seenEventIds = polled.eventIds());
+                    host.sql().afterCommit(() -> seenEventIds = polled.eventIds());
                     pollFailures = 0;
                 },
                 () -> pollFailures++);
@@ -184,28 +183,28 @@ public final class CardWorker implements AutoCloseable {
 
     private Callable<Runnable> advance(CardPayment payment) {
         boolean mayCharge = cards.topUps().mayCharge(payment);
-        long nowS = grid.realS();
+        long nowS = host.realS();
         return asking(
                 () -> link.advance(payment, mayCharge, nowS),
-                state -> new CardBookings(grid, cards).apply(stored(payment.id), state),
+                state -> new CardBookings(host, cards).apply(stored(payment.id), state),
                 () -> {
                     CardPayment failed = stored(payment.id);
                     failed.failures++;
-                    failed.dueS = grid.realS() + RETRY_S;
-                    CardPayment.TABLE.save(grid.sql(), failed);
+                    failed.dueS = host.realS() + RETRY_S;
+                    CardPayment.TABLE.save(host.sql(), failed);
                 });
     }
 
     /** The customer may have asked for a refund while the request was under way. */
     private CardPayment stored(long paymentId) {
-        return CardPayment.TABLE.find(grid.sql(), paymentId).orElseThrow();
+        return CardPayment.TABLE.find(host.sql(), paymentId).orElseThrow();
     }
 
     private void hint(String intentId) {
-        List<CardPayment> known = CardPayment.TABLE.select(grid.sql(), "intent = ?", intentId);
+        List<CardPayment> known = CardPayment.TABLE.select(host.sql(), "intent = ?", intentId);
         known.forEach(cards::schedule);
         if (known.isEmpty()) {
-            grid.sql().update("INSERT INTO card_hint VALUES (?, 0) ON CONFLICT DO NOTHING", intentId);
+            host.sql().update("INSERT INTO card_hint VALUES (?, 0) ON CONFLICT DO NOTHING", intentId);
         }
     }
 
@@ -213,33 +212,32 @@ public final class CardWorker implements AutoCloseable {
         return asking(
                 () -> link.owner(intentId),
                 owner -> {
-                    grid.sql().update("DELETE FROM card_hint WHERE intent = ?", intentId);
-                    if (owner.accountId() != 0 && CardPayment.TABLE.count(grid.sql(), "intent = ?", intentId) == 0) {
+                    host.sql().update("DELETE FROM card_hint WHERE intent = ?", intentId);
+                    if (owner.accountId() != 0 && CardPayment.TABLE.count(host.sql(), "intent = ?", intentId) == 0) {
                         adopt(intentId, owner);
                     }
                 },
-                () -> grid.sql()
-                        .update("UPDATE card_hint SET due_s = ? WHERE intent = ?", grid.realS() + POLL_S, intentId));
+                () -> host.sql()
+                        .update("UPDATE card_hint SET due_s = ? WHERE intent = ?", host.realS() + POLL_S, intentId));
     }
 
     /** Links a paid intent to its checkout. A restored store lacks the later ones, and may have given their account's number to another. */
     private void adopt(String intentId, StripeLink.Owner owner) {
-        List<CardPayment> started = CardPayment.TABLE.select(grid.sql(), "token = ? AND intent = ''", owner.token());
-        Optional<UnclaimedItem> listed = grid.unclaimed.find(UnclaimedItem.Kind.PAYMENT, 0, intentId);
+        List<CardPayment> started = CardPayment.TABLE.select(host.sql(), "token = ? AND intent = ''", owner.token());
+        Optional<UnclaimedItem> listed = host.unclaimed().find(UnclaimedItem.Kind.PAYMENT, 0, intentId);
         if (!started.isEmpty()) {
             cards.link(started.getFirst(), intentId);
         } else if (listed.isEmpty()
-                && Owners.stamp(grid.sql(), owner.accountId()).equals(Optional.of(owner.stamp()))) {
+                && Owners.stamp(host.sql(), owner.accountId()).equals(Optional.of(owner.stamp()))) {
             cards.adopt(owner.accountId(), intentId, owner.token());
         } else if (owner.keptMicros() > 0) {
             String description = "the card payment %s of %s %s by a lost account that had the number %d"
-                    .formatted(
-                            intentId, Amounts.decimal(owner.keptMicros()), grid.settings.currency(), owner.accountId());
+                    .formatted(intentId, Amounts.decimal(owner.keptMicros()), host.currency(), owner.accountId());
             UnclaimedItem item = UnclaimedItem.of(UnclaimedItem.Kind.PAYMENT, 0, intentId, description);
             item.token = owner.token();
-            grid.unclaimed.save(item);
+            host.unclaimed().save(item);
         } else {
-            listed.ifPresent(item -> grid.unclaimed.close(item, UnclaimedItem.State.DISCARDED));
+            listed.ifPresent(item -> host.unclaimed().close(item, UnclaimedItem.State.DISCARDED));
         }
     }
 
@@ -267,7 +265,7 @@ public final class CardWorker implements AutoCloseable {
     public List<Problem> problems() {
         List<Problem> problems = new ArrayList<>();
         long stuck = CardPayment.TABLE.count(
-                grid.sql(), "due_s < ? AND failures >= ?", CardPayment.NEVER_S, FAILURES_OF_A_PROBLEM);
+                host.sql(), "due_s < ? AND failures >= ?", CardPayment.NEVER_S, FAILURES_OF_A_PROBLEM);
         if (stuck > 0 || pollFailures >= FAILURES_OF_A_PROBLEM) {
             problems.add(new Problem(
                     Problem.Kind.HALTED,
@@ -282,7 +280,7 @@ public final class CardWorker implements AutoCloseable {
                                     Amounts.decimal(lackingMicros),
                                     cards.settings().account().accountId())));
         }
-        for (int accountId : grid.cardCredit.closedWithFailedRefund()) {
+        for (int accountId : host.cardCredit().closedWithFailedRefund()) {
             long owedMicros = cards.refundableMicros(accountId);
             if (owedMicros > 0) {
                 problems.add(new Problem(
@@ -292,7 +290,7 @@ public final class CardWorker implements AutoCloseable {
                                 .formatted(accountId, Amounts.decimal(owedMicros))));
             }
         }
-        grid.cardCredit.linkedDebts.problem().ifPresent(problems::add);
+        host.cardCredit().linkedDebts.problem().ifPresent(problems::add);
         return problems;
     }
 }

@@ -24,7 +24,6 @@ import org.calx.grid.internal.card.CardApi.PayByCard;
 import org.calx.grid.internal.card.CardApi.RefundCardCredit;
 import org.calx.grid.internal.card.CardApi.TopUpRule;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.service.Requests;
 import org.calx.service.Secrets;
 import org.calx.service.method.ApiException;
@@ -48,7 +47,7 @@ public final class Cards {
     private static final int MAX_REFUNDS_PER_PAYMENT = 20;
     private static final int TOKEN_BYTES = 16;
 
-    private final Grid grid;
+    private final CardHost host;
     private final Optional<CardSettings> settings;
     private final CardCredit credit;
     private final MinorUnit unit;
@@ -56,25 +55,25 @@ public final class Cards {
     private boolean hasNewWork;
 
     /** @param settings empty at a venue that takes no cards */
-    public Cards(Grid grid, Optional<CardSettings> settings) {
-        this.grid = grid;
+    public Cards(CardHost host, Optional<CardSettings> settings) {
+        this.host = host;
         this.settings = settings;
-        credit = grid.cardCredit;
-        unit = MinorUnit.of(grid.settings.currency().name());
-        topUps = new TopUps(grid, this);
+        credit = host.cardCredit();
+        unit = MinorUnit.of(host.currency().name());
+        topUps = new TopUps(host, this);
         settings.ifPresent(found -> credit.payFrom(found.account().accountId()));
-        grid.runtime.makers().endWithMaker(SAVED_CARD, (_, made) -> topUps.forgetCardOf(Long.parseLong(made.id())));
-        grid.runtime.makers().endWithMaker(TOP_UP, (_, made) -> topUps.endWithMaker(made.accountId()));
+        host.runtime().makers().endWithMaker(SAVED_CARD, (_, made) -> topUps.forgetCardOf(Long.parseLong(made.id())));
+        host.runtime().makers().endWithMaker(TOP_UP, (_, made) -> topUps.endWithMaker(made.accountId()));
     }
 
     /** Starts a checkout. A repeated request returns the first. @throws ApiException if a limit forbids it */
     public CardPaymentView pay(Caller caller, PayByCard request) {
         int accountId = caller.accountId();
-        long id = Requests.once(grid.sql(), accountId, "card " + request.requestId(), "pay_by_card", () -> {
+        long id = Requests.once(host.sql(), accountId, "card " + request.requestId(), "pay_by_card", () -> {
             long micros = requireMin("amount", unit.parameterMicros("amount", request.amount()));
             List<CardPayment> payments = paymentsOf(accountId);
             if (payments.stream()
-                            .filter(each -> !each.isAutomatic && each.createdS > grid.realS() - DAY_S)
+                            .filter(each -> !each.isAutomatic && each.createdS > host.realS() - DAY_S)
                             .count()
                     >= MAX_CHECKOUTS_PER_DAY) {
                 throw GridErrors.LIMIT_REACHED.because(
@@ -89,11 +88,11 @@ public final class Cards {
             CardPayment payment = newPayment(accountId, micros);
             payment.savesCard = request.saveCard();
             if (payment.savesCard) {
-                grid.runtime.makers().record(grid.sql(), caller, SAVED_CARD, payment.id);
+                host.runtime().makers().record(host.sql(), caller, SAVED_CARD, payment.id);
             }
             return schedule(payment).id;
         });
-        return CardPayment.TABLE.find(grid.sql(), id).orElseThrow().view();
+        return CardPayment.TABLE.find(host.sql(), id).orElseThrow().view();
     }
 
     long requireMin(String name, long micros) {
@@ -119,7 +118,7 @@ public final class Cards {
 
     private long leftMicros(List<CardPayment> payments) {
         long usedMicros = payments.stream()
-                .filter(each -> each.createdS > grid.realS() - LIMIT_PERIOD_S)
+                .filter(each -> each.createdS > host.realS() - LIMIT_PERIOD_S)
                 .filter(each -> each.isUnfinished() || each.state == CardPaymentState.PAID)
                 .mapToLong(each -> each.micros)
                 .sum();
@@ -133,13 +132,13 @@ public final class Cards {
 
     CardPayment newPayment(int accountId, long micros) {
         CardPayment payment = new CardPayment();
-        payment.id = CardPayment.TABLE.nextId(grid.sql());
+        payment.id = CardPayment.TABLE.nextId(host.sql());
         payment.accountId = accountId;
-        payment.accountStamp = Owners.stamp(grid.sql(), accountId).orElse("");
-        payment.userId = grid.actor.userOf(accountId);
+        payment.accountStamp = Owners.stamp(host.sql(), accountId).orElse("");
+        payment.userId = host.actor().userOf(accountId);
         payment.token = Secrets.randomHex(TOKEN_BYTES);
         payment.micros = micros;
-        payment.createdS = grid.realS();
+        payment.createdS = host.realS();
         return payment;
     }
 
@@ -163,9 +162,9 @@ public final class Cards {
 
     /** Stores a payment, and has Stripe asked about it at once. */
     CardPayment schedule(CardPayment payment) {
-        payment.dueS = grid.realS();
+        payment.dueS = host.realS();
         hasNewWork = true;
-        return CardPayment.TABLE.save(grid.sql(), payment);
+        return CardPayment.TABLE.save(host.sql(), payment);
     }
 
     boolean takeNewWork() {
@@ -177,7 +176,7 @@ public final class Cards {
     /** Takes free credit at once, and sends it to the cards that paid it, the newest payment first. It ends automatic top-up. */
     public CardCreditView refund(int accountId, RefundCardCredit request) {
         settings();
-        Requests.once(grid.sql(), accountId, "card " + request.requestId(), "refund_card_credit", () -> {
+        Requests.once(host.sql(), accountId, "card " + request.requestId(), "refund_card_credit", () -> {
             List<CardPayment> payments = paymentsOf(accountId);
             long maxMicros = refundableMicros(accountId, payments);
             long leftMicros = request.amount()
@@ -234,7 +233,7 @@ public final class Cards {
      */
     public CardCreditView writeOff(int accountId) {
         long debtMicros = -credit.freeMicros(accountId);
-        if (grid.cardCredit.closedWithFailedRefund().contains(accountId)) {
+        if (host.cardCredit().closedWithFailedRefund().contains(accountId)) {
             credit.book(accountId, LineKind.WRITTEN_OFF, debtMicros, 0);
             return view(accountId);
         }
@@ -258,7 +257,7 @@ public final class Cards {
     public CardCreditView setTopUp(Caller caller, Optional<TopUpRule> rule) {
         int accountId = caller.accountId();
         topUps.set(accountId, rule);
-        rule.ifPresent(_ -> grid.runtime.makers().record(grid.sql(), caller, TOP_UP, accountId));
+        rule.ifPresent(_ -> host.runtime().makers().record(host.sql(), caller, TOP_UP, accountId));
         hasNewWork = true;
         return view(accountId);
     }
@@ -273,10 +272,10 @@ public final class Cards {
     public CardCreditView view(int accountId) {
         List<CardPayment> payments = paymentsOf(accountId);
         Optional<SavedCard> saved = topUps.find(accountId);
-        Optional<CardPayment> saving = saved.flatMap(card -> CardPayment.TABLE.find(grid.sql(), card.paymentId));
+        Optional<CardPayment> saving = saved.flatMap(card -> CardPayment.TABLE.find(host.sql(), card.paymentId));
         return new CardCreditView(
                 settings.isPresent(),
-                grid.settings.currency().name(),
+                host.currency().name(),
                 Amounts.decimal(credit.freeMicros(accountId)),
                 Amounts.decimal(credit.heldMicros(accountId)),
                 Amounts.decimal(refundableMicros(accountId, payments)),
@@ -295,7 +294,7 @@ public final class Cards {
     /** A page of an account's payments. */
     public CardPaymentPage payments(int accountId, Paging page) {
         List<CardPayment> found = CardPayment.TABLE.select(
-                grid.sql(), "account = ? AND id < ? ORDER BY id DESC LIMIT ?", accountId, page.below(), page.count());
+                host.sql(), "account = ? AND id < ? ORDER BY id DESC LIMIT ?", accountId, page.below(), page.count());
         return new CardPaymentPage(found.stream().map(CardPayment::view).toList(), page.after(found, each -> each.id));
     }
 
@@ -305,7 +304,7 @@ public final class Cards {
             throw ApiException.invalid("month", "must be a month such as 2027-01");
         }
         Optional<YearMonth> month = request.month().map(YearMonth::parse);
-        List<CardLine> lines = grid.sql()
+        List<CardLine> lines = host.sql()
                 .query(
                         "SELECT * FROM card_line WHERE account = ? AND id < ? AND time_s >= ? AND time_s < ? ORDER BY id DESC LIMIT ?",
                         row -> {
@@ -339,7 +338,7 @@ public final class Cards {
                 accountId,
                 payments.stream().filter(payment -> !payment.hasFailedRefund()).toList());
         // A closed account cannot ask for a refund, so one that has failed since must not block its erasure.
-        if (refundableMicros > 0 && !grid.runtime.makers().people().isClosed(accountId)) {
+        if (refundableMicros > 0 && !host.runtime().makers().people().isClosed(accountId)) {
             found.add("card credit of " + Amounts.decimal(refundableMicros) + ", which must be refunded");
         }
         if (credit.freeMicros(accountId) < 0) {
@@ -356,13 +355,13 @@ public final class Cards {
         topUps.removeCard(accountId);
         for (CardPayment payment : paymentsOf(accountId)) {
             payment.cardName = null;
-            CardPayment.TABLE.save(grid.sql(), payment);
+            CardPayment.TABLE.save(host.sql(), payment);
         }
     }
 
     /** Newest first. */
     List<CardPayment> paymentsOf(int accountId) {
-        return CardPayment.TABLE.select(grid.sql(), "account = ? ORDER BY id DESC", accountId);
+        return CardPayment.TABLE.select(host.sql(), "account = ? ORDER BY id DESC", accountId);
     }
 
     CardSettings settings() {

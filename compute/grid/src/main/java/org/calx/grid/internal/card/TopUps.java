@@ -8,21 +8,20 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.internal.card.CardApi.CardPaymentState;
 import org.calx.grid.internal.card.CardApi.TopUpRule;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.service.account.Notice;
 import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 import org.calx.support.Money;
 
 /** Saved cards, and the rules by which they are charged. Needs a transaction. */
-record TopUps(Grid grid, Cards cards) {
+record TopUps(CardHost host, Cards cards) {
     private static final String MAKER_GONE = "maker_gone";
     private static final long PAUSE_S = 10;
     private static final long LIMIT_PAUSE_S = Duration.ofMinutes(10).toSeconds();
     private static final int MAX_PER_ROUND = 20;
 
     Optional<SavedCard> find(int accountId) {
-        return SavedCard.TABLE.find(grid.sql(), accountId);
+        return SavedCard.TABLE.find(host.sql(), accountId);
     }
 
     /** Replaces the saved card. Top-up is then off, since its rule was for another card. */
@@ -31,7 +30,7 @@ record TopUps(Grid grid, Cards cards) {
         SavedCard card = new SavedCard();
         card.accountId = payment.accountId;
         card.paymentId = payment.id;
-        SavedCard.TABLE.save(grid.sql(), card);
+        SavedCard.TABLE.save(host.sql(), card);
     }
 
     void removeCard(int accountId) {
@@ -39,17 +38,17 @@ record TopUps(Grid grid, Cards cards) {
             CardPayment saving = saving(card);
             saving.detachesCard = true;
             cards.schedule(saving);
-            grid.sql().update("DELETE FROM saved_card WHERE id = ?", accountId);
-            grid.runtime.makers().forget(grid.sql(), Cards.SAVED_CARD, saving.id);
-            grid.runtime.makers().forget(grid.sql(), Cards.TOP_UP, accountId);
+            host.sql().update("DELETE FROM saved_card WHERE id = ?", accountId);
+            host.runtime().makers().forget(host.sql(), Cards.SAVED_CARD, saving.id);
+            host.runtime().makers().forget(host.sql(), Cards.TOP_UP, accountId);
         });
     }
 
     /** The person or key that asked to save this payment's card has gone. The checkout may still be open. */
     void forgetCardOf(long paymentId) {
-        CardPayment payment = CardPayment.TABLE.find(grid.sql(), paymentId).orElseThrow();
+        CardPayment payment = CardPayment.TABLE.find(host.sql(), paymentId).orElseThrow();
         payment.savesCard = false;
-        CardPayment.TABLE.save(grid.sql(), payment);
+        CardPayment.TABLE.save(host.sql(), payment);
         if (find(payment.accountId).filter(card -> card.paymentId == paymentId).isPresent()) {
             endWithMaker(payment.accountId);
             removeCard(payment.accountId);
@@ -60,7 +59,7 @@ record TopUps(Grid grid, Cards cards) {
     void endWithMaker(int accountId) {
         find(accountId).filter(SavedCard::topsUp).ifPresent(card -> {
             stop(accountId, MAKER_GONE);
-            notify(accountId, MAKER_GONE + " " + grid.realS(), MAKER_GONE, card.amountMicros);
+            notify(accountId, MAKER_GONE + " " + host.realS(), MAKER_GONE, card.amountMicros);
         });
     }
 
@@ -75,7 +74,9 @@ record TopUps(Grid grid, Cards cards) {
                 .orElseThrow(
                         () -> GridErrors.WRONG_STATE.because("no card is saved; pay once, and have the card saved"));
         int saverId = saving(card).userId;
-        if (saverId != 0 && saverId != grid.actor.userOf(accountId) && !grid.actor.isAdmin()) {
+        if (saverId != 0
+                && saverId != host.actor().userOf(accountId)
+                && !host.actor().isAdmin()) {
             throw GridErrors.NOT_AUTHORISED.because(
                     "user " + saverId + " has saved the card, so only they or an admin can have it charged");
         }
@@ -89,14 +90,14 @@ record TopUps(Grid grid, Cards cards) {
             throw ApiException.invalid("monthly_cap", "must be from the amount to " + Amounts.decimal(maxMicros));
         }
         if (cards.paymentsOf(accountId).stream().anyMatch(payment -> payment.hasOpenDispute)
-                || grid.cardCredit.freeMicros(accountId) < 0) {
+                || host.cardCredit().freeMicros(accountId) < 0) {
             throw GridErrors.WRONG_STATE.because(
                     "top-up stays off while the account has a card debt or an open chargeback");
         }
-        card.ruleUserId = grid.actor.userOf(accountId);
+        card.ruleUserId = host.actor().userOf(accountId);
         card.stopped = null;
         card.dueS = 0;
-        SavedCard.TABLE.save(grid.sql(), card);
+        SavedCard.TABLE.save(host.sql(), card);
     }
 
     /** Ends top-up if it is on. @param reason null if the customer asked for it */
@@ -104,7 +105,7 @@ record TopUps(Grid grid, Cards cards) {
         find(accountId).filter(card -> card.topsUp() || reason == null).ifPresent(card -> {
             card.thresholdMicros = 0;
             card.stopped = reason;
-            SavedCard.TABLE.save(grid.sql(), card);
+            SavedCard.TABLE.save(host.sql(), card);
         });
     }
 
@@ -116,7 +117,7 @@ record TopUps(Grid grid, Cards cards) {
 
     /** Whether the customer still wants this top-up. */
     boolean mayCharge(CardPayment payment) {
-        return grid.isActive(payment.accountId)
+        return host.isActive(payment.accountId)
                 && find(payment.accountId)
                         .filter(card -> card.topsUp() && saving(card).methodId.equals(payment.methodId))
                         .isPresent();
@@ -126,25 +127,25 @@ record TopUps(Grid grid, Cards cards) {
     void startDue() {
         SavedCard.TABLE
                 .select(
-                        grid.sql(),
+                        host.sql(),
                         "threshold_micros > 0 AND due_s <= ? AND threshold_micros >"
                                 + " (SELECT micros FROM card_credit WHERE account = saved_card.id) ORDER BY due_s LIMIT ?",
-                        grid.realS(),
+                        host.realS(),
                         MAX_PER_ROUND)
                 .forEach(card -> {
-                    card.dueS = grid.realS() + start(card);
-                    SavedCard.TABLE.save(grid.sql(), card);
+                    card.dueS = host.realS() + start(card);
+                    SavedCard.TABLE.save(host.sql(), card);
                 });
     }
 
     /** @return the seconds until the account is looked at again */
     private long start(SavedCard card) {
         List<CardPayment> payments = cards.paymentsOf(card.accountId);
-        if (!grid.isActive(card.accountId)
+        if (!host.isActive(card.accountId)
                 || payments.stream().anyMatch(payment -> payment.isAutomatic && payment.isUnfinished())) {
             return PAUSE_S;
         }
-        YearMonth month = Cards.monthOf(grid.realS());
+        YearMonth month = Cards.monthOf(host.realS());
         long chargedMicros = payments.stream()
                 .filter(payment -> payment.isAutomatic && payment.state == CardPaymentState.PAID)
                 .filter(payment -> payment.createdS >= Cards.startS(month))
@@ -168,14 +169,12 @@ record TopUps(Grid grid, Cards cards) {
 
     /** Notifies an account, unless it was notified under this name in the last 30 days. */
     void notify(int accountId, String name, String state, long micros) {
-        Notice notice = Notice.of(Notice.Topic.CARD)
-                .inState(state)
-                .in(grid.settings.currency())
-                .withAmount(new Money(micros));
-        Notices.add(grid.runtime, grid.sql(), accountId, "card " + accountId + " " + name, notice);
+        Notice notice =
+                Notice.of(Notice.Topic.CARD).inState(state).in(host.currency()).withAmount(new Money(micros));
+        Notices.add(host.runtime(), host.sql(), accountId, "card " + accountId + " " + name, notice);
     }
 
     private CardPayment saving(SavedCard card) {
-        return CardPayment.TABLE.find(grid.sql(), card.paymentId).orElseThrow();
+        return CardPayment.TABLE.find(host.sql(), card.paymentId).orElseThrow();
     }
 }

@@ -2,10 +2,10 @@ package org.calx.support.internal.limits;
 
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.IntPredicate;
 import org.agrona.collections.Int2IntHashMap;
 import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
@@ -30,7 +30,7 @@ public final class TrustLevels implements EventReader {
     private Currency creditCurrency;
     private volatile Limits limits = Limits.OFF;
     private volatile Optional<AdmittedAccounts> admitted = Optional.empty();
-    private volatile Optional<CardPayers> cardPayers = Optional.empty();
+    private volatile IntPredicate isCardPayer = _ -> false;
 
     private static Int2IntHashMap[] byCurrency() {
         return Arrays.stream(Currency.values()).map(_ -> new Int2IntHashMap(0)).toArray(Int2IntHashMap[]::new);
@@ -39,7 +39,7 @@ public final class TrustLevels implements EventReader {
     /** Sets the limits, before the first event. Until then they are {@link Limits#OFF}. */
     public void configure(Limits configured) {
         admitted = configured.admittedFile().map(AdmittedAccounts::new);
-        cardPayers = configured.admittedFile().map(CardPayers::new);
+
         limits = configured;
     }
 
@@ -52,7 +52,9 @@ public final class TrustLevels implements EventReader {
         if (admitted.filter(accounts -> accounts.contains(accountId)).isPresent()) {
             return TrustLevel.ADMITTED;
         }
-        return !limits.areOn() || isFunded(accountId) ? TrustLevel.PAYING : TrustLevel.UNFUNDED;
+        return !limits.areOn() || isFunded(accountId) || isCardPayer.test(accountId)
+                ? TrustLevel.PAYING
+                : TrustLevel.UNFUNDED;
     }
 
     /** Replaces the funds that this process keeps outside the ledger, such as card credit, in micros by account. */
@@ -60,25 +62,28 @@ public final class TrustLevels implements EventReader {
         creditCurrency = currency;
         creditMicros.clear();
         creditMicros.putAll(micros);
-        publishCardPayers();
     }
 
     /** Changes an account's funds of {@link #setCredit}. */
     public synchronized void addCredit(int accountId, long micros) {
-        long afterMicros = creditMicros.merge(accountId, micros, Long::sum);
-        if (isEnough(afterMicros) != isEnough(afterMicros - micros)) {
-            publishCardPayers();
-        }
+        creditMicros.merge(accountId, micros, Long::sum);
     }
 
     private boolean isEnough(long micros) {
         return micros >= limits.payingFromMicros();
     }
 
-    private void publishCardPayers() {
-        cardPayers.ifPresent(file -> file.publish(creditMicros.keySet().stream()
+    /** The accounts whose funds of {@link #setCredit} alone make them paying, in ascending order. */
+    public synchronized List<Integer> cardPayers() {
+        return creditMicros.keySet().stream()
                 .filter(accountId -> isEnough(creditMicros.get(accountId)))
-                .collect(Collectors.toCollection(TreeSet::new))));
+                .sorted()
+                .toList();
+    }
+
+    /** Takes the {@link #cardPayers} of the process that keeps the credit. The predicate must not block. */
+    public void followCardPayers(IntPredicate payers) {
+        isCardPayer = payers;
     }
 
     private synchronized boolean isFunded(int accountId) {
@@ -95,9 +100,7 @@ public final class TrustLevels implements EventReader {
                 return true;
             }
         }
-        // The process that keeps the credit knows better than its own file.
-        return creditCurrency == null
-                && cardPayers.filter(file -> file.contains(accountId)).isPresent();
+        return false;
     }
 
     @Override

@@ -1,0 +1,86 @@
+package org.calx.acceptance.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.List;
+import java.util.stream.Stream;
+import org.calx.grid.GridProvider;
+import org.junit.jupiter.api.Test;
+
+/** The relay, the cards and the command line share the module {@code grid} with the market, and little else. */
+class GridDivisionsTest {
+    private static final String ROOT = "org.calx.grid.";
+
+    /** What the market's clients have too, from {@code compute-api}. */
+    private static final String CONTRACT = "(api|client|protocol)\\..*|state\\.(Amounts|Digests|Texts)";
+
+    private static final JavaClasses MODULE = new ClassFileImporter()
+            .importUrl(GridProvider.class.getProtectionDomain().getCodeSource().getLocation());
+
+    @Test
+    void theRelayKnowsOnlyTheProtocol() {
+        assertThat(usedBy("internal.relay.")).isEmpty();
+    }
+
+    @Test
+    void cardsReachTheMarketOnlyThroughTheirHost() {
+        assertThat(usedBy("internal.card."))
+                .contains("internal.CardCredit")
+                .isSubsetOf(
+                        "internal.CardCredit",
+                        "internal.LinkedDebts",
+                        "internal.Owners",
+                        "internal.Unclaimed",
+                        "internal.UnclaimedItem",
+                        "state.Actor");
+        assertThat(usersOf("internal.card."))
+                .as("only the service's root package and the command line use them")
+                .allMatch(name -> name.matches("(cli\\.)?\\w+"));
+    }
+
+    @Test
+    void theCommandLineIsAClient() {
+        assertThat(usedBy("cli."))
+                .filteredOn(name -> !name.endsWith("Api"))
+                .as("beyond messages, it has the reader of job files and the bill's columns")
+                .isSubsetOf("job.JobSpec", "job.JobData", "money.Focus");
+        assertThat(usersOf("cli.")).isEmpty();
+    }
+
+    private static List<String> usedBy(String division) {
+        return outside(
+                division,
+                classesOf(division)
+                        .flatMap(each -> each.getDirectDependenciesFromSelf().stream())
+                        .map(Dependency::getTargetClass));
+    }
+
+    private static List<String> usersOf(String division) {
+        return outside(
+                division,
+                classesOf(division)
+                        .flatMap(each -> each.getDirectDependenciesToSelf().stream())
+                        .map(Dependency::getOriginClass));
+    }
+
+    private static Stream<JavaClass> classesOf(String division) {
+        List<JavaClass> found = MODULE.stream()
+                .filter(each -> each.getName().startsWith(ROOT + division))
+                .toList();
+        assertThat(found).isNotEmpty();
+        return found.stream();
+    }
+
+    private static List<String> outside(String division, Stream<JavaClass> classes) {
+        return classes.map(JavaClass::getName)
+                .filter(name -> name.startsWith(ROOT))
+                .map(name -> name.substring(ROOT.length()).replaceFirst("\\$.*", ""))
+                .filter(name -> !name.startsWith(division) && !name.matches(CONTRACT))
+                .distinct()
+                .toList();
+    }
+}
