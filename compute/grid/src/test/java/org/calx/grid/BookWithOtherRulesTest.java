@@ -72,8 +72,9 @@ class BookWithOtherRulesTest extends MarketTestBase {
     void whenTheNodeFailsTheLastBuyerLeavesAndNobodyPaysForTheLostHours() {
         long last = resell(BOB, resell(ALICE, rented, BOB, "1.50"), RIVAL, "2.50");
         pass(3);
-        assertThatThrownBy(() -> market.act(RIVAL, "release", new LeaseId(last)))
-                .hasMessageContaining("while their nodes work");
+        assertThat(market.lease(RIVAL, last).releaseFee())
+                .as("0.50 above the provider's 2.00, and 20 % of that, on 24 hours")
+                .isEqualByComparingTo("21.60");
 
         cluster.set("n1", NodeState.FAILED);
         cluster.tick();

@@ -177,9 +177,10 @@ class ConversionTest extends MarketTestBase {
         assertThat(latest(SELLER).sum().allInPrice().orElseThrow()).isEqualByComparingTo("2.45");
         assertThat(latest(BOB).sum().hedgePrice()).isEmpty();
         assertThat(market.held(BOB)).as("3.20 for 2,190 hours").isEqualByComparingTo("7008");
-        assertThatThrownBy(
-                        () -> market.act(BOB, "release", new LeaseId(latest(BOB).leaseId())))
-                .hasMessageContaining("cannot be released");
+        assertThat(market.act(BOB, "release", new LeaseId(latest(BOB).leaseId()))
+                        .billed())
+                .as("20 % of that")
+                .isEqualByComparingTo("1401.60");
     }
 
     @Test

@@ -155,16 +155,17 @@ class RenewalsTest extends MarketTestBase {
     }
 
     @Test
-    void theMonthlyBudgetAndAnotherBuyersReservationStopIt() throws IOException {
+    void theMonthlyBudgetStopsItAndAnotherBuyersReservationDoesNot() throws IOException {
         run(TASK, null);
         market.call(ALICE, "set_budget", new SetBudget(Optional.of(new BigDecimal("3"))), JsonNode.class);
         host.pass(HOUR / 2);
         assertThat(costs().leases().getFirst().warning().orElseThrow()).contains("monthly budget");
 
         market.call(ALICE, "set_budget", new SetBudget(Optional.empty()), JsonNode.class);
-        market.rent(BOB, h100(8, 1, Tier.STANDARD).from(START.getEpochSecond() + HOUR));
+        assertThatThrownBy(() -> market.rent(BOB, h100(8, 1, Tier.STANDARD).from(START.getEpochSecond() + HOUR)))
+                .hasMessageContaining("only 3 days ahead");
         host.pass(HOUR / 6);
-        assertThat(costs().leases().getFirst().warning().orElseThrow()).contains("not free");
+        assertThat(costs().leases().getFirst().warning()).isEmpty();
         assertThat(host.notices()).containsExactly("cannot_renew");
     }
 }

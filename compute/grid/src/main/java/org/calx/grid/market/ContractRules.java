@@ -67,11 +67,16 @@ record ContractRules(Grid grid) {
         grid.contracts.add(contract);
     }
 
+    /** Whether its hours belong to a tendered contract, whose whole rent a lender can count on. */
+    boolean isTakeOrPay(Lease lease) {
+        FirmContract contract = grid.contracts.get(lease.contract());
+        return contract != null && contract.isTendered();
+    }
+
     /** A brief outage must not free a buyer from a price that has become high. */
     void requireReleasable(Lease lease) {
-        FirmContract contract = grid.contracts.get(lease.contract());
-        if (contract != null && contract.isTendered()) {
-            throw GridErrors.WRONG_STATE.because("the hours of contract " + contract.id
+        if (isTakeOrPay(lease)) {
+            throw GridErrors.WRONG_STATE.because("the hours of contract " + lease.contract()
                     + " cannot be released; lost hours earn credits, and unwanted ones can be sold in the lease book");
         }
     }

@@ -34,14 +34,15 @@ record ConversionNodes(Grid grid, Matcher matcher) {
         var underlying = grid.runtime.underlyings().of(future.product.spec);
         long lengthS = future.spec.unitsPerLot() * Amounts.HOUR_S;
         Want want = new Want(
-                matcher.offeredName(underlying.model()),
-                conversion.lots,
-                quote.expiresS,
-                quote.expiresS + lengthS,
-                Tier.STANDARD,
-                quote.grade,
-                quote.region,
-                Long.MAX_VALUE);
+                        matcher.offeredName(underlying.model()),
+                        conversion.lots,
+                        quote.expiresS,
+                        quote.expiresS + lengthS,
+                        Tier.STANDARD,
+                        quote.grade,
+                        quote.region,
+                        Long.MAX_VALUE)
+                .with(Purpose.hoursOf(conversion.buyer));
         Predicate<Cluster> serves = cluster -> cluster.accountId == conversion.seller
                 && underlying.covers(cluster.region)
                 && grid.providers.serves(cluster, conversion.buyer);

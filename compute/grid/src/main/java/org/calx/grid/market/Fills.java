@@ -30,12 +30,15 @@ final class Fills implements OrderBook.Machines {
     private final OfferParts offerParts;
     private final Window window;
     private final Listener listener;
-    private final Map<Pool, List<Placement>> free = new HashMap<>();
+    private final Map<Pool, List<Packing.Room>> free = new HashMap<>();
 
     /** By cluster, the nodes that a running offer sells below the list price. */
     private final Map<Long, Integer> cheaperNodes = new HashMap<>();
 
     private List<Order> automatic;
+
+    /** Whom the bid that is being matched is for. */
+    private Purpose buyer = Purpose.ANYONE;
 
     /** Learns of each fill, and of its leases, which have their part of the bid's money. A rental has a null bid. */
     @FunctionalInterface
@@ -43,7 +46,7 @@ final class Fills implements OrderBook.Machines {
         void filled(Order bid, Order offer, List<Lease> bought);
     }
 
-    private record Pool(long clusterId, GradeClass grade) {}
+    private record Pool(long clusterId, GradeClass grade, Purpose buyer) {}
 
     Fills(Grid grid, Matcher matcher, LeaseParts parts, OfferParts offerParts, Window window, Listener listener) {
         this.grid = grid;
@@ -71,7 +74,9 @@ final class Fills implements OrderBook.Machines {
     long lowestFreeMicros(long limitMicros) {
         return automatic().stream()
                 .takeWhile(offer -> offer.priceMicros <= limitMicros)
-                .filter(offer -> Slices.nodes(free(offer.clusterId, GradeClass.C), window) > 0)
+                // Claims are left out here, since a bidder can have the node of its own workload.
+                .filter(offer -> grid.cluster(offer.clusterId).pool(window.model()).nodes.stream()
+                        .anyMatch(node -> node.freeUnits(window.startS(), window.endS(), true) >= window.nodeGpus()))
                 .mapToLong(offer -> offer.priceMicros)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
@@ -101,7 +106,15 @@ final class Fills implements OrderBook.Machines {
 
     private Want node(GradeClass grade) {
         return new Want(
-                window.model(), window.nodeGpus(), window.startS(), window.endS(), Tier.STANDARD, grade, null, 0);
+                        window.model(),
+                        window.nodeGpus(),
+                        window.startS(),
+                        window.endS(),
+                        Tier.STANDARD,
+                        grade,
+                        null,
+                        0)
+                .with(buyer);
     }
 
     private Order offerOf(Cluster cluster) {
@@ -119,18 +132,31 @@ final class Fills implements OrderBook.Machines {
 
     @Override
     public List<Order> automatic(Order bid) {
+        buyer = new Purpose(bid.accountId, bid.ownerId, false);
         return automatic().stream()
                 .takeWhile(offer -> offer.priceMicros <= bid.priceMicros)
                 .filter(offer -> bid.region == null || bid.region.equals(offer.region))
+                .sorted(Comparator.<Order>comparingLong(offer -> offer.priceMicros)
+                        .thenComparing(offer -> effect(offer, bid.grade)))
                 .toList();
+    }
+
+    private Packing.Effect effect(Order offer, GradeClass grade) {
+        return rooms(offer.clusterId, grade).stream()
+                .filter(room -> room.units() >= window.nodeGpus())
+                .map(Packing.Room::effect)
+                .findFirst()
+                .orElse(Packing.Effect.DISPLACES);
     }
 
     /** What a cluster has free throughout the window, in this grade or better. */
     List<Placement> free(long clusterId, GradeClass grade) {
+        return Slices.free(rooms(clusterId, grade), window.startS(), window.endS());
+    }
+
+    private List<Packing.Room> rooms(long clusterId, GradeClass grade) {
         return free.computeIfAbsent(
-                new Pool(clusterId, grade),
-                _ -> Slices.free(
-                        matcher.rooms(grid.clusters.get(clusterId), node(grade)), window.startS(), window.endS()));
+                new Pool(clusterId, grade, buyer), _ -> matcher.rooms(grid.clusters.get(clusterId), node(grade)));
     }
 
     @Override

@@ -203,7 +203,7 @@ public final class Forwards {
     private boolean book(ExchangeEvent.DeliveryChanged delivery) {
         var underlying = grid.runtime.underlyings().of(forward(delivery).product.spec);
         Optional<Match> found = matcher.cheapest(
-                want(forward(delivery), delivery.gpus()),
+                want(forward(delivery), delivery.gpus()).with(Purpose.hoursOf(delivery.buyerAccountId())),
                 cluster -> cluster.accountId == delivery.sellerAccountId()
                         && grid.providers.mayDeliver(cluster, delivery.buyerAccountId())
                         && underlying.covers(cluster.region));

@@ -1,7 +1,6 @@
 package org.calx.grid.market;
 
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -11,8 +10,6 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Quote;
-import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.LeaseStates;
 import org.calx.grid.internal.Rentals;
@@ -26,11 +23,9 @@ import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
-import org.calx.grid.state.Placement;
 import org.calx.model.RejectReason;
 import org.calx.service.method.ApiException;
 
@@ -45,6 +40,7 @@ public final class Leases {
     final Settlement settlement;
     private final Bills bills;
     private final LeaseMoney money;
+    final LeavingFees fees;
 
     /** Runs the leases of this grid. */
     public Leases(Grid grid, Matcher matcher, Pricing pricing, Escrow escrow, Settlement settlement, Bills bills) {
@@ -55,6 +51,7 @@ public final class Leases {
         this.settlement = settlement;
         this.bills = bills;
         money = new LeaseMoney(grid);
+        fees = new LeavingFees(grid, settlement, new ContractDamages(grid, escrow, bills));
     }
 
     /** Books the best match and asks the exchange to hold its total. A repeated request returns the first lease. */
@@ -149,6 +146,7 @@ public final class Leases {
     void open(Lease lease) {
         grid.attach(grid.leases.add(lease));
         new ContractRules(grid).bind(lease);
+        fees.onOpened(lease);
         new Rentals(grid).record(lease);
         if (lease.contractId != 0) {
             grid.sql().update("INSERT INTO lease_part VALUES (?, ?)", lease.contractId, lease.id);
@@ -209,80 +207,12 @@ public final class Leases {
 
     /** Adds time on the same nodes, at today's price. */
     public void extend(Lease lease, Extend request) {
-        if (request.endS() == lease.endS || request.endS() == lease.pendingEndS && lease.pendingEndS > 0) {
-            return;
-        }
-        Match added = extension(lease, request);
-        new UserBudgets(grid).requireOwn(lease);
-        bills.checkBudget(lease.accountId, added.totalMicros());
-        hold(lease, added.totalMicros());
-        new ContractRules(grid).noteCurve(lease, lease.endS, request.endS());
-        matcher.running.use(added, lease);
-        lease.pendingEndS = request.endS();
-        if (added.priceMicros() != lease.priceMicros()) {
-            lease.pricesMicros.put(lease.endS, added.priceMicros());
-        }
-        added.placements().forEach(placement -> placement.toS = request.endS());
+        new Extensions(grid, this).add(lease, request, false);
     }
 
     /** What {@link #extend} would cost. */
     public Quote quoteExtension(Lease lease, Extend request) {
-        return extension(lease, request).quote();
-    }
-
-    private Match extension(Lease lease, Extend request) {
-        requireLive(requireUntransferred(lease));
-        if (request.endS() <= lease.endS || request.endS() > grid.nowS() + 2 * Want.MAX_AHEAD_S) {
-            throw ApiException.invalid(
-                    "end_s",
-                    "must be after the lease's end, " + Instant.ofEpochSecond(lease.endS) + ", and within two years");
-        }
-        Cluster cluster = grid.clusters.get(lease.clusterId);
-        List<Placement> placements = lease.current(lease.endS);
-        if (lease.origin == Lease.Origin.HEDGE) {
-            throw GridErrors.WRONG_STATE.because("a converted lease, or a contract's month, cannot be extended");
-        }
-        if (lease.origin == Lease.Origin.DELIVERY
-                || lease.units == 0
-                || lease.resale != null
-                || lease.pendingEndS > 0
-                || placements.isEmpty()
-                || placements.getFirst().costMicros != null) {
-            throw GridErrors.WRONG_STATE.because(
-                    "a lease that is delivered, resold, bought in or being extended cannot be extended");
-        }
-        grid.bars.require(lease, lease.accountId);
-        if (!matcher.sells(cluster, lease.model)) {
-            throw GridErrors.NO_CAPACITY.because("the provider of lease " + lease.id + " cannot sell at present");
-        }
-        if (!placements.stream().allMatch(placement -> placement.node.isOffered(lease.endS, request.endS()))) {
-            throw GridErrors.NO_CAPACITY.because("the provider has unlisted the nodes of lease " + lease.id
-                    + ", or announced maintenance, for that time");
-        }
-        boolean free = placements.stream()
-                .allMatch(placement -> placement.node.isSellable(lease.grade, grid)
-                        && placement.node.freeUnits(lease.endS, request.endS(), lease.tier != Tier.SPOT)
-                                >= placement.units);
-        if (!free) {
-            throw GridErrors.NO_CAPACITY.because("the nodes of lease " + lease.id + " are not free for that time");
-        }
-        Match added = matcher.extension(lease, placements, request.endS());
-        long priceMicros = added.priceMicros();
-        if (request.maxPrice()
-                .filter(max -> Amounts.micros("max_price", max) < priceMicros)
-                .isPresent()) {
-            throw GridErrors.NO_CAPACITY.because("the price is now " + Amounts.decimal(priceMicros));
-        }
-        long micros = Amounts.valueMicros(priceMicros, lease.units, request.endS() - lease.endS);
-        // The limit on the value holds for the whole lease.
-        Amounts.valueMicros(
-                Math.max(priceMicros, Collections.max(lease.pricesMicros.values())),
-                lease.units,
-                request.endS() - lease.startS);
-        if (lease.tier == Tier.GUARANTEED && !matcher.hasBond(lease.seller, Matcher.coverMicros(micros))) {
-            throw GridErrors.NO_CAPACITY.because("the seller's bond does not cover the added time");
-        }
-        return added;
+        return new Extensions(grid, this).match(lease, request, false).quote();
     }
 
     /** Gives the machines back. */
@@ -295,41 +225,18 @@ public final class Leases {
             throw GridErrors.WRONG_STATE.because("the hours of a forward cannot be released");
         }
         new ContractRules(grid).requireReleasable(lease);
-        if ((lease.origin == Lease.Origin.RESALE || lease.origin == Lease.Origin.HEDGE) && !isUndelivered(lease)) {
-            throw GridErrors.WRONG_STATE.because(
-                    "resold or converted hours cannot be released while their nodes work; sell them in the lease book");
-        }
+
         new UserBudgets(grid).requireOwn(lease);
         if (lease.isTraded) {
             BookTrades.withdrawFromIndex(grid, lease);
         }
-        settlement.payFee(
-                lease, releaseFeeMicros(lease), Math.clamp(grid.nowS(), lease.startS, lease.endS), lease.endS);
-        new ContractDamages(grid, escrow, bills).onReleased(lease, isUndelivered(lease) || hasMaintenance(lease));
+        fees.charge(lease);
         end(lease, "released");
     }
 
-    /** What {@link #release} costs now. Spot, a job's own lease and a lease that is not delivered are given up for free. */
+    /** What {@link #release} costs now. */
     public long releaseFeeMicros(Lease lease) {
-        boolean free = !lease.isLive()
-                || lease.tier == Tier.SPOT
-                || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
-                || isUndelivered(lease)
-                || hasMaintenance(lease);
-        return free ? 0 : new ContractDamages(grid, escrow, bills).releaseFeeMicros(lease);
-    }
-
-    private boolean hasMaintenance(Lease lease) {
-        return lease.placements.stream()
-                .anyMatch(each ->
-                        each.node != null && each.node.hasMaintenance(Math.max(grid.nowS(), each.fromS), each.toS));
-    }
-
-    private boolean isUndelivered(Lease lease) {
-        return lease.fault != null
-                || grid.providers.admission(grid.cluster(lease.clusterId).accountId) == Admission.WITHDRAWN
-                || !grid.bars.admits(grid.cluster(lease.clusterId), lease.accountId)
-                || lease.current(grid.nowS()).stream().anyMatch(placement -> placement.node.isDown());
+        return fees.feeMicros(lease);
     }
 
     static void requireLive(Lease lease) {
@@ -362,6 +269,9 @@ public final class Leases {
 
     /** Ends a live lease now. */
     public void end(Lease lease, String reason) {
+        if (lease.committedToS > grid.nowS()) {
+            fees.charge(lease);
+        }
         cut(lease, Math.clamp(grid.nowS(), lease.startS, lease.endS));
         stop(lease, LeaseState.ENDED, reason);
         settlement.releaseSurplus(lease);
@@ -370,6 +280,7 @@ public final class Leases {
     /** Moves the end to an earlier time, and drops an extension that waits for its money. */
     void cut(Lease lease, long endS) {
         grid.changed(lease).endS = endS;
+        lease.committedToS = Math.min(lease.committedToS, endS);
         lease.pendingEndS = 0;
         lease.pricesMicros.tailMap(Math.max(endS, lease.startS + 1)).clear();
         lease.placements.forEach(placement -> placement.cut(endS, grid.nowS()));

@@ -90,6 +90,7 @@ public final class Lifecycle {
     /** @return when to look again */
     private long advance(Lease lease) {
         long nowS = grid.nowS();
+        new Places(grid, leases.matcher).review(lease);
         if (lease.state == LeaseState.PENDING || lease.origin == Lease.Origin.AUCTION) {
             return Long.MAX_VALUE;
         }

@@ -2,8 +2,10 @@ package org.calx.grid.market;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,6 +17,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.green.Carbon;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -92,7 +95,9 @@ public final class Matcher {
     }
 
     Match match(Demand demand, Shape minimum, Sources sources, Predicate<Cluster> admits) {
+        int buyer = grid.actor.accountId();
         Want want = Want.of(demand, grid.nowS())
+                .with(new Purpose(buyer, grid.actor.userOf(buyer), sources == Sources.FREE_NODES))
                 .withModel(offeredName(demand.model()))
                 .with(minimum.dividedBy(demand.gpus()));
         if (!minimum.equals(Shape.ANY)
@@ -140,7 +145,12 @@ public final class Matcher {
                         grid.resales.stream()
                                 .filter(lease -> sources == Sources.ALL && admits.test(grid.cluster(lease.clusterId)))
                                 .flatMap(lease -> Resales.match(grid, lease, want).stream()));
-        return Stream.concat(offered, direct.stream()).min(Comparator.comparingLong(Match::priceMicros));
+        // Offered hours can move to the buyer's workload only within their cluster.
+        Optional<Cluster> home = direct.filter(match -> Packing.effect(match, grid) == Packing.Effect.JOINS)
+                .filter(match -> match.priceMicros() <= paidMicros(want).getOrDefault(match.cluster().id, 0L))
+                .map(Match::cluster);
+        return Stream.concat(offered.filter(match -> home.orElse(match.cluster()) == match.cluster()), direct.stream())
+                .min(Comparator.comparingLong(Match::priceMicros));
     }
 
     /** Makes rentals see the lease book. */
@@ -152,7 +162,7 @@ public final class Matcher {
         return standing;
     }
 
-    /** The cheapest of some clusters that has the machines; of equal prices, the one that joined first. */
+    /** Of some clusters that have the machines, the best for running workloads; then the cheapest, and the one that joined first. */
     Optional<Match> cheapest(Want want, Predicate<Cluster> eligible) {
         return cheapest(want, eligible, false);
     }
@@ -164,24 +174,55 @@ public final class Matcher {
                 .filter(ask -> ask.priceMicros() <= want.maxPriceMicros())
                 .sorted(Comparator.comparingLong(Ask::priceMicros))
                 .toList();
+        Map<Long, Long> paidMicros = paidMicros(want);
+        // A sale of a few hours is not worth a tenant. A longer one goes by price, so that a busy provider can compete
+        // for it.
+        boolean isShort = !want.purpose().isWorkload() && want.toS() - want.fromS() < Tenancy.NOTICE_S;
+        Match best = null;
+        Packing.Effect bestEffect = null;
         for (Ask ask : asks) {
-            Optional<Match> match = Packing.pack(ask.cluster(), want, rooms(ask.cluster(), want))
-                    .map(placements -> new Match(want, ask.cluster(), placements, ask.priceMicros(), null, ask.offer()))
-                    .filter(found -> want.tier() != Tier.GUARANTEED
-                            || hasBond(ask.cluster().accountId, coverMicros(found.totalMicros())));
-            if (match.isPresent()) {
-                return match;
+            boolean isAsCheap = best == null || !seesOffers || ask.priceMicros() == best.priceMicros();
+            Long homeMicros = paidMicros.get(ask.cluster().id);
+            boolean mayJoin = homeMicros != null && (isAsCheap || ask.priceMicros() <= homeMicros);
+            boolean maySpare = best == null || bestEffect == Packing.Effect.DISPLACES && (isAsCheap || isShort);
+            Match match = mayJoin || maySpare ? pack(ask, want).orElse(null) : null;
+            Packing.Effect effect = match == null ? null : Packing.effect(match, grid);
+            if (effect == Packing.Effect.JOINS) {
+                return Optional.of(match);
+            }
+            if (best == null || maySpare && effect == Packing.Effect.NONE) {
+                best = match;
+                bestEffect = effect;
             }
         }
-        return Optional.empty();
+        return Optional.ofNullable(best);
     }
 
-    /** A lease's nodes up to a later end: at its renewal's price or else the list's, unless a running offer is cheaper. */
-    Match extension(Lease lease, List<Placement> placements, long endS) {
+    private Optional<Match> pack(Ask ask, Want want) {
+        return Packing.pack(ask.cluster(), want, rooms(ask.cluster(), want))
+                .map(placements -> new Match(want, ask.cluster(), placements, ask.priceMicros(), null, ask.offer()))
+                .filter(found -> want.tier() != Tier.GUARANTEED
+                        || hasBond(ask.cluster().accountId, coverMicros(found.totalMicros())));
+    }
+
+    /** By cluster, the highest price that the buyer's workloads pay. Hours for them are worth that much, though others cost less. */
+    private Map<Long, Long> paidMicros(Want want) {
+        Map<Long, Long> micros = new HashMap<>();
+        Account buyer = grid.accounts.get(want.purpose().accountId());
+        long nowS = grid.nowS();
+        for (Lease lease : buyer == null ? Set.<Lease>of() : buyer.leases) {
+            if (want.purpose().isWorkload() ? lease.startS > nowS : Tenancy.isOccupied(lease, nowS)) {
+                micros.merge(lease.clusterId, want.purpose().isWorkload() ? 0 : lease.priceMicros(), Math::max);
+            }
+        }
+        return micros;
+    }
+
+    /** A lease's nodes up to a later end: a renewal at its own price and other hours at the list's, unless a running offer is cheaper. */
+    Match extension(Lease lease, List<Placement> placements, long endS, boolean isRenewal) {
         Cluster cluster = grid.clusters.get(lease.clusterId);
-        long priceMicros = lease.renewal != null
-                ? lease.renewal.priceMicros
-                : priceMicros(cluster, lease.model, lease.tier, lease.endS, endS);
+        long priceMicros =
+                isRenewal ? lease.renewal.priceMicros : priceMicros(cluster, lease.model, lease.tier, lease.endS, endS);
         Match match = new Match(Want.rest(lease, 0).during(lease.endS, endS), cluster, placements, priceMicros, null);
         return lease.tier == Tier.STANDARD ? running.cheapen(match) : match;
     }
@@ -209,8 +250,8 @@ public final class Matcher {
     /** What is for sale. Spares are sold only as spot. */
     List<Packing.Room> rooms(Cluster cluster, Want want) {
         Price price = cluster.prices.get(want.model());
-        List<Packing.Room> rooms =
-                Packing.rooms(cluster, want, want.tier() == Tier.SPOT || price == null ? 0 : price.spareNodes(), grid);
+        List<Packing.Room> rooms = Packing.rooms(
+                cluster, want, want.tier() == Tier.SPOT || price == null ? 0 : price.spareNodes(), isDelivering, grid);
         rooms.removeIf(room -> !isDelivering && !room.node().isListed(want.toS()));
         return rooms;
     }
@@ -270,7 +311,11 @@ public final class Matcher {
                         + " free on one interconnect for that time"
                         + (want.grade() == GradeClass.C ? "" : ", in grade " + want.grade())
                         + (want.tier() == Tier.GUARANTEED ? ", with a bond to guarantee them" : "") + closures(want)
-                        + stoppedSales(want));
+                        + stoppedSales(want)
+                        + (want.fromS() > grid.nowS() && want.fromS() < grid.nowS() + Tenancy.NOTICE_S
+                                ? "; GPUs that run a workload are sold only " + Quoted.NOTICE_DAYS
+                                        + " days ahead or more"
+                                : ""));
     }
 
     private String stoppedSales(Want want) {

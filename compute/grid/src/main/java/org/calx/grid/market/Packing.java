@@ -1,6 +1,7 @@
 package org.calx.grid.market;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,44 +13,96 @@ import org.calx.grid.state.Placement;
 
 /** Chooses nodes within one cluster. */
 final class Packing {
-    /** Nodes without spot leases first, then the tightest fit, then the lowest risk of failure. */
-    private static final Comparator<Room> BEST_FIT =
-            Comparator.comparing(Room::preempts).thenComparingInt(Room::units).thenComparingDouble(Room::risk);
+    /** By their effect on workloads; then nodes without spot leases, the tightest fit, and the lowest risk of failure. */
+    private static final Comparator<Room> BEST_FIT = Comparator.comparing(Room::effect)
+            .thenComparing(room -> room.space.spareUnits() < room.units())
+            .thenComparing(Room::preempts)
+            .thenComparingInt(Room::units)
+            .thenComparingDouble(Room::risk);
 
-    /** The free units of a node. @param preempts whether using all of them would preempt spot leases */
-    record Room(Node node, int units, boolean preempts, double risk) {
+    /** What a sale means for running workloads, best first. */
+    enum Effect {
+        /** A workload and hours of one account meet on the node. */
+        JOINS,
+        NONE,
+        /** A workload will have to leave. */
+        DISPLACES;
+
+        static Effect of(Tenancy.Space space, int units) {
+            if (space.spareUnits() < Math.min(space.units(), units)) {
+                return DISPLACES;
+            }
+            return space.ownUnits() > 0 ? JOINS : NONE;
+        }
+    }
+
+    /**
+     * The free units of a node.
+     *
+     * @param preempts whether using all of them would preempt spot leases
+     */
+    record Room(Node node, Tenancy.Space space, Effect effect, boolean preempts, double risk) {
+        int units() {
+            return space.units();
+        }
+
         boolean isWhole() {
-            return units == node.spec.units();
+            return units() == node.spec.units();
+        }
+
+        /** Hours that are too few for the buyer's own workloads must fit beside them. */
+        boolean takes(int wanted) {
+            return wanted <= units() - (wanted < space.ownUnits() ? space.ownUnits() : 0);
         }
     }
 
     private Packing() {}
 
-    /** The nodes that have room, best first. @param spares how many wholly free nodes to leave out */
-    static List<Room> rooms(Cluster cluster, Want want, int spares, Grid grid) {
+    /**
+     * The nodes that have room, best first.
+     *
+     * @param spares how many wholly free nodes to leave out
+     * @param isSold whether the hours were sold earlier
+     */
+    static List<Room> rooms(Cluster cluster, Want want, int spares, boolean isSold, Grid grid) {
         long nowS = grid.nowS();
         long realS = grid.realS();
         boolean firm = want.tier() != Tier.SPOT;
         List<Room> rooms = new ArrayList<>();
         for (Node node : cluster.pool(want.model()).nodes) {
-            int units = node.isSellable(want.grade(), nowS, realS) ? node.freeUnits(want.fromS(), want.toS(), firm) : 0;
-            if (units > 0 && node.share().covers(want.minShare()) && !node.hasMaintenance(want.fromS(), want.toS())) {
+            if (!node.isSellable(want.grade(), nowS, realS)) {
+                continue;
+            }
+            Tenancy.Space space = new Tenancy(grid, node, nowS).space(want, isSold);
+            if (space.units() > 0
+                    && node.share().covers(want.minShare())
+                    && !node.hasMaintenance(want.fromS(), want.toS())) {
                 rooms.add(new Room(
                         node,
-                        units,
-                        firm && node.freeUnits(want.fromS(), want.toS(), false) < Math.min(units, want.units()),
+                        space,
+                        Effect.of(space, want.units()),
+                        firm && node.freeUnits(want.fromS(), want.toS(), false) < Math.min(space.units(), want.units()),
                         node.twin.failureRisk(nowS)));
             }
         }
         rooms.sort(BEST_FIT);
-        int left = spares;
-        for (int i = rooms.size() - 1; i >= 0 && left > 0; i--) {
-            if (rooms.get(i).isWhole()) {
-                rooms.remove(i);
-                left--;
-            }
+        if (spares > 0) {
+            rooms.removeAll(rooms.reversed().stream()
+                    .filter(Room::isWhole)
+                    .sorted(Comparator.comparing(room -> room.effect != Effect.NONE))
+                    .limit(spares)
+                    .toList());
         }
         return rooms;
+    }
+
+    /** A match displaces if it does so on any node, and otherwise joins if it does on any. */
+    static Effect effect(Match match, Grid grid) {
+        List<Effect> effects = match.placements().stream()
+                .map(each ->
+                        Effect.of(new Tenancy(grid, each.node, grid.nowS()).space(match.want(), false), each.units))
+                .toList();
+        return effects.contains(Effect.DISPLACES) ? Effect.DISPLACES : Collections.min(effects);
     }
 
     /** One node if one has the room; otherwise whole nodes and at most one part of a node. Scattered units are never added up. */
@@ -60,7 +113,7 @@ final class Packing {
         while (true) {
             int rest = needed;
             Optional<Room> last =
-                    rooms.stream().filter(room -> room.units() >= rest).findFirst();
+                    rooms.stream().filter(room -> room.takes(rest)).findFirst();
             if (last.isPresent()) {
                 placements.add(Placement.on(last.get().node(), rest, want.fromS(), want.toS()));
                 return Optional.of(placements);

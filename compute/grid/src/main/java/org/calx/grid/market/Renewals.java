@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
@@ -38,7 +39,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
     private static final long LEAD_S = STEP_S / 2;
 
     /** A provider is bound to the price this long. After that it is renewed only while new buyers pay no more. */
-    private static final long FIXED_PRICE_S = Duration.ofDays(30).toSeconds();
+    static final long FIXED_PRICE_S = Duration.ofDays(30).toSeconds();
 
     /** A lease this young renews at its own price, which its own demand may since have raised. */
     private static final long FRESH_S = 300;
@@ -188,16 +189,34 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
     private void renew(Lease lease) {
         lease.renewal.retryS = grid.nowS() + RETRY_S;
         long endS = lease.endS + Math.min(STEP_S, leftS(lease));
+        long coveredS = coveredS(lease);
+        if (coveredS <= lease.endS) {
+            return;
+        }
         try {
             requireRenewable(lease, endS);
+            endS = new Places(grid, leases.matcher).clearUntilS(lease, Math.min(endS, coveredS));
+            if (endS == lease.endS) {
+                grid.changed(lease).renewal.soldS = endS;
+                throw GridErrors.NO_CAPACITY.because(Places.describe(endS));
+            }
             grid.actor.set(lease.accountId, lease.userId);
             Optional<BigDecimal> maxPrice = Optional.ofNullable(lease.maxPriceMicros)
                     .filter(_ -> lease.hasOfferPrice)
                     .map(Amounts::decimal);
-            leases.extend(lease, new Extend(lease.id, endS, maxPrice));
+            new Extensions(grid, leases).add(lease, new Extend(lease.id, endS, maxPrice), true);
         } catch (ApiException e) {
             warn(lease, e.reason());
         }
+    }
+
+    /** From when its account has other hours for a rented lease's jobs. A workload's own lease goes on through such hours. */
+    private long coveredS(Lease lease) {
+        return lease.current(lease.endS).stream()
+                .filter(_ -> lease.origin != Lease.Origin.JOB && Tenancy.isOccupied(lease, grid.nowS()))
+                .mapToLong(placement -> new Tenancy(grid, placement.node, grid.nowS()).coveredS(placement))
+                .max()
+                .orElse(Tenancy.NEVER);
     }
 
     private void requireRenewable(Lease lease, long endS) {
@@ -257,6 +276,11 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
                 .filter(_ -> lease.isLive() && !lease.jobs.isEmpty())
                 .map(renewal -> renewal.problem)
                 .map(problem -> "lease " + lease.id + " ends at " + Instant.ofEpochSecond(lease.endS)
-                        + ", since it cannot renew: " + problem);
+                        + ", since it cannot renew: " + problem)
+                .or(() -> lease.jobs.stream()
+                        .map(job -> job.displacedS)
+                        .filter(atS -> atS != 0)
+                        .min(Comparator.naturalOrder())
+                        .map(atS -> "lease " + lease.id + " will be interrupted, since " + Places.describe(atS)));
     }
 }

@@ -114,7 +114,7 @@ public final class Repairs {
                 lease.minShare);
         Set<Node> own =
                 lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
-        return Packing.rooms(old.node.cluster, want, 0, grid).stream()
+        return Packing.rooms(old.node.cluster, want, 0, false, grid).stream()
                 .filter(room -> room.units() >= old.units)
                 .map(Packing.Room::node)
                 .filter(node -> !own.contains(node) && !taken.contains(node))

@@ -1,6 +1,7 @@
 package org.calx.grid.market;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -131,7 +132,8 @@ final class Reservations {
                 .toList();
         List<List<Placement>> chosen = without(sale, () -> clusters.stream()
                 .flatMap(cluster -> Packing.pack(cluster, want, matcher.rooms(cluster, want)).stream())
-                .findFirst()
+                .min(Comparator.comparing(
+                        placements -> Packing.effect(Slices.match(want.model(), placements, 0), grid)))
                 .map(List::of)
                 .orElseGet(() -> scattered(clusters, want)));
         if (chosen.stream().mapToLong(Slices::units).sum() > reserved(sale)) {

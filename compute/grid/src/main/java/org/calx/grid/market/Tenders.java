@@ -153,7 +153,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     /** The provider's nodes for the whole term: of one cluster, or of any if that is 0. */
     private Optional<Match> find(Tender tender, int providerId, long clusterId) {
         return matcher.cheapest(
-                want(tender),
+                want(tender).with(Purpose.hoursOf(tender.accountId)),
                 cluster -> cluster.accountId == providerId
                         && (clusterId == 0 || cluster.id == clusterId)
                         && grid.providers.serves(cluster, tender.accountId));

@@ -29,12 +29,13 @@ record Want(
         GradeClass grade,
         String region,
         long maxPriceMicros,
-        Shape minShare) {
+        Shape minShare,
+        Purpose purpose) {
     static final long MAX_AHEAD_S = Duration.ofDays(366).toSeconds();
     private static final long MIN_DURATION_S = 60;
 
     /** A start that was quoted a moment ago means now. */
-    private static final long GRACE_S = 300;
+    static final long GRACE_S = 300;
 
     Want(
             String model,
@@ -46,6 +47,19 @@ record Want(
             String region,
             long maxPriceMicros) {
         this(model, units, fromS, toS, tier, grade, region, maxPriceMicros, Shape.ANY);
+    }
+
+    Want(
+            String model,
+            int units,
+            long fromS,
+            long toS,
+            Tier tier,
+            GradeClass grade,
+            String region,
+            long maxPriceMicros,
+            Shape minShare) {
+        this(model, units, fromS, toS, tier, grade, region, maxPriceMicros, minShare, Purpose.ANYONE);
     }
 
     /** @throws ApiException naming the parameter that is wrong */
@@ -93,19 +107,23 @@ record Want(
     }
 
     Want with(Shape share) {
-        return new Want(model, units, fromS, toS, tier, grade, region, maxPriceMicros, share);
+        return new Want(model, units, fromS, toS, tier, grade, region, maxPriceMicros, share, purpose);
+    }
+
+    Want with(Purpose other) {
+        return new Want(model, units, fromS, toS, tier, grade, region, maxPriceMicros, minShare, other);
     }
 
     Want during(long newFromS, long newToS) {
-        return new Want(model, units, newFromS, newToS, tier, grade, region, maxPriceMicros, minShare);
+        return new Want(model, units, newFromS, newToS, tier, grade, region, maxPriceMicros, minShare, purpose);
     }
 
     Want withModel(String name) {
-        return new Want(name, units, fromS, toS, tier, grade, region, maxPriceMicros, minShare);
+        return new Want(name, units, fromS, toS, tier, grade, region, maxPriceMicros, minShare, purpose);
     }
 
     Want atAnyPrice() {
-        return new Want(model, units, fromS, toS, tier, grade, region, Long.MAX_VALUE, minShare);
+        return new Want(model, units, fromS, toS, tier, grade, region, Long.MAX_VALUE, minShare, purpose);
     }
 
     boolean accepts(Cluster cluster) {

@@ -101,12 +101,31 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
 
     /** The fee for releasing working machines now: a share of the remaining rent, or a firm lease's fall of the curve, up to that rent. */
     public long releaseFeeMicros(Lease lease) {
-        long fromS = Math.max(grid.nowS(), lease.startS);
-        long rentMicros = lease.valueMicros(fromS, lease.endS);
-        return Math.clamp(
-                leaseDamages().fallMicros(lease, fromS),
-                rentMicros * grid.settings.releaseFeePercent() / 100,
-                rentMicros);
+        return releaseFeeMicros(lease, Math.max(grid.nowS(), lease.startS), lease.endS);
+    }
+
+    /** The same for an interval. The buyer of resold hours saves at most what their first buyer would, so that no reseller loses. */
+    public long releaseFeeMicros(Lease lease, long fromS, long toS) {
+        long unitS = lease.units * (toS - fromS);
+        long rentMicros = lease.valueMicros(fromS, toS);
+        FirmContract contract = grid.contracts.get(lease.contract());
+        long lossMicros;
+        if (contract == null) {
+            lossMicros = leaseDamages().fallMicros(lease, fromS, toS);
+        } else {
+            FirmContract.Month month = contract.monthOf(lease);
+            lossMicros = ContractValue.valueMicros(
+                    month.priceMicros - new ContractValue(grid, contract).replacementMicros(month), unitS);
+        }
+        if (lease.origin == Lease.Origin.RESALE) {
+            long costMicros = ContractValue.valueMicros(lease.placements.getFirst().costMicros, unitS);
+            lossMicros = rentMicros - costMicros + feeMicros(lossMicros, costMicros);
+        }
+        return feeMicros(lossMicros, rentMicros);
+    }
+
+    private long feeMicros(long lossMicros, long rentMicros) {
+        return Math.clamp(lossMicros, rentMicros * grid.settings.releaseFeePercent() / 100, rentMicros);
     }
 
     /** Compensates a release of undelivered hours. For any other, notes what the provider owes if it loses a dispute of the fee. */

@@ -47,12 +47,12 @@ record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
         return firmOrigin(lease).map(first -> Math.max(0, meanMoveMicros(first, fromS, toS)));
     }
 
-    /** The fall of the curve on a firm lease's hours from a time on; 0 for any other lease. */
-    long fallMicros(Lease lease, long fromS) {
+    /** The fall of the curve on a firm lease's hours in an interval; 0 for any other lease. */
+    long fallMicros(Lease lease, long fromS, long toS) {
         return firmOrigin(lease)
-                .filter(first -> fromS < lease.endS && !first.agreedCurveMicros.isEmpty())
+                .filter(first -> fromS < toS && !first.agreedCurveMicros.isEmpty())
                 .map(first -> ContractValue.valueMicros(
-                        Math.max(0, -meanMoveMicros(first, fromS, lease.endS)), lease.units * (lease.endS - fromS)))
+                        Math.max(0, -meanMoveMicros(first, fromS, toS)), lease.units * (toS - fromS)))
                 .orElse(0L);
     }
 

@@ -193,11 +193,12 @@ public record LeaseFacts(Grid grid, Bills bills) {
         long feesMicros = !lease.isOver()
                 ? 0
                 : grid.sql()
-                        .number(
-                                "SELECT SUM(micros) FROM charge WHERE account = ? AND lease = ? AND seller = ? AND kind = 'FEE'",
-                                lease.accountId,
-                                lease.id,
-                                provider);
+                                .number(
+                                        "SELECT SUM(micros) FROM charge WHERE account = ? AND lease = ? AND seller = ? AND kind = 'FEE'",
+                                        lease.accountId,
+                                        lease.id,
+                                        provider)
+                        + ResaleFees.receivedMicros(lease, provider);
         if (first.isFirm) {
             return feesMicros
                     + lease.undeliveredMicros

@@ -273,6 +273,11 @@ public final class Settlement {
         bills.charge(lease, Bills.Kind.FEE, fromS, toS, 0, micros);
     }
 
+    /** The same for resold time, which has several payers and payees. */
+    public void payResaleFee(Lease lease, long micros, long fromS) {
+        new ResaleFees(grid, escrow, bills).pay(lease, micros, fromS);
+    }
+
     /** Makes a provider pay a buyer for sold hours in which it has announced maintenance. */
     public void creditMaintenance(Lease lease, int provider, long micros, long fromS, long toS) {
         if (micros > 0 && provider != lease.accountId) {

@@ -49,7 +49,7 @@ final class Shares {
     }
 
     /** Payers fill payees in turn: the buyer first, and the provider first. */
-    private static Map<Route, Long> rates(Lease lease, Placement placement, long priceMicros) {
+    static Map<Route, Long> rates(Lease lease, Placement placement, long priceMicros) {
         long costMicros = Objects.requireNonNullElse(placement.costMicros, priceMicros);
         List<Party> payers = new ArrayList<>(List.of(new Party(BUYER, priceMicros)));
         Deque<Party> payees = new ArrayDeque<>(List.of(new Party(placement.payee, costMicros)));

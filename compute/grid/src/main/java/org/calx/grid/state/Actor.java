@@ -48,6 +48,11 @@ public final class Actor {
         return caller != null && grid.runtime.makers().people().isAdmin(grid.sql(), caller);
     }
 
+    /** The account; 0 for none. */
+    public int accountId() {
+        return accountId;
+    }
+
     /** Whether this account is calling. */
     public boolean isAccount(int account) {
         return caller != null && account == accountId;

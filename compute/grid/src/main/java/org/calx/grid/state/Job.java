@@ -100,6 +100,9 @@ public final class Job extends Document {
     /** The variables that its array gave it. */
     public Map<String, String> variables = Map.of();
 
+    /** From when its GPUs are sold to another buyer, as its owner has been notified; 0 if they are not. */
+    public long displacedS;
+
     /** 0 until it is over. */
     public long endedS;
 

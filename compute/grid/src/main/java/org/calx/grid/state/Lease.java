@@ -113,6 +113,11 @@ public final class Lease extends Document {
     /** It is released after this long without a job or an SSH connection; 0 for never. */
     public long idleLimitS;
 
+    /** The hours of a workload's own lease that cost the release fee to leave; equal times for none. */
+    public long committedFromS;
+
+    public long committedToS;
+
     /** Null unless it is extended while it has a job. */
     public Renewal renewal;
 
@@ -272,6 +277,11 @@ public final class Lease extends Document {
     /** Whether it will not run again. */
     public boolean isOver() {
         return state.compareTo(LeaseState.ENDED) >= 0;
+    }
+
+    /** Whether it does not renew because its GPUs are sold to another buyer. */
+    public boolean isDisplaced() {
+        return renewal != null && renewal.soldS == endS;
     }
 
     /** Whether it is paid for, and runs or will run. */

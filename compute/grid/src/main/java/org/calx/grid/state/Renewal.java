@@ -11,6 +11,9 @@ public final class Renewal {
     /** Why the last try failed; null if it did not. */
     public String problem;
 
+    /** The end at which its last try found its GPUs sold; 0 if it did not. */
+    public long soldS;
+
     /** When to try again. */
     public transient long retryS;
 }

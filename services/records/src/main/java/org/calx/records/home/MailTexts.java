@@ -239,6 +239,11 @@ final class MailTexts {
 
     private static Text rental(String state) {
         return switch (state) {
+            case "node_sold" ->
+                new Text(
+                        "compute/leases/{id}",
+                        "The node of lease {id} is sold from {due}\nWhat runs on it renews until then, and starts again when machines are free. Save your work before that time.",
+                        "租约 {id} 的节点自 {due} 起已售出\n其上的任务将续租至该时刻，并在机器空闲后重新启动。请在此之前保存工作。");
             case "cannot_renew" ->
                 new Text(
                         "compute/leases/{id}",

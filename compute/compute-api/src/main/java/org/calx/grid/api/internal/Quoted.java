@@ -11,6 +11,9 @@ import org.calx.service.method.Field;
 
 /** Quotes with the venue's commission. The records keep the names of those that they extend, which the SDKs use. */
 public final class Quoted {
+    /** No sale takes the GPUs of a running standard or guaranteed workload with less notice. */
+    public static final int NOTICE_DAYS = 3;
+
     /** For the reference pages. */
     public static final Optional<BigDecimal> EXAMPLE_PERCENT = Optional.of(new BigDecimal("2.50"));
 

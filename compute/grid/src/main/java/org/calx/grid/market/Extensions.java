@@ -1,0 +1,102 @@
+package org.calx.grid.market;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Extend;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.money.UserBudgets;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+import org.calx.service.method.ApiException;
+
+/** Adds time to leases on their own nodes. */
+record Extensions(Grid grid, Leases leases) {
+    /** @param isRenewal whether it is a workload's next hour, which keeps its price and commits to nothing */
+    void add(Lease lease, Extend request, boolean isRenewal) {
+        if (request.endS() == lease.endS || request.endS() == lease.pendingEndS && lease.pendingEndS > 0) {
+            return;
+        }
+        Match added = match(lease, request, isRenewal);
+        new UserBudgets(grid).requireOwn(lease);
+        leases.checkBudget(lease.accountId, added.totalMicros());
+        leases.hold(lease, added.totalMicros());
+        if (lease.origin != Lease.Origin.JOB) {
+            new ContractRules(grid).noteCurve(lease, lease.endS, request.endS());
+        } else if (!isRenewal) {
+            leases.fees.commit(lease, lease.endS, request.endS());
+        }
+        leases.matcher.running.use(added, lease);
+        lease.pendingEndS = request.endS();
+        if (added.priceMicros() != lease.priceMicros()) {
+            lease.pricesMicros.put(lease.endS, added.priceMicros());
+        }
+        added.placements().forEach(placement -> placement.toS = request.endS());
+    }
+
+    Match match(Lease lease, Extend request, boolean isRenewal) {
+        Leases.requireLive(Leases.requireUntransferred(lease));
+        if (request.endS() <= lease.endS || request.endS() > grid.nowS() + 2 * Want.MAX_AHEAD_S) {
+            throw ApiException.invalid(
+                    "end_s",
+                    "must be after the lease's end, " + Instant.ofEpochSecond(lease.endS) + ", and within two years");
+        }
+        Cluster cluster = grid.clusters.get(lease.clusterId);
+        List<Placement> placements = lease.current(lease.endS);
+        if (lease.origin == Lease.Origin.HEDGE) {
+            throw GridErrors.WRONG_STATE.because("a converted lease, or a contract's month, cannot be extended");
+        }
+        if (lease.origin == Lease.Origin.DELIVERY
+                || lease.units == 0
+                || lease.resale != null
+                || lease.pendingEndS > 0
+                || placements.isEmpty()
+                || placements.getFirst().costMicros != null) {
+            throw GridErrors.WRONG_STATE.because(
+                    "a lease that is delivered, resold, bought in or being extended cannot be extended");
+        }
+        grid.bars.require(lease, lease.accountId);
+        if (!leases.matcher.sells(cluster, lease.model)) {
+            throw GridErrors.NO_CAPACITY.because("the provider of lease " + lease.id + " cannot sell at present");
+        }
+        if (!placements.stream().allMatch(placement -> placement.node.isOffered(lease.endS, request.endS()))) {
+            throw GridErrors.NO_CAPACITY.because("the provider has unlisted the nodes of lease " + lease.id
+                    + ", or announced maintenance, for that time");
+        }
+        boolean free = placements.stream()
+                .allMatch(placement ->
+                        placement.node.isSellable(lease.grade, grid) && isFree(placement, request.endS(), isRenewal));
+        if (!free) {
+            throw GridErrors.NO_CAPACITY.because("the nodes of lease " + lease.id + " are not free for that time");
+        }
+        Match added = leases.matcher.extension(lease, placements, request.endS(), isRenewal);
+        long priceMicros = added.priceMicros();
+        if (request.maxPrice()
+                .filter(max -> Amounts.micros("max_price", max) < priceMicros)
+                .isPresent()) {
+            throw GridErrors.NO_CAPACITY.because("the price is now " + Amounts.decimal(priceMicros));
+        }
+        long micros = Amounts.valueMicros(priceMicros, lease.units, request.endS() - lease.endS);
+        // The limit on the value holds for the whole lease.
+        Amounts.valueMicros(
+                Math.max(priceMicros, Collections.max(lease.pricesMicros.values())),
+                lease.units,
+                request.endS() - lease.startS);
+        if (lease.tier == Tier.GUARANTEED && !leases.matcher.hasBond(lease.seller, Matcher.coverMicros(micros))) {
+            throw GridErrors.NO_CAPACITY.because("the seller's bond does not cover the added time");
+        }
+        return added;
+    }
+
+    /** A renewal has already been weighed against the node's other workloads. */
+    private boolean isFree(Placement placement, long endS, boolean isRenewal) {
+        Lease lease = placement.lease;
+        return isRenewal || lease.tier == Tier.SPOT
+                ? placement.fitsUntilS(lease.endS, endS, lease.tier != Tier.SPOT) == endS
+                : new Tenancy(grid, placement.node, grid.nowS()).canExtend(placement, endS);
+    }
+}

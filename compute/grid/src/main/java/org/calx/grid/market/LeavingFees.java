@@ -1,0 +1,90 @@
+package org.calx.grid.market;
+
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Choosing.Admission;
+import org.calx.grid.money.ContractDamages;
+import org.calx.grid.money.Settlement;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Lease;
+
+/**
+ * The one price of leaving committed hours: the venue's share of their rent, or the fall of the curve since they were agreed if that is
+ * more. All standard and guaranteed hours are committed, except those that a workload rents as it goes.
+ */
+record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages) {
+    /** A job commits to what no renewing workload gets for free: a start beyond the notice, or a price beyond the fixed time. */
+    void onOpened(Lease lease) {
+        if (lease.origin == Lease.Origin.JOB && grid.hasFirmLeases) {
+            long nowS = grid.nowS();
+            commit(
+                    lease,
+                    lease.startS > nowS + Tenancy.NOTICE_S ? lease.startS : nowS + Renewals.FIXED_PRICE_S,
+                    lease.endS);
+        }
+    }
+
+    /** Binds both sides to the last hours of a workload's own lease. */
+    void commit(Lease lease, long fromS, long toS) {
+        if (lease.tier != Tier.SPOT && fromS < toS) {
+            if (lease.committedToS <= Math.max(grid.nowS(), lease.committedFromS)) {
+                lease.committedFromS = fromS;
+            }
+            grid.changed(lease).committedToS = toS;
+            lease.isFirm |= grid.hasFirmLeases;
+            new ContractRules(grid).noteCurve(lease, fromS, toS);
+        }
+    }
+
+    /** What leaving costs the buyer now; 0 while its provider does not deliver. */
+    long feeMicros(Lease lease) {
+        return isOwed(lease) ? damages.releaseFeeMicros(lease, fromS(lease), toS(lease)) : 0;
+    }
+
+    /** Takes the fee of a lease that is about to end early, or makes a provider that does not deliver pay. */
+    void charge(Lease lease) {
+        if (lease.origin == Lease.Origin.RESALE && isOwed(lease)) {
+            settlement.payResaleFee(lease, feeMicros(lease), fromS(lease));
+        } else if (fromS(lease) < toS(lease)) {
+            settlement.payFee(lease, feeMicros(lease), fromS(lease), toS(lease));
+            damages.onReleased(lease, isExcused(lease));
+        }
+        grid.changed(lease).committedToS = 0;
+    }
+
+    private boolean isOwed(Lease lease) {
+        boolean isReleasable =
+                switch (lease.origin) {
+                    case RENT, BID, JOB, RESALE, HEDGE -> !new ContractRules(grid).isTakeOrPay(lease);
+                    case AUCTION, DELIVERY, DISK -> false;
+                };
+        return isReleasable
+                && lease.isLive()
+                && lease.tier != Tier.SPOT
+                && fromS(lease) < toS(lease)
+                && !isExcused(lease);
+    }
+
+    private long fromS(Lease lease) {
+        return Math.max(grid.nowS(), Math.max(lease.startS, lease.committedFromS));
+    }
+
+    private static long toS(Lease lease) {
+        return lease.origin == Lease.Origin.JOB ? Math.min(lease.committedToS, lease.endS) : lease.endS;
+    }
+
+    private boolean isExcused(Lease lease) {
+        long nowS = grid.nowS();
+        Cluster cluster = grid.cluster(lease.clusterId);
+        Instance instance = grid.instances.get(lease.instanceId);
+        return lease.fault != null
+                || instance != null && instance.isDiskMissing
+                || grid.providers.admission(cluster.accountId) == Admission.WITHDRAWN
+                || !grid.bars.admits(cluster, lease.accountId)
+                || lease.current(nowS).stream().anyMatch(placement -> placement.node.isDown())
+                || lease.placements.stream()
+                        .anyMatch(each ->
+                                each.node != null && each.node.hasMaintenance(Math.max(nowS, each.fromS), each.toS));
+    }
+}
