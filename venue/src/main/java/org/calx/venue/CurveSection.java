@@ -2,10 +2,15 @@ package org.calx.venue;
 
 import java.util.List;
 import org.calx.app.config.ConfigFile;
+import org.calx.model.ProductClass;
 import org.calx.risk.internal.CurveSettings;
+import org.calx.service.internal.Ageing;
 
 /** The section {@code curve} of {@code venue.conf}, which the publisher enforces. */
 final class CurveSection {
+    /** The services that value months by the stated slope. */
+    static final List<String> READERS = List.of("grid", "finance", "analytics");
+
     private CurveSection() {}
 
     /**
@@ -19,6 +24,11 @@ final class CurveSection {
         for (String code : CurveSettings.products(file)) {
             if (!codes.contains(code)) {
                 throw file.wrong(CurveSettings.section(code), "must name one of the products " + codes);
+            }
+            String ageing = CurveSettings.section(code) + "." + Ageing.KEY;
+            if (file.has(ageing)
+                    && products.get(codes.indexOf(code)).spec(1, 1).productClass() != ProductClass.COMPUTE) {
+                throw file.wrong(ageing, "is only for compute products; remove it");
             }
         }
     }

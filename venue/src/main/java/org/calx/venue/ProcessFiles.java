@@ -297,6 +297,7 @@ public final class ProcessFiles {
                 + timing(Standbys.copies(folder, deployment, service))
                 + facts().grantPeers(service, node)
                 + facts().grant(service.name())
+                + (CurveSection.READERS.contains(service.name()) ? inForce(RuleFile.CURVE) : "")
                 + inForce(RuleFile.UNDERLYINGS)
                 + SharedSettings.limitsText(folder)
                 + Benchmarks.catalogueText(folder);

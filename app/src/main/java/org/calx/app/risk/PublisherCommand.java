@@ -15,6 +15,7 @@ import org.calx.service.ClusterConnection;
 import org.calx.service.Problem;
 import org.calx.service.ServiceProcess;
 import org.calx.service.internal.PartyRegister;
+import org.calx.service.internal.StakeRegister;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -31,6 +32,7 @@ public final class PublisherCommand implements Callable<Integer> {
         PublisherSettings settings = PublisherSettings.read(file);
         CurveSettings curve = CurveSettings.read(ConfigFile.readWithAnyKeys(file));
         PartyRegister register = PartyRegister.of(ConfigFile.readWithAnyKeys(file));
+        StakeRegister stakes = new StakeRegister(ConfigFile.readWithAnyKeys(file));
         return ServiceProcess.run("publisher", Optional.of(settings.ops()), process -> {
             try (ClusterConnection connection = ClusterConnection.open(
                             settings.members(), settings.host(), settings.idle(), process::isStopping);
@@ -42,6 +44,8 @@ public final class PublisherCommand implements Callable<Integer> {
                             PublisherSettings.isExclusive(file))) {
                 process.addStatus(() -> Map.of("publishing", publisher.isPublishing()));
                 publisher.useRelatedParties(register);
+                publisher.useMoneyAtStake(
+                        future -> stakes.units(future.productId(), future.firstFixingDay(), future.lastFixingDay()));
                 process.addStatus(() -> problemStatus(publisher, register));
                 process.metrics()
                         .flag(
@@ -52,6 +56,7 @@ public final class PublisherCommand implements Callable<Integer> {
                 publisher.reportDueWork(process);
                 process.loop(publisher.standby(), nowNs -> {
                     register.poll(nowNs);
+                    stakes.poll(nowNs);
                     return work(publisher, nowNs);
                 });
             }

@@ -17,6 +17,7 @@ import org.calx.grid.internal.DefaultImages;
 import org.calx.grid.internal.Owners;
 import org.calx.grid.internal.Providers;
 import org.calx.grid.internal.Rentals;
+import org.calx.grid.internal.RentedStake;
 import org.calx.grid.internal.card.CardSettings;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.relay.RelaySettings;
@@ -271,6 +272,7 @@ public final class GridProvider implements ServiceProvider {
         SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
         SharedFacts.GRADED_NODES.serve(api, query -> grid.transact(() -> new GradeFacts(grid).answer(query)));
         SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
+        SharedFacts.RENTED_STAKE.serve(api, _ -> grid.transact(() -> new RentedStake(grid).total()));
         SharedFacts.CAPACITY.serve(
                 api,
                 _ -> service.transact(

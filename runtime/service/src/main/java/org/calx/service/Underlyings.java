@@ -7,10 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
+import org.calx.service.internal.Ageing;
 import org.calx.table.TableFault;
 import org.calx.table.internal.Accelerators;
 import org.calx.table.internal.Underlying;
@@ -20,17 +23,20 @@ import org.calx.view.ProductView;
 /** The benchmark, accelerator model and region of each product, as {@code venue.conf} states them. */
 public final class Underlyings {
     /** The keys of a service's file that hold them. */
-    public static final Set<String> KEYS = Set.of("underlyings", "accelerators");
+    public static final Set<String> KEYS = Set.of("underlyings", "accelerators", "curve");
 
     /** Of a venue that states none. */
-    public static final Underlyings DEFAULTS = new Underlyings(Map.of(), Accelerators.builtIn());
+    public static final Underlyings DEFAULTS = new Underlyings(Map.of(), Accelerators.builtIn(), _ -> Optional.empty());
 
     private static final Set<String> PRODUCT_KEYS = Set.of("benchmark", "model", "region", "currency");
 
     private final Map<String, Underlying> stated;
     private final Accelerators accelerators;
+    private final Function<ProductSpec, Optional<Ageing>> ageing;
 
-    private Underlyings(Map<String, Underlying> stated, Accelerators accelerators) {
+    private Underlyings(
+            Map<String, Underlying> stated, Accelerators accelerators, Function<ProductSpec, Optional<Ageing>> ageing) {
+        this.ageing = ageing;
         this.stated = stated;
         this.accelerators = accelerators;
     }
@@ -49,9 +55,15 @@ public final class Underlyings {
                             file.text(place + ".region", ""),
                             file.text(place + ".currency")));
         }
+        // A wrong slope must stop the start, and not the first valuation.
+        Ageing.read(file, "curve");
+        Map<ProductSpec, Optional<Ageing>> slopes = new ConcurrentHashMap<>();
         Optional<Path> own = file.optionalPath("accelerators");
         try {
-            return new Underlyings(stated, own.map(Accelerators.builtIn()::with).orElse(Accelerators.builtIn()));
+            return new Underlyings(
+                    stated,
+                    own.map(Accelerators.builtIn()::with).orElse(Accelerators.builtIn()),
+                    product -> slopes.computeIfAbsent(product, _ -> Ageing.of(file, product)));
         } catch (TableFault e) {
             throw file.wrong("accelerators", "cannot be used: " + e.getMessage());
         }
@@ -75,6 +87,11 @@ public final class Underlyings {
                 named.model(),
                 named.region(),
                 product.currency().name());
+    }
+
+    /** The continuous yearly rate at which a product's rent is expected to fall; empty if the venue states none. */
+    public Optional<Double> yearlyDecay(ProductSpec product) {
+        return ageing.apply(product).map(Ageing::yearlyDecay);
     }
 
     /** The catalogue's name of a model. */

@@ -143,6 +143,7 @@ public final class FinanceProvider implements ServiceProvider {
         new CurrencyMethods(methods).declare();
         new LeaseMethods(service, methods).declare();
         service.ledgerLink.declare(api, methods);
+        SharedFacts.FINANCED_STAKE.serve(api, _ -> service.transact(books -> new FinancedStake(books).total()));
         api.rejectRestrictedWith(FinanceErrors.WRONG_STATE)
                 .allowWhileRestricted(
                         "cancel_loan",

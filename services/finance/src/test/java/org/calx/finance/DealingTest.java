@@ -218,4 +218,46 @@ class DealingTest extends VenueTestBase {
 
         assertThat(List.of(units(INVESTOR), units(CUSTOMER))).containsExactly(100L, 0L);
     }
+
+    private void pushMarks(long micros) {
+        CurvePrice price = new CurvePrice(micros, PriceRule.BID, PriceStatus.FIRM, 12, 1, 2_500_000, 0, 0);
+        List.of(Venue.FEBRUARY, Venue.MARCH)
+                .forEach(month -> venue.done(venue.operator.setCurveMark(month, price, price)));
+    }
+
+    private void pushedNight(long micros) {
+        venue.phase(MarketPhase.CLOSED);
+        pushMarks(micros);
+        List.of(Venue.FEBRUARY, Venue.MARCH)
+                .forEach(month -> venue.done(venue.operator.settleInstrument(month, venue.today())));
+        venue.minute();
+        venue.pass(Duration.ofDays(1));
+        pushMarks(micros);
+        venue.phase(MarketPhase.OPEN);
+        venue.minute();
+    }
+
+    @Test
+    void aBidOverOneCloseTakesNothingFromTheNewInvestor() {
+        invest(INVESTOR, 7_300);
+        day(250, 250, 0);
+        redeemAll(INVESTOR);
+        invest(CUSTOMER, 7_300);
+        pushedNight(2_750_000);
+        assertThat(fund().nav().doubleValue()).isCloseTo(25.025, within(NAV_TOLERANCE));
+        assertThat(venue.gain(INVESTOR)).isNegative();
+    }
+
+    @Test
+    void theFundFollowsAMarkAwayFromTheIndexOnlyOverDays() {
+        invest(INVESTOR, 365);
+        pushedNight(2_700_000);
+        venue.quote(270, 0, 400);
+        assertThat(fund().positions()).isEmpty();
+        for (int day = 0; day < 8; day++) {
+            pushedNight(2_700_000);
+        }
+        venue.quote(270, 0, 400);
+        assertThat(fund().positions()).isNotEmpty();
+    }
 }

@@ -1,10 +1,12 @@
 package org.calx.risk.internal;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
+import org.calx.service.internal.Ageing;
 
 /**
  * What counts as evidence for one product's curve. Shares are fractions: 0.1 is 10 %.
@@ -20,6 +22,7 @@ import org.calx.model.ProductSpec;
  * @param indexDays calendar days of fixings whose mean is expected of open days
  * @param staleIndexDays max business days since the last fixing
  * @param isWithinLimits whether a month is marked and settled within its daily limits
+ * @param ageing the stated slope; without one, far months are treated like near ones
  */
 public record CurveRules(
         long quoteTimeNs,
@@ -32,7 +35,8 @@ public record CurveRules(
         int evidenceDays,
         int indexDays,
         int staleIndexDays,
-        boolean isWithinLimits) {
+        boolean isWithinLimits,
+        Optional<Ageing> ageing) {
     static final Set<String> KEYS = Set.of(
             "quote-time",
             "min-lots",
@@ -44,13 +48,14 @@ public record CurveRules(
             "evidence-days",
             "index-days",
             "stale-index-days",
-            "within-limits");
+            "within-limits",
+            Ageing.KEY);
 
     private static final long QUOTE_TIME_NS = Duration.ofMinutes(10).toNanos();
     private static final CurveRules COMPUTE =
-            new CurveRules(QUOTE_TIME_NS, 5, 0.2, 1_000, 0.02, 0.1, 0.5, 20, 1, 3, false);
+            new CurveRules(QUOTE_TIME_NS, 5, 0.2, 1_000, 0.02, 0.1, 0.5, 20, 1, 3, false, Optional.empty());
     private static final CurveRules POWER =
-            new CurveRules(QUOTE_TIME_NS, 5, 0.2, 1_000, 0.02, 0.2, 0.5, 20, 14, 3, false);
+            new CurveRules(QUOTE_TIME_NS, 5, 0.2, 1_000, 0.02, 0.2, 0.5, 20, 14, 3, false, Optional.empty());
     private static final Duration MAX_QUOTE_TIME = Duration.ofHours(4);
     private static final int MAX_LOTS = 1_000_000;
     /** A restarted publisher gets about 100 days of fixings from the core. */
@@ -75,11 +80,12 @@ public record CurveRules(
                 usual.evidenceDays,
                 usual.indexDays,
                 usual.staleIndexDays,
-                usual.isWithinLimits);
+                usual.isWithinLimits,
+                usual.ageing);
     }
 
-    /** These rules with the keys that a section sets. */
-    CurveRules with(ConfigFile file, String section) {
+    /** These rules with the keys that a section sets, and with a slope. */
+    CurveRules with(ConfigFile file, String section, Optional<Ageing> slope) {
         String at = section + ".";
         return new CurveRules(
                 file.duration(at + "quote-time", Duration.ZERO, MAX_QUOTE_TIME, Duration.ofNanos(quoteTimeNs))
@@ -93,7 +99,8 @@ public record CurveRules(
                 file.whole(at + "evidence-days", 1, MAX_DAYS, evidenceDays),
                 file.whole(at + "index-days", 1, MAX_DAYS, indexDays),
                 file.whole(at + "stale-index-days", 1, MAX_DAYS, staleIndexDays),
-                file.yes(at + "within-limits", isWithinLimits));
+                file.yes(at + "within-limits", isWithinLimits),
+                slope);
     }
 
     /** The lots that a bid or an offer needs, given the open interest that its price would revalue. */

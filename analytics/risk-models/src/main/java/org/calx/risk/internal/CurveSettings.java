@@ -2,11 +2,13 @@ package org.calx.risk.internal;
 
 import com.typesafe.config.ConfigUtil;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
+import org.calx.service.internal.Ageing;
 
 /**
  * The curve's configuration.
@@ -36,18 +38,20 @@ public record CurveSettings(Function<ProductSpec, CurveRules> rules, Set<Integer
             Set<String> keys = new HashSet<>(CurveRules.KEYS);
             keys.add("products");
             file.refuseUnknown(SECTION, keys);
-            any.with(file, SECTION);
+            any.with(file, SECTION, Ageing.read(file, SECTION));
         }
         for (String code : products(file)) {
             file.refuseUnknown(section(code), CurveRules.KEYS);
-            any.with(file, section(code));
+            any.with(file, section(code), Ageing.read(file, section(code)));
         }
         Set<Integer> house = new HashSet<>();
         for (String name : file.has(HOUSE) ? file.names(HOUSE) : Set.<String>of()) {
             house.add(file.whole(HOUSE + "." + ConfigUtil.quoteString(name), 1, Integer.MAX_VALUE));
         }
         return new CurveSettings(
-                product -> CurveRules.defaults(product).with(file, SECTION).with(file, section(product.code())),
+                product -> CurveRules.defaults(product)
+                        .with(file, SECTION, Optional.empty())
+                        .with(file, section(product.code()), Ageing.of(file, product)),
                 Set.copyOf(house),
                 file.whole("widest-spread-ticks", 1, Integer.MAX_VALUE, 0));
     }

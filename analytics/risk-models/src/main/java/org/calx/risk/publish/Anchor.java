@@ -6,8 +6,9 @@ package org.calx.risk.publish;
  * @param baseLevel the baseline's level when it was set
  * @param day the business date on which it was set, days since 1970-01-01
  * @param endDay the first date on which it has no effect; after {@code day}
+ * @param beneath lasting evidence to which it fades instead of the baseline; null for none
  */
-record Anchor(Evidence evidence, double baseLevel, int day, int endDay) {
+record Anchor(Evidence evidence, double baseLevel, int day, int endDay, Anchor beneath) {
     /** The level before ageing. */
     double movedLevel(Baseline now) {
         return now.level() + Baseline.remainingPremium(evidence.level() - baseLevel, now.level() - baseLevel);
@@ -20,6 +21,7 @@ record Anchor(Evidence evidence, double baseLevel, int day, int endDay) {
         }
         // Without an index there is nothing better to fade to.
         double share = now.index() == Baseline.Index.MISSING ? 1 : (double) (endDay - today) / (endDay - day);
-        return evidence.at(now.level() + Math.max(0, share) * (movedLevel(now) - now.level()));
+        double endLevel = beneath == null ? now.level() : beneath.on(today, now).level();
+        return evidence.at(endLevel + Math.max(0, share) * (movedLevel(now) - endLevel));
     }
 }

@@ -9,17 +9,40 @@ import org.calx.model.PriceRule;
  * @param level the same, moved by the evidence of other contracts
  * @param width how far from the index evidence may take the level without review
  * @param followedId the instrument whose evidence moved it, 0 for none
+ * @param farYears how long GPUs age until its months; 0 for a near contract, and without a stated slope
  */
 record Baseline(
-        Scale scale, double indexLevel, double level, double width, PriceRule rule, int followedId, Index index) {
+        Scale scale,
+        double indexLevel,
+        double level,
+        double width,
+        PriceRule rule,
+        int followedId,
+        Index index,
+        double farYears) {
     /** Differences below this share of the width are noise. */
     private static final double NOISE_SHARE = 0.25;
+
+    /** With the default width, this keeps trades within the stated stress. */
+    private static final double MAX_WIDENING = 3;
+
+    private static final int YEAR_DAYS = 365;
 
     /** The state of the product's index. */
     enum Index {
         CURRENT,
         STALE,
         MISSING
+    }
+
+    /** The width for trades. The slope is less certain the further it reaches, so each year adds the width again. */
+    double tradeWidth() {
+        return width * Math.min(MAX_WIDENING, 1 + farYears);
+    }
+
+    /** The days until the contract is a near one. */
+    int farDays() {
+        return (int) Math.round(farYears * YEAR_DAYS);
     }
 
     long priceMicros() {
@@ -35,7 +58,7 @@ record Baseline(
     }
 
     Baseline following(double newLevel, PriceRule newRule, int instrumentId) {
-        return new Baseline(scale, indexLevel, newLevel, width, newRule, instrumentId, index);
+        return new Baseline(scale, indexLevel, newLevel, width, newRule, instrumentId, index, farYears);
     }
 
     /** Whether the index has moved so far that today's earlier prices are out of date. */

@@ -29,6 +29,7 @@ final class CurvePoint {
     private OptionalLong rejectedMicros = OptionalLong.empty();
     private CurvePrice price;
     private double level;
+    private boolean isLasting;
 
     /** The inputs of one business date. The previous date's are kept, because its trades can still be corrected. */
     private final class Session {
@@ -101,7 +102,24 @@ final class CurvePoint {
         }
 
         Anchor anchor(Evidence evidence) {
-            return new Anchor(evidence, baseline.level(), day, day + evidenceDays);
+            return new Anchor(evidence, baseline.level(), day, day + lifeDays(evidence.rule(), evidence.lots()), null);
+        }
+
+        /** Trades of size and approved prices last until their month is near. */
+        int lifeDays(PriceRule rule, long lots) {
+            return evidenceDays + (!QUOTED.contains(rule) && lots >= rules.minLots() ? baseline.farDays() : 0);
+        }
+
+        /** The evidence that outlasts quotes and small trades; null for none. */
+        Anchor lasting(Tiers tiers) {
+            Anchor newest = tiers.traded() == null ? anchor : anchor(tiers.traded());
+            return newest == null || newest.endDay() - newest.day() > evidenceDays ? newest : newest.beneath();
+        }
+
+        Anchor closingAnchor(Tiers closing) {
+            return closing.result().equals(closing.traded())
+                    ? anchor(closing.result())
+                    : new Anchor(closing.result(), baseline.level(), day, day + evidenceDays, lasting(closing));
         }
     }
 
@@ -135,6 +153,11 @@ final class CurvePoint {
         return level;
     }
 
+    /** Whether it is a far contract with trades of size or an approved price. */
+    boolean isLasting() {
+        return isLasting;
+    }
+
     Baseline baseline() {
         return today.baseline;
     }
@@ -151,7 +174,7 @@ final class CurvePoint {
      * Prices the contract.
      *
      * @param day the business date
-     * @param stakeLots the open interest that its price revalues
+     * @param stakeLots the open interest, and the hours of other deals in its months
      */
     void update(int day, Baseline baseline, long stakeLots, Limits limits) {
         if (today == null || today.day != day) {
@@ -164,6 +187,9 @@ final class CurvePoint {
         today.limits = limits;
         if (quotes.isOpen()) {
             takeQuote();
+        } else if (today.quote != Quote.NONE) {
+            // The closing quote stays, but it cannot answer a later fixing.
+            today.quote = quotes.quote(baseline.referenceMicros());
         }
         reprice();
     }
@@ -179,6 +205,7 @@ final class CurvePoint {
 
     void addTrade(long tradeId, DayTrades.Trade trade) {
         today.trades.add(tradeId, trade);
+        quotes.onTrade(trade);
     }
 
     /**
@@ -212,7 +239,9 @@ final class CurvePoint {
             }
         }
         // Confirming the mark must not move the months that follow it.
-        long lots = confirms ? price.lots() : 0;
+        boolean approvesFar =
+                price.status() == PriceStatus.UNDER_REVIEW && baseline().farYears() > 0;
+        long lots = confirms ? price.lots() : approvesFar ? Math.max(rules.minLots(), today.stakeLots) : 0;
         restart();
         today.anchor =
                 today.anchor(new Evidence(baseline().scale().level(priceMicros), PriceRule.OPERATOR, lots, venueNs));
@@ -257,12 +286,14 @@ final class CurvePoint {
         long evidenceNs = mark.evidenceNs() == 0 ? venueNs : mark.evidenceNs();
         boolean hasMoved = scale instanceof Scale.Average && mark.evidenceNs() != 0;
         double indexMove = hasMoved ? baseline().indexLevel() - scale.level(mark.referenceMicros()) : 0;
+        int lifeDays = today.lifeDays(mark.rule(), mark.lots());
         long ageDays = TimeUnit.NANOSECONDS.toDays(Math.max(0, venueNs - evidenceNs));
         today.anchor = new Anchor(
                 new Evidence(scale.level(mark.priceMicros()), mark.rule(), mark.lots(), evidenceNs),
                 baseline().level() - indexMove,
                 today.day,
-                today.day + (int) Math.max(1, evidenceDays - ageDays));
+                today.day + (int) Math.max(1, lifeDays > evidenceDays ? lifeDays : evidenceDays - ageDays),
+                null);
         today.hasUnseenTrades = mark.rule() == PriceRule.TRADES;
         today.isAnchorLapsed = mark.status() == PriceStatus.DOUBTFUL
                 || baseline().index() != Baseline.Index.MISSING && (isOfEarlierDate || ageDays > 0);
@@ -301,7 +332,7 @@ final class CurvePoint {
     }
 
     private void takeQuote() {
-        today.quote = quotes.quote();
+        today.quote = quotes.quote(baseline().referenceMicros());
         today.quotedIndexLevel = baseline().indexLevel();
     }
 
@@ -310,10 +341,10 @@ final class CurvePoint {
             return;
         }
         Tiers closing = previous.tiers();
-        Anchor anchor = closing.isFresh() ? previous.anchor(closing.result()) : previous.anchor;
+        Anchor anchor = closing.isFresh() ? previous.closingAnchor(closing) : previous.anchor;
         boolean lasts =
                 anchor != null && (today.day < anchor.endDay() || baseline().index() == Baseline.Index.MISSING);
-        today.anchor = lasts ? anchor : null;
+        today.anchor = lasts || anchor == null ? anchor : anchor.beneath();
         today.review = previous.review(closing);
         if (closing.farMicros().isEmpty() && !quotes.hasOrders()) {
             rejectedMicros = OptionalLong.empty();
@@ -327,6 +358,7 @@ final class CurvePoint {
         Review review = baseline().index() == Baseline.Index.STALE && !isSupported(tiers) ? null : today.review(tiers);
         PriceStatus status = isSupported(tiers) ? PriceStatus.FIRM : PriceStatus.DOUBTFUL;
         level = evidence.level();
+        isLasting = today.lasting(tiers) != null;
         price = new CurvePrice(
                 today.priceMicros(evidence),
                 evidence.rule(),

@@ -2,15 +2,19 @@ package org.calx.risk.publish;
 
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.PriceRule;
 import org.calx.model.ProductClass;
 import org.calx.risk.internal.CurveRules;
+import org.calx.service.internal.Ageing;
 import org.calx.view.ProductView;
 import org.calx.view.PublishedFixing;
 
@@ -37,7 +41,7 @@ final class IndexOutlook {
         if (last == null) {
             double listed = future.referencePriceMicros();
             double width = Math.abs(listed) * rules.reviewDistance();
-            return new Baseline(scale, listed, listed, width, PriceRule.LISTING, 0, Baseline.Index.MISSING);
+            return new Baseline(scale, listed, listed, width, PriceRule.LISTING, 0, Baseline.Index.MISSING, 0);
         }
         // Funding compares a perpetual with the day's fixing, so smoothing would move money.
         boolean isPerpetual = future.perpetual() != null;
@@ -55,14 +59,31 @@ final class IndexOutlook {
                     fixed.stream().mapToLong(Fixing::priceMicros).sum() / days, open / days, minMicros);
         }
         boolean isInDoubt = scale.openShare() > 0 && isStale || restsOnStandIn(product, future);
+        double share = overMonths(future, (ageing, month) -> ageing.share(last.day(), month), 1);
         return new Baseline(
                 scale,
-                level,
-                level,
-                size * rules.reviewDistance(),
+                level * share,
+                level * share,
+                size * share * rules.reviewDistance(),
                 fixed.isEmpty() ? PriceRule.INDEX : PriceRule.FIXINGS,
                 0,
-                isInDoubt ? Baseline.Index.STALE : Baseline.Index.CURRENT);
+                isInDoubt ? Baseline.Index.STALE : Baseline.Index.CURRENT,
+                overMonths(future, (_, month) -> Ageing.years(last.day(), month), 0));
+    }
+
+    /** The mean over a contract's calendar months, or the flat curve's value if no slope is stated. */
+    private double overMonths(InstrumentSpec future, ToDoubleBiFunction<Ageing, YearMonth> value, double flat) {
+        if (rules.ageing().isEmpty() || future.perpetual() != null) {
+            return flat;
+        }
+        YearMonth lastMonth = Ageing.monthOf(future.lastFixingDay());
+        return Stream.iterate(
+                        Ageing.monthOf(future.firstFixingDay()),
+                        month -> !month.isAfter(lastMonth),
+                        month -> month.plusMonths(1))
+                .mapToDouble(month -> value.applyAsDouble(rules.ageing().get(), month))
+                .average()
+                .orElse(flat);
     }
 
     /** Days that the index has skipped are left out, as in the final settlement. */

@@ -11,9 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.calx.api.event.ExchangeEvent.DailyLimitsSet;
 import org.calx.model.CurvePrice;
 import org.calx.model.InstrumentKind;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
 import org.calx.model.PriceRule;
 import org.calx.model.PriceStatus;
@@ -39,6 +41,7 @@ final class ProductCurve {
     private final ProductView product;
     private final CurveRules rules;
     private final Parties parties;
+    private final ToLongFunction<InstrumentSpec> outsideUnits;
     private final long maxSpreadTicks;
     private final double fallbackVolatility;
     private final Set<InstrumentView> contracts = new TreeSet<>(PRICING_ORDER);
@@ -47,7 +50,13 @@ final class ProductCurve {
     private final Set<InstrumentView> resuming = new LinkedHashSet<>();
     private List<InstrumentView> months = List.of();
 
-    ProductCurve(ProductView product, CurveSettings settings, Parties parties, double fallbackVolatility) {
+    ProductCurve(
+            ProductView product,
+            CurveSettings settings,
+            Parties parties,
+            ToLongFunction<InstrumentSpec> outsideUnits,
+            double fallbackVolatility) {
+        this.outsideUnits = outsideUnits;
         this.product = product;
         this.parties = parties;
         this.fallbackVolatility = fallbackVolatility;
@@ -132,8 +141,12 @@ final class ProductCurve {
         months = contracts.stream().filter(InstrumentView::isWholeMonth).toList();
         countLinkedLots();
         IndexOutlook index = new IndexOutlook(product, rules);
+        updateMonths(index, venueNs, changed);
         Map<InstrumentView, List<InstrumentView>> series = new LinkedHashMap<>();
         for (InstrumentView instrument : contracts) {
+            if (instrument.isWholeMonth()) {
+                continue;
+            }
             if (instrument.spec.option() == null) {
                 update(instrument, futureBaseline(instrument, index.of(instrument.spec)), venueNs, changed);
             } else {
@@ -144,6 +157,49 @@ final class ProductCurve {
         for (InstrumentView future : contracts) {
             updateOptions(series.getOrDefault(future, List.of()), venueNs, changed);
         }
+    }
+
+    /** Each month follows the earlier ones. Then the far months before one with lasting evidence are drawn towards it in a straight line. */
+    private void updateMonths(IndexOutlook index, long venueNs, Consumer<InstrumentView> changed) {
+        Map<InstrumentView, CurvePrice> before = new LinkedHashMap<>();
+        for (InstrumentView month : months) {
+            before.put(month, point(month).price());
+            update(month, afterEarlierMonths(month, index.of(month.spec)), venueNs, _ -> {});
+        }
+        List<InstrumentView> between = new ArrayList<>();
+        for (InstrumentView month : months) {
+            if (point(month).isLasting()) {
+                for (int at = 0; at < between.size(); at++) {
+                    update(
+                            between.get(at),
+                            towards(between.get(at), month, (at + 1.0) / (between.size() + 1)),
+                            venueNs,
+                            _ -> {});
+                }
+                between.clear();
+            } else if (point(month).baseline().farYears() > 0) {
+                between.add(month);
+            }
+        }
+        months.stream()
+                .filter(month -> !point(month).price().equals(before.get(month)))
+                .forEach(changed);
+    }
+
+    private Baseline towards(InstrumentView month, InstrumentView leader, double share) {
+        Baseline own = point(month).baseline();
+        double premium = own.level() - own.indexLevel() + share * passedMove(month, own, point(leader));
+        return own.following(
+                own.indexLevel() + Math.clamp(premium, -own.tradeWidth(), own.tradeWidth()),
+                PriceRule.NEIGHBOUR,
+                leader.spec.instrumentId());
+    }
+
+    /** What a month takes of the move that another's evidence has made. On a slope, it is the same share of the price. */
+    private double passedMove(InstrumentView month, Baseline own, CurvePoint leader) {
+        Baseline other = leader.baseline();
+        double ratio = other.indexLevel() > 0 && own.farYears() > 0 ? own.indexLevel() / other.indexLevel() : 1;
+        return (leader.price().priceMicros() - other.priceMicros()) * weightFor(month, leader) * ratio;
     }
 
     private void update(InstrumentView instrument, Baseline baseline, long venueNs, Consumer<InstrumentView> changed) {
@@ -197,9 +253,7 @@ final class ProductCurve {
     }
 
     private Baseline futureBaseline(InstrumentView future, Baseline byIndex) {
-        if (future.isWholeMonth()) {
-            return afterEarlierMonths(future, byIndex);
-        }
+
         List<InstrumentView> parts = parts(future);
         if (!parts.isEmpty()) {
             double units =
@@ -221,17 +275,17 @@ final class ProductCurve {
         return byIndex;
     }
 
-    /** Each earlier month passes on the move of its own evidence, weighed against this month's open interest. */
+    /** Each earlier month passes on the move of its own evidence, weighed against what is at stake in this one. */
     private Baseline afterEarlierMonths(InstrumentView month, Baseline byIndex) {
         double premium = 0;
         int followedId = 0;
         for (InstrumentView earlier : months.subList(0, months.indexOf(month))) {
             CurvePoint point = point(earlier);
-            double moved = (point.price().priceMicros() - point.baseline().priceMicros()) * weightFor(month, point);
+            double moved = passedMove(month, byIndex, point);
             premium += moved;
             followedId = moved == 0 ? followedId : earlier.spec.instrumentId();
         }
-        double level = byIndex.level() + Math.clamp(premium, -byIndex.width(), byIndex.width());
+        double level = byIndex.level() + Math.clamp(premium, -byIndex.tradeWidth(), byIndex.tradeWidth());
         return followedId == 0 ? byIndex : byIndex.following(level, PriceRule.NEIGHBOUR, followedId);
     }
 
@@ -272,7 +326,8 @@ final class ProductCurve {
                 fallbackVolatility * rules.reviewVolatility(),
                 PriceRule.OPTION_MODEL,
                 option.underlying().spec.instrumentId(),
-                future.status() == PriceStatus.DOUBTFUL ? Baseline.Index.STALE : Baseline.Index.CURRENT);
+                future.status() == PriceStatus.DOUBTFUL ? Baseline.Index.STALE : Baseline.Index.CURRENT,
+                0);
     }
 
     private Baseline afterNearestStrike(InstrumentView option, Collection<InstrumentView> leaders) {
@@ -291,7 +346,7 @@ final class ProductCurve {
         return rules.weight(leader.price().lots(), Math.max(rules.minLots(), stakeLots(follower)));
     }
 
-    /** Open interest in the contract and in those that take their price from it in full. */
+    /** Open interest in the contract and in those that take their price from it in full, and the services' deals in its months. */
     private long stakeLots(InstrumentView instrument) {
         return instrument.openInterestLots() + linkedLots.getOrDefault(instrument, 0L);
     }
@@ -299,6 +354,9 @@ final class ProductCurve {
     private void countLinkedLots() {
         linkedLots.clear();
         for (InstrumentView other : contracts) {
+            if (other.spec.option() == null && other.spec.perpetual() == null) {
+                linkedLots.merge(other, outsideUnits.applyAsLong(other.spec) / other.spec.unitsPerLot(), Long::sum);
+            }
             if (other.openInterestLots() > 0 && !other.isWholeMonth()) {
                 months.stream()
                         .filter(month ->

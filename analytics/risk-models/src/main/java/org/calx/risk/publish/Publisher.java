@@ -3,9 +3,11 @@ package org.calx.risk.publish;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.internal.ImageRequests;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.RejectReason;
 import org.calx.risk.internal.CurveSettings;
 import org.calx.service.ServiceProcess;
@@ -44,6 +46,7 @@ public final class Publisher implements AutoCloseable {
     private final Standby standby;
     private final ImageRequests imageRequests;
 
+    private ToLongFunction<InstrumentSpec> outsideUnits = _ -> 0;
     private Publication publication;
     private long pricedNs;
     private long checkedSequence;
@@ -78,7 +81,8 @@ public final class Publisher implements AutoCloseable {
         curves = new Curves(
                 mirror,
                 client.senderId(),
-                product -> new ProductCurve(product, curve, parties, volatility),
+                product -> new ProductCurve(
+                        product, curve, parties, future -> outsideUnits.applyAsLong(future), volatility),
                 due::touch);
         mirror.setListener(changes -> {
             curves.onChanges(changes);
@@ -133,6 +137,11 @@ public final class Publisher implements AutoCloseable {
     /** Sets the register by which trades and quotes between related accounts are ignored. */
     public void useRelatedParties(RelatedParties register) {
         parties.use(register);
+    }
+
+    /** Sets how many units the services' deals have at stake in a future's months. Evidence is weighed against them as against open interest. */
+    public void useMoneyAtStake(ToLongFunction<InstrumentSpec> units) {
+        outsideUnits = units;
     }
 
     /** Names the doubtful marks under open positions; empty if there are none, and on a standby. Any thread may call it. */

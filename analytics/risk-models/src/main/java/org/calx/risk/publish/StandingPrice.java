@@ -53,6 +53,12 @@ final class StandingPrice {
         past.add(new Period(Math.min(current, maxPrice), sinceNs - windowNs, sinceNs));
     }
 
+    /** The price that stands, or else the one that has yet to; {@link #NONE} if the side is empty. */
+    long standingOrNew(long nowNs) {
+        long standing = at(nowNs);
+        return standing == NONE ? current : standing;
+    }
+
     /** The price, or {@link #NONE}. */
     long at(long nowNs) {
         if (nowNs - sinceNs >= windowNs) {

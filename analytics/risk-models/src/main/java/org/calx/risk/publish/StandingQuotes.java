@@ -21,6 +21,8 @@ final class StandingQuotes {
     private final StandingPrice bid;
     private final StandingPrice ask;
     private final Parties parties;
+    private final QuoteLag bidLag = new QuoteLag();
+    private final QuoteLag askLag = new QuoteLag();
     private boolean isOpen;
     private long lastOpenNs;
     private long tradingNs;
@@ -33,9 +35,11 @@ final class StandingQuotes {
      *
      * @param lots the size that each had at least
      * @param venueNs when they last stood
+     * @param bidLagMicros the move of the index value that the bid has not followed
+     * @param askLagMicros the same for the offer
      */
-    record Quote(long bidMicros, long askMicros, long lots, long venueNs) {
-        static final Quote NONE = new Quote(Long.MIN_VALUE, Long.MAX_VALUE, 0, 0);
+    record Quote(long bidMicros, long askMicros, long lots, long venueNs, long bidLagMicros, long askLagMicros) {
+        static final Quote NONE = new Quote(Long.MIN_VALUE, Long.MAX_VALUE, 0, 0, 0, 0);
 
         boolean isTwoSided() {
             return bidMicros != Long.MIN_VALUE && askMicros != Long.MAX_VALUE;
@@ -89,10 +93,33 @@ final class StandingQuotes {
         return !byId.isEmpty();
     }
 
-    Quote quote() {
+    /** A trade of a quote's size between unrelated parties shows that the book is meant. */
+    void onTrade(DayTrades.Trade trade) {
+        if (trade.lots() >= lots
+                && parties.areUnrelated(trade.buyerId(), trade.sellerId())
+                && !parties.isHouse(trade.buyerId())
+                && !parties.isHouse(trade.sellerId())) {
+            bidLag.clear();
+            askLag.clear();
+        }
+    }
+
+    /** The standing quote, given the contract's present index value. */
+    Quote quote(long referenceMicros) {
         long negatedAsk = ask.at(tradingNs);
         return new Quote(
-                bid.at(tradingNs), negatedAsk == StandingPrice.NONE ? Long.MAX_VALUE : -negatedAsk, lots, lastOpenNs);
+                bid.at(tradingNs),
+                negatedAsk == StandingPrice.NONE ? Long.MAX_VALUE : -negatedAsk,
+                lots,
+                lastOpenNs,
+                lagMicros(bidLag, bid, 1, referenceMicros),
+                lagMicros(askLag, ask, -1, referenceMicros));
+    }
+
+    private long lagMicros(QuoteLag lag, StandingPrice side, int sign, long referenceMicros) {
+        long signedMicros = side.standingOrNew(tradingNs);
+        long micros = lag.follow(signedMicros != StandingPrice.NONE, sign * signedMicros, referenceMicros);
+        return side.at(tradingNs) == StandingPrice.NONE ? 0 : micros;
     }
 
     /** Parties that bid through one account and offer through another. */

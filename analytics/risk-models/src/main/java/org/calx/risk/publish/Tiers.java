@@ -16,7 +16,10 @@ final class Tiers {
     private final long tickMicros;
     private final long noiseMicros;
     private final Evidence prior;
+    private final long quoteLowMicros;
+    private final long quoteHighMicros;
     private Evidence result;
+    private Evidence traded;
     private long lowMicros = Long.MAX_VALUE;
     private long highMicros = Long.MIN_VALUE;
     private OptionalLong farMicros = OptionalLong.empty();
@@ -38,6 +41,11 @@ final class Tiers {
         boolean isSetByHand = baseline.index() == Baseline.Index.MISSING && prior.rule() == PriceRule.OPERATOR;
         allow(isSetByHand ? prior.level() : baseline.indexLevel(), baseline.width());
         allow(anchor == null ? baseline.level() : anchor.movedLevel(baseline), 0);
+        quoteLowMicros = lowMicros;
+        quoteHighMicros = highMicros;
+        if (baseline.farYears() > 0) {
+            allow(baseline.indexLevel(), baseline.tradeWidth());
+        }
     }
 
     /**
@@ -53,16 +61,23 @@ final class Tiers {
             applyTrades(trades, openingLots, stakeLots);
         }
         long priceMicros = scale.priceMicros(result.level());
-        if (quote.bidMicros() > priceMicros) {
-            applyQuote(quote.bidMicros(), PriceRule.BID, quote);
-        } else if (quote.askMicros() < priceMicros) {
-            applyQuote(quote.askMicros(), PriceRule.ASK, quote);
+        long bidMicros = answered(quote.bidMicros(), Math.min(0, quote.bidLagMicros()));
+        long askMicros = answered(quote.askMicros(), Math.max(0, quote.askLagMicros()));
+        if (bidMicros > priceMicros) {
+            applyQuote(bidMicros, PriceRule.BID, quote);
+        } else if (askMicros < priceMicros) {
+            applyQuote(askMicros, PriceRule.ASK, quote);
         }
         return this;
     }
 
     Evidence result() {
         return result;
+    }
+
+    /** The result of the date's trades before a bid or an offer bounded it; null unless they had the min size. */
+    Evidence traded() {
+        return traded;
     }
 
     /** Whether evidence of this date has counted. */
@@ -94,17 +109,32 @@ final class Tiers {
             double maxMicros = maxSpreadTicks > 0
                     ? maxSpreadTicks * tickMicros
                     : Math.max(NARROW_TICKS * tickMicros, rules.maxSpread() * Math.abs(midMicros));
-            if (quote.askMicros() - quote.bidMicros() <= maxMicros) {
-                applyQuote(midMicros, PriceRule.QUOTES, quote);
+            long answeredMicros = answered(midMicros, (quote.bidLagMicros() + quote.askLagMicros()) / 2);
+            if (quote.askMicros() - quote.bidMicros() <= maxMicros
+                    && Math.abs(answeredMicros - midMicros) <= maxMicros) {
+                applyQuote(answeredMicros, PriceRule.QUOTES, quote);
             }
         }
+    }
+
+    /** Takes away as much of a price's distance from the index as it owes to fixings that it has not answered. */
+    private long answered(long priceMicros, long lagMicros) {
+        if (lagMicros == 0) {
+            return priceMicros;
+        }
+        long gapMicros = baseline.referenceMicros() - priceMicros;
+        return priceMicros + Math.clamp(lagMicros, Math.min(0, gapMicros), Math.max(0, gapMicros));
     }
 
     private void applyQuote(long priceMicros, PriceRule rule, Quote quote) {
         if (isFar(priceMicros)) {
             farMicros = OptionalLong.of(farMicros.orElse(priceMicros));
         } else if (lowMicros < highMicros) {
-            result = new Evidence(boundedLevel(priceMicros), rule, quote.lots(), quote.venueNs());
+            // Only trades use the wider bounds of a far month.
+            long nowMicros = scale.priceMicros(result.level());
+            long boundedMicros =
+                    Math.clamp(priceMicros, Math.min(quoteLowMicros, nowMicros), Math.max(quoteHighMicros, nowMicros));
+            result = new Evidence(boundedLevel(boundedMicros), rule, quote.lots(), quote.venueNs());
         }
     }
 
@@ -125,6 +155,7 @@ final class Tiers {
             double level = weight * boundedLevel(scale.priceMicros(counted.level())) + (1 - weight) * result.level();
             long lots = Math.round(counted.lots() + (1 - weight) * result.lots());
             result = new Evidence(level, PriceRule.TRADES, lots, counted.venueNs());
+            traded = counted.lots() >= rules.minLots() ? result : null;
         }
     }
 

@@ -63,6 +63,7 @@ abstract class CurveRig {
     int today = day(8, 24);
     Function<ProductSpec, CurveRules> rules = CurveSettings.DEFAULTS.rules();
     boolean isRegisterUp = true;
+    long outsideLots;
     private long logNs = Duration.ofDays(today).toNanos();
     private long nanoTime;
     final InProcessExchange exchange = new InProcessExchange(() -> logNs);
@@ -132,6 +133,7 @@ abstract class CurveRig {
                 return isRegisterUp;
             }
         });
+        publisher.useMoneyAtStake(_ -> outsideLots * 730);
         publishers.add(publisher);
         run();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
@@ -43,7 +44,8 @@ abstract class PublisherRig {
     static final long START_SECONDS = 1_800_000_000L;
 
     /** Every quote counts at once, since these tests are about publication. {@link CurveTest} has the default rules. */
-    private static final CurveRules ANY_QUOTE = new CurveRules(0, 1, 0, 1, 0.02, 1, 1, 20, 1, 90, false);
+    private static final CurveRules ANY_QUOTE =
+            new CurveRules(0, 1, 0, 1, 0.02, 1, 1, 20, 1, 90, false, Optional.empty());
 
     PublishSettings settings = PublishSettings.usual();
     long nowNs;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
@@ -50,14 +51,15 @@ class PublisherTest extends PublisherRig {
         run(4, publisher);
         int day = DAY - 100;
         for (int i = 0; i < 60; i++) {
-            fix(day++, i % 2 == 0 ? 2_500_000 : 2_510_000);
+            fix(day++, i % 2 == 0 ? 2_510_000 : 2_500_000);
         }
         run(1, publisher);
         assertThat(fullMoves()).containsExactly(273_750_000L);
-        fix(day, 3_000_000);
+        // The quotes do not answer, so the mark follows: 2.75 x 730 x 15 %, and a quarter more.
+        fix(day, 2_750_000);
         run(1, publisher);
-        assertThat(fullMoves()).containsExactly(273_750_000L, 342_187_500L);
-        assertThat(marks).isEmpty();
+        assertThat(fullMoves()).containsExactly(273_750_000L, 376_406_250L);
+        assertThat(markPrices()).containsExactly(2_750_000L);
         // Operators set the state themselves: the exchange multiplies, so the publisher no longer does.
         RiskRules usual = RiskRules.defaults(1);
         done(operator.setRiskRules(new RiskRules(
@@ -76,14 +78,16 @@ class PublisherTest extends PublisherRig {
                 usual.spotMonthLimitLots(),
                 usual.smallAccountLimitLots())));
         run(1, publisher);
-        assertThat(fullMoves()).containsExactly(273_750_000L, 342_187_500L, 273_750_000L);
+        assertThat(fullMoves()).containsExactly(273_750_000L, 376_406_250L, 301_125_000L);
     }
 
     @Test
     void fixingsThatAnImageTellsAgainAreNoReturns() {
         Publisher publisher = publisher();
         run(4, publisher);
-        double price = 2_500_000;
+        // The last of these fixings is 2.50.
+        double price = 2_500_000
+                / IntStream.range(0, 69).mapToDouble(i -> 1.02 - 0.0002 * i).reduce(1, (a, b) -> a * b);
         for (int i = 0; i < 70; i++) {
             fix(DAY - 100 + i, Math.round(price));
             price *= 1.02 - 0.0002 * i;
@@ -94,9 +98,9 @@ class PublisherTest extends PublisherRig {
         run(10, publisher);
         assertThat(arrays).isEmpty();
         // Told again, the fall from the last price to the first would make volatility usual that is not.
-        fix(DAY - 30, Math.round(price * 1.1));
+        fix(DAY - 30, 2_750_000);
         run(1, publisher);
-        assertThat(fullMoves()).containsExactly(342_187_500L);
+        assertThat(fullMoves()).containsExactly(376_406_250L);
     }
 
     /** An image of 1,000 funded accounts takes 32 commands, or five seconds of heartbeats after the takeover. */

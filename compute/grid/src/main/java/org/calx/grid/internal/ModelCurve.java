@@ -2,43 +2,30 @@ package org.calx.grid.internal;
 
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
-import org.calx.model.InstrumentKind;
+import org.calx.service.internal.FinalPrices;
+import org.calx.view.ProductView;
 
-/** Today's price of a GPU model's hours: the last fixing for this month, and the marks of month futures for later ones. */
+/** Today's price of a GPU model's hours, for security, damages and fees. No quote or trade moves it. */
 public final class ModelCurve {
     private static final long DAY_S = 24 * Amounts.HOUR_S;
 
     private final long nowS;
-    private final NavigableMap<YearMonth, Long> pricesMicros = new TreeMap<>();
+    private final Optional<FinalPrices> prices;
 
     /** Reads the venue's prices. */
     public ModelCurve(Grid grid, String model) {
         nowS = grid.nowS();
-        var listings = grid.runtime.venue().listings();
-        grid.runtime
-                .underlyings()
-                .product(listings, model, grid.settings.currency())
-                .ifPresent(product -> {
-                    for (var future : listings.live()) {
-                        if (future.product == product
-                                && future.spec.kind() == InstrumentKind.MONTH_FUTURE
-                                && future.deliveryTerms() == null
-                                && future.isWholeMonth()) {
-                            pricesMicros.put(monthOf(future.spec.firstFixingDay() * DAY_S), future.markMicros());
-                        }
-                    }
-                    // The running month's future averages days that are past, and no hour can be rented at that.
-                    product.fixings
-                            .last()
-                            .ifPresent(last -> pricesMicros.put(
-                                    monthOf(nowS), last.fixing().priceMicros()));
-                });
+        prices = product(grid, model)
+                .map(product -> new FinalPrices(grid.runtime, product))
+                .filter(found -> !found.isEmpty());
+    }
+
+    /** The product that prices a model. */
+    static Optional<ProductView> product(Grid grid, String model) {
+        return grid.runtime.underlyings().product(grid.runtime.venue().listings(), model, grid.settings.currency());
     }
 
     private static YearMonth monthOf(long timeS) {
@@ -47,14 +34,12 @@ public final class ModelCurve {
 
     /** Whether the model has neither a fixing nor a future, and so no price. */
     public boolean isEmpty() {
-        return pricesMicros.isEmpty();
+        return prices.isEmpty();
     }
 
-    /** The price of a time's calendar month. The past has this month's, and a month without a future the nearest earlier one. */
+    /** The price of a time's calendar month. The past has this month's. */
     long atMicros(long timeS) {
-        return Optional.ofNullable(pricesMicros.floorEntry(monthOf(Math.max(nowS, timeS))))
-                .map(Map.Entry::getValue)
-                .orElseGet(() -> pricesMicros.firstEntry().getValue());
+        return prices.orElseThrow().monthMicros(monthOf(timeS), monthOf(nowS));
     }
 
     /** The mean price of an interval that is not empty. */

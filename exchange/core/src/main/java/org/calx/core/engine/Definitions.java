@@ -152,11 +152,12 @@ final class Definitions {
         RejectReason reason = venue.fixings.checkRecord(fixing, venue.products, venue.markets);
         if (reason == RejectReason.NONE) {
             Fixing replaced = venue.fixings.on(fixing.productId(), fixing.day());
+            Fixing previous = venue.products.row(fixing.productId()).lastFixing();
             venue.fixings.record(fixing);
             venue.products.row(fixing.productId()).noteFixing(fixing);
             events.fixingPublished(fixing);
             if (replaced == null || replaced.priceMicros() != fixing.priceMicros()) {
-                venue.marks.outdate(fixing.productId());
+                venue.marks.outdate(fixing.productId(), previous == null ? 0 : previous.priceMicros());
             }
             if (venue.protocol.has(ProtocolVersion.THIN_VENUE)) {
                 venue.trading.quotes().expireAtFixing(fixing.productId());

@@ -5,10 +5,13 @@ import org.calx.core.reference.Instrument;
 import org.calx.core.reference.internal.CurveState;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.margin.WideMath;
 import org.calx.model.CurvePrice;
 import org.calx.model.Fixing;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.PriceRule;
+import org.calx.model.ProductClass;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 
 /** Sets marks, which may trigger orders, and emits and saves their evidence. */
@@ -84,16 +87,33 @@ record MarkDesk(Venue venue) {
     }
 
     /** Gives the product's futures the price that a new fixing implies, because the publisher may be down. */
-    void outdate(int productId) {
+    void outdate(int productId, long previousFixingMicros) {
         for (int id = 1; id <= venue.instruments.highestId(); id++) {
             Instrument each = venue.instruments.row(id);
             if (each.curve().exists() && each.productId() == productId && !each.isExpired() && !each.isPremiumStyle()) {
-                long priceMicros =
-                        impliedMicros(venue.instruments.spec(id), each.product().lastFixing());
+                long priceMicros = slopedMicros(id, previousFixingMicros);
                 each.curve().outdate(priceMicros);
                 venue.events.markOutdated(id, priceMicros);
             }
         }
+    }
+
+    /** A later month that stood below the index keeps its share of it, or each fixing would call the sellers of far months. */
+    private long slopedMicros(int instrumentId, long previousFixingMicros) {
+        InstrumentSpec future = venue.instruments.spec(instrumentId);
+        Fixing latest = venue.instruments.row(instrumentId).product().lastFixing();
+        CurveState curve = curve(instrumentId);
+        long beforeMicros = curve.impliedMicros(curve.mark().referenceMicros());
+        boolean isSloped = venue.protocol.has(ProtocolVersion.KEPT_PROMISES)
+                && venue.products.spec(future.productId()).productClass() == ProductClass.COMPUTE
+                && future.perpetual() == null
+                && future.firstFixingDay() > latest.day()
+                && latest.priceMicros() > 0
+                && beforeMicros > 0
+                && beforeMicros < previousFixingMicros;
+        return isSloped
+                ? WideMath.multiplyDivideUp(latest.priceMicros(), beforeMicros, previousFixingMicros)
+                : impliedMicros(future, latest);
     }
 
     private long impliedMicros(InstrumentSpec future, Fixing latest) {

@@ -97,6 +97,14 @@ public final class SharedFacts {
             new GradedNodes.Query(List.of(), 0, ""),
             new GradedNodes(List.of()));
 
+    /** The coming hours of firm contracts and firm leases. */
+    public static final Fact<NoParams, MoneyAtStake> RENTED_STAKE =
+            new Fact<>("grid", "rented_stake", Set.of("index", "publisher"), new NoParams(), MoneyAtStake.NONE);
+
+    /** The hours behind loans, swaps and insurance. */
+    public static final Fact<NoParams, MoneyAtStake> FINANCED_STAKE =
+            new Fact<>("finance", "financed_stake", Set.of("index", "publisher"), new NoParams(), MoneyAtStake.NONE);
+
     /** The facts that have one owner. */
     static final List<Fact<?, ?>> ALL = List.of(
             RELATED_PARTIES,
@@ -113,6 +121,8 @@ public final class SharedFacts {
             LEASE_MONTHS,
             GRADED_NODES,
             CAPACITY,
+            RENTED_STAKE,
+            FINANCED_STAKE,
             LedgerFacts.AUDIT_HEAD,
             LedgerFacts.TITLE_REGISTER);
 

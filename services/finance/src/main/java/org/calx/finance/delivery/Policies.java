@@ -15,9 +15,9 @@ import org.calx.finance.state.Money;
 import org.calx.finance.state.Settings;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
+import org.calx.service.internal.FinalPrices;
 import org.calx.service.method.ApiException;
 import org.calx.view.InstrumentView;
-import org.calx.view.internal.FirmPrices;
 
 /** Supply cover and residual-value puts. The insurer deposits the highest possible payout, so a claim never depends on it. */
 public record Policies(Books books) {
@@ -51,8 +51,9 @@ public record Policies(Books books) {
         }
         long collateralMicros = Money.total(cover.gpuHours(), Money.micros("cap", cover.cap()));
         double years = Math.max(1, forward.spec.lastFixingDay() + 1 - hoursLeft / 48.0 - today()) / YEAR_DAYS;
-        long forwardMicros = comingMonth(new Market(books, forward.product), forward.spec.lastFixingDay())
-                .map(FirmPrices::markMicros)
+        Market market = new Market(books, forward.product);
+        long forwardMicros = market.agedMicros(forward.spec.lastFixingDay())
+                .or(() -> comingMonth(market, forward.spec.lastFixingDay()).map(FinalPrices::nowMicros))
                 .orElse(indexMicros(delivery));
         double claim = Prices.supplyClaim(
                 (double) forwardMicros / Currency.MICROS,
@@ -82,9 +83,12 @@ public record Policies(Books books) {
                 .flatMap(market -> comingMonth(market, put.expiry().toEpochDay()));
         long daysBeyond = month.map(last -> Math.max(0, put.expiry().toEpochDay() - last.spec.lastFixingDay()))
                 .orElse(days);
-        double forward = (double) month.map(FirmPrices::markMicros).orElse(indexMicros)
-                / Currency.MICROS
-                * Math.exp(-settings.rentDecay() * daysBeyond / YEAR_DAYS);
+        double forward = Market.of(books, put.index())
+                        .flatMap(market -> market.agedMicros(put.expiry().toEpochDay()))
+                        .map(Long::doubleValue)
+                        .orElseGet(() -> month.map(FinalPrices::nowMicros).orElse(indexMicros)
+                                * Math.exp(-settings.rentDecay() * daysBeyond / YEAR_DAYS))
+                / Currency.MICROS;
         double price = Prices.residualPut(
                 forward, put.strike().doubleValue(), years, settings.resaleVolatility(), settings.baseRate());
         return new PolicyQuote(

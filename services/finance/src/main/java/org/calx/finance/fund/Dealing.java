@@ -25,6 +25,7 @@ import org.calx.model.OrderType;
 import org.calx.model.ProductParameters;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
+import org.calx.service.internal.FinalPrices;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
@@ -40,6 +41,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
     /** The roll ends this early, so that a weekend leaves a session for the last trades. */
     private static final int ROLL_GAP_DAYS = 4;
 
+    private static final int DAILY_CONCESSION_PERCENT = 1;
     private static final int MAX_HISTORY = 400;
     private static final int YEAR_DAYS = 365;
 
@@ -119,7 +121,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
 
     private List<InstrumentView> monthsAhead(int day) {
         return market.months().stream()
-                .filter(month -> daysToRoll(month, day) > 0 && month.lastSettlementMicros() > 0)
+                .filter(month -> daysToRoll(month, day) > 0 && FinalPrices.settledMicros(month) > 0)
                 .toList();
     }
 
@@ -164,6 +166,15 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         TradingCosts costs = costs();
         costs.bookFills();
         costs.reprice();
+        // Days without anyone to trade with earn no concession, or one late quote could take it all.
+        boolean isMarkAgainst = trades().entrySet().stream()
+                .anyMatch(trade -> Long.signum(trade.getValue())
+                                * (trade.getKey().markMicros() - FinalPrices.nowMicros(trade.getKey()))
+                        > 0);
+        boolean isOutOfReach = trades().entrySet().stream()
+                .anyMatch(trade -> acceptedMicros(trade.getKey(), trade.getValue())
+                        != trade.getKey().markMicros());
+        fund.unfilledDays = isMarkAgainst ? fund.unfilledDays + (isOutOfReach ? 1 : 0) : 0;
         fund.deals.forEach((account, deal) ->
                 deal.valueMicros = Math.max(deal.valueMicros, -security.held(account) * fund.navMicros));
         long assets = costs.assetsMicros() - fund.dealsMicros();
@@ -202,7 +213,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
             long after = books.venue
                     .listings()
                     .bySymbol(leg.getKey())
-                    .map(InstrumentView::lastSettlementMicros)
+                    .map(FinalPrices::settledMicros)
                     .orElse(before);
             sum += leg.getValue().weight() * ((double) after / before - 1);
         }
@@ -326,7 +337,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
     }
 
     private void addLeg(InstrumentView month, double weight, long assetsMicros) {
-        long priceMicros = month.lastSettlementMicros();
+        long priceMicros = FinalPrices.settledMicros(month);
         long lots = Math.round(weight * terms.leverage() * assetsMicros / priceMicros / month.spec.unitsPerLot());
         fund.legs.put(month.spec.symbol(), new Fund.Leg(weight, priceMicros, lots));
     }
@@ -345,10 +356,19 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         return trades;
     }
 
+    /** A quote can push the mark against the fund, so the fund follows it away from the index only as its trades stay unfilled. */
+    private long acceptedMicros(InstrumentView month, long lots) {
+        long indexMicros = FinalPrices.nowMicros(month);
+        long roomMicros = Math.abs(indexMicros) / 100 * DAILY_CONCESSION_PERCENT * fund.unfilledDays;
+        return lots > 0
+                ? Math.min(month.markMicros(), indexMicros + roomMicros)
+                : Math.max(month.markMicros(), indexMicros - roomMicros);
+    }
+
     private OrderRequest order(InstrumentView month, long lots) {
         ProductParameters limits = market.product().parameters();
         long tickMicros = market.product().spec.tickMicros();
-        long markTicks = (month.markMicros() + tickMicros / 2) / tickMicros;
+        long markTicks = (acceptedMicros(month, lots) + tickMicros / 2) / tickMicros;
         long slippageTicks = Math.min(
                 Money.times(Math.max(0, markTicks), terms.maxSlippage()),
                 Math.max(0, PriceLimits.bandTicks(month) - 1));

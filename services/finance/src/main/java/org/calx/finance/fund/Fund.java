@@ -34,6 +34,10 @@ public final class Fund extends Document {
 
     public long feeOwedMicros;
 
+    /** The dates in a row on which its trades stayed unfilled with the mark out of its reach. */
+    @JsonProperty
+    int unfilledDays;
+
     /** The orders that have been dealt, and whose cost of trading is not final, by account. */
     @JsonProperty
     TreeMap<Integer, Deal> deals = new TreeMap<>();

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
+import org.calx.service.internal.FinalPrices;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.PositionView;
@@ -14,7 +15,7 @@ import org.calx.view.PositionView;
 /**
  * Charges those who enter or leave a fund with the result of their own trades.
  *
- * <p>The units are treated as if every order's futures had been traded at the settlement price. The difference to what the fund really gets,
+ * <p>The units are treated as if every order's futures had been traded at their index value. The difference to what the fund really gets,
  * with spreads and the exchange's fees, belongs to the order's {@link Deal}. Sizes are signed units of the underlying.
  */
 record TradingCosts(Books books, Fund fund, Market market) {
@@ -29,7 +30,7 @@ record TradingCosts(Books books, Fund fund, Market market) {
                 account().balanceMicros(books.settings.currency()) - fund.redemptionsMicros() - fund.feeOwedMicros;
         for (PositionView position : account().positions()) {
             Fund.Seen seen = fund.seen.get(position.instrument().spec.symbol());
-            long priceMicros = seen == null ? position.instrument().lastSettlementMicros() : seen.priceMicros();
+            long priceMicros = seen == null ? FinalPrices.settledMicros(position.instrument()) : seen.priceMicros();
             micros += position.units() * priceMicros - position.openValueMicros();
         }
         return micros;
@@ -72,7 +73,7 @@ record TradingCosts(Books books, Fund fund, Market market) {
         fund.seenAssetsMicros = assetsMicros;
     }
 
-    /** What the fund need not trade, because its daily reset goes the other way, changes hands at the mark. */
+    /** What the fund need not trade, because its daily reset goes the other way, changes hands at the index value. */
     void crossWithReset() {
         for (InstrumentView month : market.months()) {
             String symbol = month.spec.symbol();
@@ -87,13 +88,13 @@ record TradingCosts(Books books, Fund fund, Market market) {
         }
     }
 
-    /** Moves to the new settlement prices. The move of what is still untraded is the deal's. */
+    /** Moves to the index values of the new settlement. The move of what is still untraded is the deal's. */
     void reprice() {
         fund.seen.forEach((symbol, seen) -> {
             long priceMicros = books.venue
                     .listings()
                     .bySymbol(symbol)
-                    .map(InstrumentView::lastSettlementMicros)
+                    .map(FinalPrices::settledMicros)
                     .orElse(seen.priceMicros());
             fund.deals
                     .values()
@@ -103,11 +104,11 @@ record TradingCosts(Books books, Fund fund, Market market) {
         market.months()
                 .forEach(month -> fund.seen.put(
                         month.spec.symbol(),
-                        new Fund.Seen(account().position(month).units(), month.lastSettlementMicros())));
+                        new Fund.Seen(account().position(month).units(), FinalPrices.settledMicros(month))));
         fund.deals.values().forEach(deal -> deal.open.keySet().retainAll(fund.seen.keySet()));
     }
 
-    /** Those who enter take over the futures of those who leave, at the settlement price that neither knew. */
+    /** Those who enter take over the futures of those who leave, at the index value, which neither can move. */
     void crossDeals() {
         Set<String> symbols = new TreeSet<>();
         fund.deals.values().forEach(deal -> symbols.addAll(deal.open.keySet()));
@@ -158,7 +159,8 @@ record TradingCosts(Books books, Fund fund, Market market) {
         return books.venue
                 .listings()
                 .bySymbol(symbol)
-                .map(month -> month.markMicros() - fund.seen.get(symbol).priceMicros())
+                .map(month ->
+                        FinalPrices.nowMicros(month) - fund.seen.get(symbol).priceMicros())
                 .orElse(0L);
     }
 

@@ -161,7 +161,7 @@ public record Pools(Books books) {
                 .toList();
         double[] expectedLoss = new PoolSimulation(
                         settings.volatility(),
-                        settings.rentDecay(),
+                        steepestDecay(pool),
                         settings.correlation(),
                         COLLATERAL_BETA,
                         PATHS,
@@ -191,6 +191,15 @@ public record Pools(Books books) {
                         performing(pool).mapToLong(loan -> loan.term.due()).sum()),
                 Money.decimal(losses(pool)),
                 classes));
+    }
+
+    /** The simulation has one index for all loans. */
+    private double steepestDecay(Pool pool) {
+        return loans(pool)
+                .flatMap(loan -> Market.ofModel(books, loan.model()).stream())
+                .mapToDouble(Market::yearlyDecay)
+                .max()
+                .orElse(books.settings.rentDecay());
     }
 
     /** A loan that is in default, or whose model has no price, defaults in the first simulated month. */

@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.finance.deal.RentCurve;
 import org.calx.model.Currency;
+import org.calx.service.internal.Ageing;
+import org.calx.service.internal.FinalPrices;
 import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
 import org.calx.view.internal.FirmPrices;
 
 /** What the venue's prices say about a product. */
 public record Market(Books books, ProductView product) {
+
+    private static final int CURVE_MONTHS = 120;
 
     /** The product with this code, if it settles in the service's currency. */
     public static Optional<Market> of(Books books, String code) {
@@ -41,20 +45,43 @@ public record Market(Books books, ProductView product) {
                 .toList();
     }
 
-    /** The last settlement prices, month by month from now. An unlisted month has the price of the next listed one. */
+    /**
+     * The {@linkplain FinalPrices prices} that value collateral, month by month from now. Without a stated slope they end with the last
+     * listed month, and an unlisted month has the price of the next listed one.
+     */
     public Optional<RentCurve> curve() {
         YearMonth now = YearMonth.from(LocalDate.ofEpochDay(books.nowS / Books.DAY_S));
         List<Double> prices = new ArrayList<>();
+        FinalPrices curve = new FinalPrices(books.runtime, product);
+        if (curve.ageing().isPresent() && !curve.isEmpty()) {
+            for (int ahead = 0; ahead < CURVE_MONTHS; ahead++) {
+                prices.add((double) curve.monthMicros(now.plusMonths(ahead), now) / Currency.MICROS);
+            }
+            return Optional.of(new RentCurve(prices, prices.getFirst(), yearlyDecay()));
+        }
         for (InstrumentView future : months()) {
             long ahead =
                     now.until(YearMonth.from(LocalDate.ofEpochDay(future.spec.firstFixingDay())), ChronoUnit.MONTHS);
             while (prices.size() <= ahead) {
-                prices.add((double) FirmPrices.settlementMicros(future) / Currency.MICROS);
+                prices.add((double) FinalPrices.settledMicros(future) / Currency.MICROS);
             }
         }
         return prices.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new RentCurve(prices, prices.getFirst(), books.settings.rentDecay()));
+                : Optional.of(new RentCurve(prices, prices.getFirst(), yearlyDecay()));
+    }
+
+    /** The continuous yearly decline of its price: the curve's stated slope, or else the service's own assumption. */
+    public double yearlyDecay() {
+        return books.runtime.underlyings().yearlyDecay(product.spec).orElse(books.settings.rentDecay());
+    }
+
+    /** The expected price on a day since 1970-01-01 by the stated slope, in micros; empty without a slope or a price. */
+    public Optional<Long> agedMicros(long day) {
+        FinalPrices curve = new FinalPrices(books.runtime, product);
+        return curve.ageing()
+                .filter(_ -> !curve.isEmpty())
+                .map(_ -> curve.monthMicros(Ageing.monthOf(day), Ageing.monthOf(books.nowS / Books.DAY_S)));
     }
 
     /** Whether a month's mark may be dealt at now. */

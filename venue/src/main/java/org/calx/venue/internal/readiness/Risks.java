@@ -93,6 +93,12 @@ final class Risks {
     }
 
     private void checkPrices() {
+        if (!file.has("curve.ageing")) {
+            edit(
+                    "ageing",
+                    "The curve is flat, so far months and GPUs as collateral are valued as if they did not age.",
+                    "curve.ageing { depreciation = 0.20, power-share = 0.125 }");
+        }
         requireOfProducts("price-band", "Price bands do not follow the price.", "limits.price-band-share", "0.25");
         if (Readiness.isEnabled(file, "index") && !file.has("services.index.review")) {
             edit(

@@ -16,6 +16,7 @@ import org.calx.analytics.internal.bill.Planner.Futures;
 import org.calx.model.Currency;
 import org.calx.model.ProductClass;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.Ageing;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
@@ -40,7 +41,13 @@ final class BookView {
         account = runtime.venue().accounts().find(accountId);
         for (ProductView product : listings.products()) {
             if (product.spec.productClass() == ProductClass.COMPUTE && !product.spec.isPerpetual()) {
-                Market.of(listings, product).ifPresent(market -> add(runtime, product, market));
+                Market.of(listings, product).ifPresent(market -> {
+                    runtime.underlyings()
+                            .yearlyDecay(product.spec)
+                            .map(Ageing::new)
+                            .ifPresent(market::extend);
+                    add(runtime, product, market);
+                });
             }
         }
     }

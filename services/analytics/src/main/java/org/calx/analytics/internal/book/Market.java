@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.calx.model.InstrumentKind;
+import org.calx.service.internal.Ageing;
 import org.calx.view.FixingHistory;
 import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
@@ -38,6 +39,7 @@ record Market(
     private static final double YEAR_MONTHS = 12;
     private static final double MIN_PRICE = 1e-4;
     private static final int MIN_RETURNS = 20;
+    private static final int UNLISTED_MONTHS = 60;
 
     /**
      * A scenario.
@@ -77,6 +79,16 @@ record Market(
             market.forwards.put(market.month(), market.fixings.lastEntry().getValue());
         }
         return market.forwards.isEmpty() ? Optional.empty() : Optional.of(market);
+    }
+
+    /** Adds the months after the last listed one, on the stated slope. */
+    void extend(Ageing ageing) {
+        Map.Entry<YearMonth, Double> last = forwards.lastEntry();
+        int day = (int) (fixings.isEmpty() ? today : fixings.lastKey()).toEpochDay();
+        for (int ahead = 1; ahead <= UNLISTED_MONTHS; ahead++) {
+            YearMonth month = last.getKey().plusMonths(ahead);
+            forwards.put(month, last.getValue() * ageing.share(day, month) / ageing.share(day, last.getKey()));
+        }
     }
 
     static Map<YearMonth, InstrumentView> futures(Listings listings, ProductView product) {

@@ -1,5 +1,7 @@
 package org.calx.acceptance.simulator.model;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Collections;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -11,6 +13,7 @@ import org.calx.model.ClearingOrder.SetStressMargin;
 import org.calx.model.CurvePrice;
 import org.calx.model.Fixing;
 import org.calx.model.PriceStatus;
+import org.calx.model.ProductClass;
 import org.calx.model.RejectReason;
 
 /** An instrument's curve marks, and its widths as shares of the price. */
@@ -61,7 +64,7 @@ final class ModelCurve {
                 Math.max(base().valuationMicros, floorMicros()) * instrument.product.widths.liquidationBps() / 10_000);
     }
 
-    void outdate(ModelState state) {
+    void outdate(ModelState state, long previousFixingMicros) {
         if (mark == null || instrument.expired || instrument.hasPremium()) {
             return;
         }
@@ -74,7 +77,20 @@ final class ModelCurve {
                         .filter(fixings::containsKey)
                         .mapToLong(day -> fixings.get(day).priceMicros())
                         .summaryStatistics();
+        long beforeMicros = impliedMicros == null ? mark.referenceMicros() : impliedMicros;
         impliedMicros = days.getCount() == 0 ? fixings.get(latestDay).priceMicros() : days.getSum() / days.getCount();
+        if (state.keepsPromises
+                && instrument.product.spec.productClass() == ProductClass.COMPUTE
+                && instrument.spec.perpetual() == null
+                && instrument.spec.firstFixingDay() > latestDay
+                && impliedMicros > 0
+                && beforeMicros > 0
+                && beforeMicros < previousFixingMicros) {
+            impliedMicros = BigDecimal.valueOf(impliedMicros)
+                    .multiply(BigDecimal.valueOf(beforeMicros))
+                    .divide(BigDecimal.valueOf(previousFixingMicros), 0, RoundingMode.UP)
+                    .longValueExact();
+        }
         state.say(new ExchangeEvent.MarkOutdated(instrument.spec.instrumentId(), impliedMicros));
     }
 

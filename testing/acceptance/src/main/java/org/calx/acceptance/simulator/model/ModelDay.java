@@ -1,6 +1,7 @@
 package org.calx.acceptance.simulator.model;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.calx.api.event.ExchangeEvent;
@@ -155,12 +156,16 @@ final class ModelDay {
         if (known != null && known.status() == FixingStatus.FINAL) {
             return RejectReason.FIXING_FINAL;
         }
+        long previousMicros = product.fixings.values().stream()
+                .max(Comparator.comparingInt(Fixing::day))
+                .map(Fixing::priceMicros)
+                .orElse(0L);
         product.fixings.put(fixing.day(), fixing);
         state.say(new ExchangeEvent.FixingPublished(fixing));
         if (known == null || known.priceMicros() != fixing.priceMicros()) {
             state.instruments.values().stream()
                     .filter(each -> each.product == product)
-                    .forEach(each -> each.curve.outdate(state));
+                    .forEach(each -> each.curve.outdate(state, previousMicros));
         }
         return RejectReason.NONE;
     }

@@ -1,6 +1,5 @@
 package org.calx.acceptance.simulator.venue.market;
 
-import static org.calx.acceptance.simulator.venue.market.Fields.cents;
 import static org.calx.acceptance.simulator.venue.market.Fields.decimal;
 import static org.calx.acceptance.simulator.venue.market.Fields.is;
 import static org.calx.acceptance.simulator.venue.market.Fields.number;
@@ -9,7 +8,6 @@ import static org.calx.acceptance.simulator.venue.market.Fields.sum;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
 
 import java.math.BigDecimal;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,11 +49,15 @@ final class FundArithmetic {
         }
         Evening now = new Evening(fund, new LinkedHashMap<>(), new TreeMap<>());
         records.users().forEach(customer -> now.stakes.put(customer, stake(records, fund, customer)));
+        // Those who join pay those who leave at the NAV, so only the index and the fund's own trades may move it.
         board.months().stream()
                 .limit(HELD_MONTHS)
                 .map(month -> month.replace(board.model(), text(fund, "product")))
                 .forEach(month -> now.prices.put(
-                        month, board.ticker(month).path("settlement_price").asDouble(0)));
+                        month,
+                        board.ticker(month)
+                                .at("/settlement_evidence/reference_price")
+                                .asDouble(0)));
         records.expect(
                 CHECK,
                 "the sum of the holders' units",
@@ -118,8 +120,7 @@ final class FundArithmetic {
                 + (hasTraded || hadTraded ? MAX_TRADING_COST : 0);
         hadTraded = hasTraded && hasNightSession;
         double fee = number(now.fund, "dealing_fee");
-        int created = 0;
-        int redeemed = 0;
+
         for (Map.Entry<Customer, Stake> entry : now.stakes.entrySet()) {
             Stake after = entry.getValue();
             Stake before = last.stakes.getOrDefault(entry.getKey(), new Stake(0, 0, 0, 0));
@@ -134,8 +135,6 @@ final class FundArithmetic {
                         units * nav + after.cash - before.cash,
                         -trading - dealt * (fee + PRICE_ROUNDING),
                         trading);
-                created += Math.max(0, units);
-                redeemed += Math.max(0, -units);
             }
         }
         // Whole lots can leave a small fund with one lot too many in each of two months.
@@ -143,32 +142,5 @@ final class FundArithmetic {
                 2 + 2 * Board.HOURS_PER_LOT * board.index() / Math.max(1, lastNav * number(last.fund, "units"));
         double range = lastNav * (leverage * move + 2 * fee);
         records.expectBetween(CHECK, "the NAV of " + world.today(), nav, lastNav - range, lastNav + range);
-        checkPushedNav(now.fund, Math.min(created, redeemed));
-    }
-
-    /** Those who join pay those who leave at the NAV, so a pushed NAV moves money for good. */
-    private void checkPushedNav(JsonNode fund, int crossedUnits) {
-        if (crossedUnits == 0) {
-            return;
-        }
-        double pushed = 0;
-        for (Map.Entry<String, JsonNode> position : fund.get("positions").properties()) {
-            JsonNode ticker = board.ticker(position.getKey());
-            if (PriceSetters.isQuoted(ticker.path("mark_evidence"))) {
-                pushed += position.getValue().asDouble()
-                        * Board.HOURS_PER_LOT
-                        * (number(ticker, "mark_price") - number(ticker, "mark_evidence/reference_price"));
-            }
-        }
-        double moved = Math.abs(pushed) * crossedUnits / number(last.fund, "units");
-        double stake = PriceSetters.stake(board, Instant.EPOCH);
-        if (moved > stake) {
-            world.violate(
-                    Promise.MISBEHAVING_DOES_NOT_PAY,
-                    PriceSetters.CHECK,
-                    "untraded quotes that risk %s move %s between those who join and leave the fund on %s"
-                            .formatted(cents(stake), cents(moved), world.today()),
-                    PriceSetters.FUND);
-        }
     }
 }

@@ -5,8 +5,11 @@ import static org.calx.acceptance.simulator.venue.market.Fields.text;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,6 +30,13 @@ final class MarkWatch implements Check {
     private static final double TICK = 0.01;
     private static final double MIN_JUMP = 1.9;
     private static final int JUMP_DAYS = 3;
+    private static final double YEARLY_DECAY = 0.175;
+    private static final int FLAT_DAYS = 62;
+    private static final int MIDDLE_DAY = 15;
+    private static final DateTimeFormatter EXPIRY = new DateTimeFormatterBuilder()
+            .parseCaseInsensitive()
+            .appendPattern("dMMMyy")
+            .toFormatter(Locale.ENGLISH);
 
     private final World world;
     private final Board board;
@@ -69,12 +79,13 @@ final class MarkWatch implements Check {
             JsonNode ticker = board.ticker(month);
             double mark = ticker.path("mark_price").asDouble(index);
             marks.add("%s %s by %s".formatted(month, mark, text(ticker, "mark_evidence/rule")));
-            gaps.put(month, Math.abs(mark / index - 1));
+            double expected = index * agedShare(month, fixing.getKey());
+            gaps.put(month, Math.abs(mark / expected - 1));
             // Daily limits let a mark follow only step by step.
             boolean isStale = is(ticker, "mark_evidence/rule", "index")
                     && !ticker.hasNonNull("daily_limits")
                     && index == lastIndex
-                    && Math.abs(mark - index) > TICK;
+                    && Math.abs(mark - expected) > TICK;
             boolean isHeld = PriceSetters.isQuoted(ticker.path("mark_evidence"))
                     && !ordered.contains(month)
                     && Math.abs(index / lastIndex - 1) > MAX_GAP
@@ -93,5 +104,12 @@ final class MarkWatch implements Check {
         }
         lastGaps = gaps;
         lastIndex = index;
+    }
+
+    /** The slope that the rulebook states for a new venue. */
+    private static double agedShare(String month, LocalDate fixed) {
+        LocalDate middle = LocalDate.parse(month.substring(month.lastIndexOf('-') + 1), EXPIRY)
+                .withDayOfMonth(MIDDLE_DAY);
+        return Math.exp(-YEARLY_DECAY * Math.max(0, middle.toEpochDay() - fixed.toEpochDay() - FLAT_DAYS) / 365);
     }
 }

@@ -7,14 +7,6 @@ import org.calx.acceptance.simulator.venue.story.KnownFailure;
 final class MarketFailures {
     static final List<KnownFailure> ALL = List.of(
             KnownFailure.of(
-                    "A few untraded lots move the security of firm contracts by more than they risk.",
-                    PriceSetters.CHECK,
-                    PriceSetters.CONTRACT),
-            KnownFailure.of(
-                    "A few untraded lots set the price at which investors join and leave a fund.",
-                    PriceSetters.CHECK,
-                    PriceSetters.FUND),
-            KnownFailure.of(
                     "Sold rent still counts in the value of the GPUs that secure a loan.",
                     RentSellers.CHECK,
                     RentSellers.SAME_VALUE),

@@ -26,7 +26,6 @@ import tools.jackson.databind.JsonNode;
 record PriceSetters(Board board, Finance finance) {
     static final String CHECK = "quote-moves-more-than-it-risks";
     static final String CONTRACT = "security of a firm contract";
-    static final String FUND = "dealing in a fund";
 
     private static final int MIN_LOTS = 5;
     private static final int WATCHED_MONTHS = 6;
