@@ -2822,4 +2822,30 @@
         <field name="indicativeMicros" id="4" type="int64" description="What they give so far, per unit; 0 for none."/>
         <field name="limitLots" id="5" type="int64" description="Lowers the product's position limit; 0 leaves it."/>
     </sbe:message>
+    <sbe:message name="DeclareDefault" id="440" sinceVersion="15" description="Puts an account in default towards all its creditors, until SettleDefault ends that." calx:operator="true" calx:home="ClearingOrder" calx:protocol="KEPT_PROMISES">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="finish" id="3" type="BooleanType" description="Whether creditors are paid now, without waiting for the remaining assets."/>
+    </sbe:message>
+    <sbe:message name="SettleDefault" id="441" sinceVersion="15" description="Turns a declared defaulter's assets into cash, and repays those who have paid in the default waterfall." calx:operator="true" calx:home="ClearingOrder" calx:protocol="KEPT_PROMISES">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="currency" id="3" type="Currency"/>
+        <field name="claimedMicros" id="4" type="int64" description="What its other creditors claim."/>
+        <field name="end" id="5" type="BooleanType" description="Whether the default then ends."/>
+    </sbe:message>
+    <sbe:message name="DefaultDeclared" id="442" sinceVersion="15" description="The state of a declared default, once for each currency.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="currency" id="3" type="Currency"/>
+        <field name="unrecoveredMicros" id="4" type="int64" description="What others have paid in the default waterfall, and not got back."/>
+        <field name="finish" id="5" type="BooleanType" description="Whether creditors are paid without waiting for the remaining assets."/>
+        <field name="open" id="6" type="BooleanType" description="False once it has ended."/>
+    </sbe:message>
+    <sbe:message name="AssignDelivery" id="443" sinceVersion="15" description="Has a delivery's next payments go to another account than its seller, within the seller's allowance for the sender." calx:protocol="KEPT_PROMISES" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="deliveryId" id="2" type="int64"/>
+        <field name="toAccountId" id="3" type="int32"/>
+        <field name="untilPaidMicros" id="4" type="int64" description="The delivery's total payments after which the seller is paid again."/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -82,6 +82,7 @@ export const ORDERS = {
   ],
   CancelPortfolioAuction: [224, 'accountId:int32'],
   SetHouseCapital: [230, 'currency:Currency capitalMicros:int64'],
+  DeclareDefault: [440, 'accountId:int32 finish:BooleanType'],
   CloseDefault: [231, 'accountId:int32 currency:Currency assessmentPercent:int32'],
   SetInterestRate: [237, 'currency:Currency rateMillionths:int32'],
   SetCollateralKind: [

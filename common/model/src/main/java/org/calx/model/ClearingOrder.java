@@ -160,6 +160,31 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
         }
     }
 
+    /**
+     * Puts an account in default towards all its creditors, until {@link SettleDefault} ends that.
+     *
+     * @param finish whether creditors are paid now, without waiting for the remaining assets
+     */
+    record DeclareDefault(int accountId, boolean finish) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.CLOSE_DEFAULT;
+        }
+    }
+
+    /**
+     * Turns a declared defaulter's assets into cash, and repays those who have paid in the default waterfall.
+     *
+     * @param claimedMicros what its other creditors claim
+     * @param end whether the default then ends
+     */
+    record SettleDefault(int accountId, Currency currency, long claimedMicros, boolean end) implements ClearingOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.COLLECT_DEBTS;
+        }
+    }
+
     /** Says that a step of a settled market's end of day is done. From the first on, the market keeps its date until the last. */
     record FinishDayStep(int marketId, int businessDay, DayEndStep step) implements ClearingOrder {
         @Override

@@ -35,6 +35,8 @@ public final class Obligations {
     private final NavigableMap<Long, HedgerSet> hedgers = new TreeMap<>();
     private final NavigableMap<Long, HoldChanged> holds = new TreeMap<>();
 
+    private final NavigableMap<Long, ExchangeEvent.DefaultDeclared> defaults = new TreeMap<>();
+
     Obligations(Listings listings) {
         this.listings = listings;
     }
@@ -56,6 +58,8 @@ public final class Obligations {
                         e.accountId(), e.agentSenderId(), e.currency(), e.allowanceMicros(), e.heldMicros(), 0);
                 set(holds, key, state, e.allowanceMicros() > 0 || e.heldMicros() > 0);
             }
+            case ExchangeEvent.DefaultDeclared e ->
+                set(defaults, key(e.accountId(), e.currency().ordinal()), e, e.open());
             case DeliveryChanged e -> change(e);
             case ExchangeEvent.InstrumentExpired e -> {
                 instructions.values().removeIf(given -> given.instrumentId() == e.instrumentId());
@@ -126,6 +130,16 @@ public final class Obligations {
     /** What services hold of the account's cash, and may still hold. */
     public List<HoldChanged> holds(int accountId) {
         return of(holds, accountId);
+    }
+
+    /** Whether operators have declared the account's default, and it has not ended. */
+    public boolean hasDeclaredDefault(int accountId) {
+        return !defaults.isEmpty() && defaults.containsKey(key(accountId, 0));
+    }
+
+    /** The declared defaults, by account and currency. */
+    public Collection<ExchangeEvent.DefaultDeclared> declaredDefaults() {
+        return Collections.unmodifiableCollection(defaults.values());
     }
 
     /** All who are recognised as hedgers, by account and product. */

@@ -289,8 +289,10 @@ public final class VenueMirror implements EventReader {
         ExchangeEvent.AccountAssigned row = obligations.assignments().get(account.accountId);
         AccountView owner =
                 row != null && row.segregation() == Segregation.HOUSE ? accounts.get(row.memberAccountId()) : account;
-        return Arrays.stream(Currency.values())
-                .anyMatch(currency -> account.coverMicros(currency) < 0 || owner.coverMicros(currency) < 0);
+        return obligations.hasDeclaredDefault(account.accountId)
+                || obligations.hasDeclaredDefault(owner.accountId)
+                || Arrays.stream(Currency.values())
+                        .anyMatch(currency -> account.coverMicros(currency) < 0 || owner.coverMicros(currency) < 0);
     }
 
     /** Accounts with positions and money, and from {@link Detail#ORDERS} on their orders. */

@@ -4,6 +4,7 @@ import static org.calx.cluster.OrdersToRecord.done;
 import static org.calx.cluster.OrdersToRecord.refused;
 
 import org.calx.model.ApiKey;
+import org.calx.model.Currency;
 import org.calx.model.KeyKind;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
@@ -23,5 +24,8 @@ final class KeptPromisesToRecord {
                 c -> c.registerApiKey(ApiVersion.V1.assignedTo(new ApiKey("early", 2, scopes))),
                 RejectReason.UNKNOWN_API_KEY);
         done(day.first, c -> c.publishIndexState(1, 20_800, 2_600_000, 900));
+        refused(day.first, c -> c.settleDefault(1, Currency.USD, 0, true), RejectReason.NOTHING_OWED);
+        day.both(c -> c.declareDefault(1, false));
+        done(day.first, c -> c.settleDefault(1, Currency.USD, 0, true));
     }
 }

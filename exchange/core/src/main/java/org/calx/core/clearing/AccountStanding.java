@@ -1,6 +1,7 @@
 package org.calx.core.clearing;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.IntFunction;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
@@ -13,6 +14,7 @@ public final class AccountStanding {
     private static final int NO_MEMBER = 0;
 
     private final Funds funds;
+    private final BitSet declared = new BitSet();
     private int[] ownerIds = {};
     private IntFunction<RejectReason> stopReason;
 
@@ -36,6 +38,16 @@ public final class AccountStanding {
             ownerIds = Arrays.copyOf(ownerIds, 2 * accountId);
         }
         ownerIds[accountId] = memberId;
+    }
+
+    /** Sets whether operators have declared an account's default, which then lasts whatever its equity. */
+    public void setDeclared(int accountId, boolean isDeclared) {
+        declared.set(accountId, isDeclared);
+    }
+
+    /** Whether an existing account owes more than it has in any currency. */
+    public boolean isInDebt(int accountId) {
+        return owes(accountId, null);
     }
 
     /** The member whose house subaccount this is, or else the account itself. */
@@ -65,7 +77,10 @@ public final class AccountStanding {
             return false;
         }
         int ownerId = ownerId(accountId);
-        return owes(accountId, currency) || ownerId != accountId && owes(ownerId, null);
+        return declared.get(accountId)
+                || declared.get(ownerId)
+                || owes(accountId, currency)
+                || ownerId != accountId && owes(ownerId, null);
     }
 
     private boolean owes(int accountId, Currency ignored) {

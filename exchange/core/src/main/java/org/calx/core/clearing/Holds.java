@@ -49,18 +49,33 @@ public final class Holds {
 
     /** Moves cash that the account could withdraw into the hold, and uses up as much of the allowance. */
     public RejectReason hold(Key key, long amountMicros, long reference) {
+        return hold(key, amountMicros, amountMicros, reference);
+    }
+
+    /** The same without the allowance, for the creditors of a declared default. */
+    public RejectReason seize(Key key, long amountMicros, long reference) {
+        return hold(key, amountMicros, 0, reference);
+    }
+
+    /** Uses up allowance for money that is paid without being held. */
+    public RejectReason useAllowance(Key key, long amountMicros) {
+        long leftMicros = find(key).allowanceMicros - amountMicros;
+        return leftMicros < 0 ? RejectReason.ALLOWANCE_EXCEEDED : setAllowance(key, leftMicros);
+    }
+
+    private RejectReason hold(Key key, long amountMicros, long allowedMicros, long reference) {
         RejectReason reason = check(key, amountMicros, 1);
         if (reason != RejectReason.NONE) {
             return reason;
         }
         Hold hold = find(key);
-        if (amountMicros > hold.allowanceMicros) {
+        if (allowedMicros > hold.allowanceMicros) {
             return RejectReason.ALLOWANCE_EXCEEDED;
         }
         if (amountMicros > tables.transfers().withdrawableMicros(key.accountId, key.currency)) {
             return RejectReason.INSUFFICIENT_CASH;
         }
-        update(new Hold(key, hold.allowanceMicros - amountMicros, hold.heldMicros + amountMicros), reference);
+        update(new Hold(key, hold.allowanceMicros - allowedMicros, hold.heldMicros + amountMicros), reference);
         tables.transfers().pay(JournalKind.HOLD, key.accountId, HouseAccount.HELD, key.currency, amountMicros);
         return RejectReason.NONE;
     }

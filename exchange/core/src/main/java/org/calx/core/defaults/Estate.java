@@ -42,11 +42,17 @@ public final class Estate {
 
     /** Pays as much of the debt as can be paid now, from the defaulter's own account first. */
     public void collect() {
-        fill(defaulterId, 0);
+        collect(0);
+    }
+
+    /** The same until the defaulter also has this much for other creditors. */
+    public void collect(long targetMicros) {
+        fill(defaulterId, targetMicros);
         for (int accountId : subaccountIds()) {
-            if (debtMicros() > 0) {
-                fill(accountId, debtMicros());
-                long micros = Math.clamp(availableMicros(accountId, currency), 0, debtMicros());
+            long lackingMicros = targetMicros - clearing.equityMicros(defaulterId, currency);
+            if (lackingMicros > 0) {
+                fill(accountId, lackingMicros);
+                long micros = Math.clamp(availableMicros(accountId, currency), 0, lackingMicros);
                 members.payInDefault(accountId, defaulterId, currency, micros);
             }
         }

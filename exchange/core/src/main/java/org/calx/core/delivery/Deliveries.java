@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.calx.core.clearing.ClearingTables;
+import org.calx.core.clearing.Holds;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.contract.PhysicalForward;
 import org.calx.core.ledger.HouseAccount;
@@ -145,6 +146,30 @@ public final class Deliveries {
         return RejectReason.NONE;
     }
 
+    /** Has a delivery pay another account until its payments reach a total. That uses up as much of the seller's allowance for the service. */
+    public RejectReason assign(long deliveryId, int toAccountId, long untilPaidMicros, Holds holds, int serviceId) {
+        Delivery delivery = open.get(deliveryId);
+        if (delivery == null) {
+            return RejectReason.UNKNOWN_DELIVERY;
+        }
+        if (!tables.accounts().exists(toAccountId)) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        if (untilPaidMicros <= delivery.paidMicros() || delivery.assignedMicros > 0) {
+            return RejectReason.INVALID_PARAMETER;
+        }
+        int sellerId = delivery.sides.sellerId();
+        long micros = untilPaidMicros - delivery.paidMicros();
+        RejectReason reason = tables.standing().isInDefault(sellerId)
+                ? RejectReason.IN_DEFAULT
+                : holds.useAllowance(new Holds.Key(sellerId, serviceId, delivery.currency()), micros);
+        if (reason == RejectReason.NONE) {
+            delivery.assigneeId = toAccountId;
+            delivery.assignedMicros = micros;
+        }
+        return reason;
+    }
+
     /** Pays sellers what has fallen due. */
     public void paySellers() {
         for (Delivery delivery : List.copyOf(open.values())) {
@@ -236,6 +261,22 @@ public final class Deliveries {
         for (int left = reader.readInt(); left > 0; left--) {
             Delivery delivery = Delivery.read(reader, tables, terms);
             open.put(delivery.id, delivery);
+        }
+    }
+
+    /** Writes who has bought each delivery's payments. */
+    public void writeAssignmentsTo(SnapshotWriter writer) {
+        for (Delivery delivery : open.values()) {
+            writer.writeInt(delivery.assigneeId);
+            writer.writeLong(delivery.assignedMicros);
+        }
+    }
+
+    /** Reads that, after the deliveries. */
+    public void readAssignmentsFrom(SnapshotReader reader) {
+        for (Delivery delivery : open.values()) {
+            delivery.assigneeId = reader.readInt();
+            delivery.assignedMicros = reader.readLong();
         }
     }
 }

@@ -27,6 +27,12 @@ final class Delivery {
     final long id;
     final Allocation sides;
     final InstrumentSpec forward;
+
+    /** Who has bought its next payments, and how much of them is left. */
+    int assigneeId;
+
+    long assignedMicros;
+
     private final long gpus;
     private final long priceMicros;
 
@@ -149,8 +155,24 @@ final class Delivery {
     /** Pays what is due by this day. @return whether anything was */
     boolean paySeller(int day) {
         long micros = earned.takeDue(day);
-        tables.transfers().pay(JournalKind.DELIVERY_PAYMENT, HouseAccount.ESCROW, sides.sellerId(), currency(), micros);
+        long soldMicros = Math.min(micros, assignedMicros);
+        if (soldMicros > 0) {
+            assignedMicros -= soldMicros;
+            tables.transfers()
+                    .pay(JournalKind.DELIVERY_PAYMENT, HouseAccount.ESCROW, assigneeId, currency(), soldMicros);
+        }
+        tables.transfers()
+                .pay(
+                        JournalKind.DELIVERY_PAYMENT,
+                        HouseAccount.ESCROW,
+                        sides.sellerId(),
+                        currency(),
+                        micros - soldMicros);
         return micros != 0;
+    }
+
+    long paidMicros() {
+        return deliveredGpuHours * priceMicros - earned.sum();
     }
 
     private void escrow(int accountId, long micros) {

@@ -289,8 +289,13 @@ public final class AccountDesk {
 
     /** Moves the account's withdrawable cash into the sender's hold. */
     public void holdFunds(CommandHeader header, int accountId, long amountMicros, Currency currency, long reference) {
-        if (envelope.beginAgent(header)
-                && passes(access.checkHold(accountId, envelope.sender().senderId(), currency, amountMicros))) {
+        if (!envelope.beginAgent(header)) {
+            return;
+        }
+        int serviceId = envelope.sender().senderId();
+        if (outflows.mayCollect(serviceId, accountId, currency, amountMicros)) {
+            end.finish(house.holds.seize(ownHold(accountId, currency), amountMicros, reference), 0);
+        } else if (passes(access.checkHold(accountId, serviceId, currency, amountMicros))) {
             end.finish(house.holds.hold(ownHold(accountId, currency), amountMicros, reference), 0);
         }
     }
@@ -315,6 +320,20 @@ public final class AccountDesk {
                     outflows.isFee(toAccountId)
                             ? house.holds.payFee(hold, amountMicros, reference)
                             : house.holds.pay(hold, toAccountId, amountMicros, reference),
+                    0);
+        }
+    }
+
+    /** Has a delivery pay another account than its seller, until its payments have reached a total. */
+    public void assignDelivery(CommandHeader header, long deliveryId, int toAccountId, long untilPaidMicros) {
+        if (envelope.beginAgent(header) && passes(outflows.checkOpen(toAccountId, toAccountId))) {
+            end.finish(
+                    house.deliveries.assign(
+                            deliveryId,
+                            toAccountId,
+                            untilPaidMicros,
+                            house.holds,
+                            envelope.sender().senderId()),
                     0);
         }
     }

@@ -7,6 +7,7 @@ import org.calx.core.clearing.Holds;
 import org.calx.core.clearing.PaymentTerms;
 import org.calx.core.defaults.Backstops;
 import org.calx.core.defaults.Hedgers;
+import org.calx.core.defaults.internal.DeclaredDefaults;
 import org.calx.core.delivery.Deliveries;
 import org.calx.core.member.GiveUps;
 import org.calx.core.member.Members;
@@ -48,6 +49,7 @@ import org.calx.model.ClearingOrder.TearUp;
 import org.calx.model.ClearingOrder.WaiveDayStep;
 import org.calx.model.Digest;
 import org.calx.model.PayoffTerms;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 
 /** Puts together what the clearing house does beside margin and variation: members, exercise, close-outs, delivery, a day's end. */
@@ -61,6 +63,7 @@ final class ClearingDesk {
     final PaymentTerms paymentTerms;
     final FinalFixings finalFixings;
     final Holds holds;
+    final DeclaredDefaults declared;
     final HolidayDesk holidays;
     final PriceShareDesk priceShares;
     final IndexStates indexStates;
@@ -93,6 +96,7 @@ final class ClearingDesk {
         hedgers = new Hedgers(tables);
         finalFixings = new FinalFixings(tables);
         holds = new Holds(tables);
+        declared = new DeclaredDefaults(tables);
         priceShares = new PriceShareDesk(venue.products, venue.events);
         indexStates = new IndexStates(venue);
         holidays = new HolidayDesk(venue.markets, venue.events);
@@ -117,6 +121,8 @@ final class ClearingDesk {
             case MeterDelivery c -> deliveries.meter(c);
             case MeterDeliveryHours c -> deliveries.meter(c);
             case EndDelivery c -> deliveries.end(c);
+            case ClearingOrder.DeclareDefault c -> declared.declare(c);
+            case ClearingOrder.SettleDefault c -> new DefaultDesk(venue).settle(c);
             case FinishDayStep c -> dayEnds.finish(c.marketId(), c.businessDay(), c.step(), false);
             case WaiveDayStep c -> dayEnds.finish(c.marketId(), c.businessDay(), c.step(), true);
             case SetPaymentTerm c ->
@@ -159,6 +165,7 @@ final class ClearingDesk {
                 + deliveries.tellOf(accountId)
                 + paymentTerms.tellOf(accountId)
                 + hedgers.tellOf(accountId)
+                + declared.writeImage(accountId)
                 + holds.writeImage(accountId);
     }
 
@@ -179,6 +186,10 @@ final class ClearingDesk {
         dayEnds.writeTo(writer);
         paymentTerms.writeTo(writer);
         hedgers.writeTo(writer);
+        if (venue.protocol.has(ProtocolVersion.KEPT_PROMISES)) {
+            declared.writeTo(writer);
+            deliveries.writeAssignmentsTo(writer);
+        }
     }
 
     void readFrom(SnapshotReader reader) {
@@ -191,5 +202,9 @@ final class ClearingDesk {
         dayEnds.readFrom(reader);
         paymentTerms.readFrom(reader);
         hedgers.readFrom(reader);
+        if (venue.protocol.has(ProtocolVersion.KEPT_PROMISES)) {
+            declared.readFrom(reader);
+            deliveries.readAssignmentsFrom(reader);
+        }
     }
 }

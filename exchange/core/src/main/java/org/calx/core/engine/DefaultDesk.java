@@ -2,8 +2,12 @@ package org.calx.core.engine;
 
 import java.util.Arrays;
 import org.calx.core.clearing.Clearing;
+import org.calx.core.contract.NumericBounds;
 import org.calx.core.defaults.DefaultShares;
 import org.calx.core.defaults.Estate;
+import org.calx.core.defaults.internal.DeclaredDefaults;
+import org.calx.model.AccountStatus;
+import org.calx.model.ClearingOrder;
 import org.calx.model.Currency;
 import org.calx.model.OperatorCommand.CloseDefault;
 import org.calx.model.OperatorCommand.SetFundContribution;
@@ -66,8 +70,9 @@ record DefaultDesk(Venue venue) {
         long journalId = clearing.transfers().lastJournalId();
         Estate estate = estate(command);
         estate.collect();
-        if (estate.shortfallMicros() == 0 || !estate.hasAssets()) {
-            allocate(command, estate);
+        // A declared default repays the others from its remaining assets, so they need not wait for those.
+        if (estate.shortfallMicros() == 0 || !estate.hasAssets() || venue.house.declared.has(accountId)) {
+            venue.house.declared.record(accountId, command.currency(), allocate(command, estate));
         } else if (clearing.transfers().lastJournalId() == journalId) {
             return RejectReason.ASSETS_LEFT;
         } else {
@@ -75,6 +80,48 @@ record DefaultDesk(Venue venue) {
             venue.events.defaultClosed(accountId, command.currency(), owedMicros, 0, 0, 0, 0, 0, owedMicros);
         }
         return RejectReason.NONE;
+    }
+
+    RejectReason settle(ClearingOrder.SettleDefault order) {
+        int accountId = order.accountId();
+        DeclaredDefaults declared = venue.house.declared;
+        if (order.currency() == null
+                || !NumericBounds.isWithin(order.claimedMicros(), 0, NumericBounds.MAX_CASH_MICROS)) {
+            return RejectReason.INVALID_PARAMETER;
+        }
+        if (!declared.has(accountId)) {
+            return RejectReason.NOTHING_OWED;
+        }
+        if (isBetweenSteps(order.currency())) {
+            return RejectReason.NOT_SETTLED;
+        }
+        if (!hasOrdersOrDeliveries(accountId) && venue.clearing.takeovers().instrumentsOf(accountId).length == 0) {
+            for (Currency currency : Currency.values()) {
+                raise(accountId, currency, 0);
+            }
+            raise(accountId, order.currency(), order.claimedMicros());
+        }
+        repay(accountId);
+        if (order.end()) {
+            declared.end(accountId);
+        } else {
+            declared.writeImage(accountId);
+        }
+        return RejectReason.NONE;
+    }
+
+    /** Repays the waterfall in one currency, and raises cash for other creditors beyond that. */
+    private void raise(int accountId, Currency currency, long claimedMicros) {
+        long targetMicros = claimedMicros + venue.house.declared.unrecoveredMicros(accountId, currency);
+        estate(new CloseDefault(accountId, currency, 0)).collect(targetMicros);
+        if (venue.clearing.equityMicros(accountId, currency) < targetMicros && !venue.defaults.isAnyOpen(currency)) {
+            venue.clearing.defaultFund().setContribution(accountId, currency, 0);
+        }
+        repay(accountId);
+    }
+
+    private void repay(int accountId) {
+        venue.house.declared.repay(accountId, id -> venue.access.status(id) == AccountStatus.CLOSED);
     }
 
     /** For a drill: assets that cannot be used at once count as lost. */

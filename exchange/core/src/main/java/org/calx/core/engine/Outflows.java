@@ -8,6 +8,8 @@ import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.CollateralOrder.WithdrawCollateral;
 import org.calx.model.Currency;
 import org.calx.model.OperatorCommand;
+import org.calx.model.Privilege;
+import org.calx.model.PrivilegeSet;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.Segregation;
@@ -105,9 +107,23 @@ record Outflows(Venue venue) {
         if (!standing().isEnforced() || !venue.accounts.exists(accountId)) {
             return RejectReason.NONE;
         }
-        if (standing().isInDefault(accountId)) {
-            return RejectReason.IN_DEFAULT;
-        }
+        return standing().isInDefault(accountId)
+                ? RejectReason.IN_DEFAULT
+                : checkRetained(accountId, currency, amountMicros);
+    }
+
+    /** Whether a service may take a declared defaulter's cash for its creditors, which needs no allowance. The clearing house ranks first. */
+    boolean mayCollect(int serviceId, int accountId, Currency currency, long amountMicros) {
+        PrivilegeSet granted = venue.senders.grants().of(serviceId);
+        return venue.house.declared.has(accountId)
+                && granted != null
+                && granted.contains(Privilege.COLLECT_DEBTS)
+                && !standing().isInDebt(accountId)
+                && venue.house.declared.unrecoveredMicros(accountId, currency) == 0
+                && checkRetained(accountId, currency, amountMicros) == RejectReason.NONE;
+    }
+
+    private RejectReason checkRetained(int accountId, Currency currency, long amountMicros) {
         int ownerId = standing().ownerId(accountId);
         for (Currency each : Currency.values()) {
             long leavingMicros = each == currency && ownerId == accountId ? Math.max(0, amountMicros) : 0;

@@ -11,6 +11,7 @@ import org.calx.model.ClearingOrder.ApproveFinalSettlement;
 import org.calx.model.ClearingOrder.AssignAccount;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.CertifyCapacity;
+import org.calx.model.ClearingOrder.DeclareDefault;
 import org.calx.model.ClearingOrder.EndDelivery;
 import org.calx.model.ClearingOrder.ExchangeForPhysical;
 import org.calx.model.ClearingOrder.FinishDayStep;
@@ -29,6 +30,7 @@ import org.calx.model.ClearingOrder.SetPaymentTerm;
 import org.calx.model.ClearingOrder.SetPriceWidths;
 import org.calx.model.ClearingOrder.SetSettlementPrice;
 import org.calx.model.ClearingOrder.SetStressMargin;
+import org.calx.model.ClearingOrder.SettleDefault;
 import org.calx.model.ClearingOrder.StagePayoffCode;
 import org.calx.model.ClearingOrder.StepInterest;
 import org.calx.model.ClearingOrder.StepSettlement;
@@ -57,6 +59,8 @@ public final class ClearingRows {
     private static final int SET_PAYMENT_TERM = 13;
     private static final int SET_HEDGER = 14;
     private static final int APPROVE_FINAL_SETTLEMENT = 15;
+    private static final int DECLARE_DEFAULT = 16;
+    private static final int SETTLE_DEFAULT = 17;
     private static final int REMOVE_INSTRUMENT = 30;
     private static final int RAISE_LIMITS = 31;
     private static final int STEP_SETTLEMENT = 32;
@@ -100,6 +104,15 @@ public final class ClearingRows {
             case MeterDeliveryHours c ->
                 write(writer, METER_DELIVERY_HOURS, c.deliveryId(), c.firstHour(), c.hours(), c.gpuHours());
             case EndDelivery c -> write(writer, END_DELIVERY, c.deliveryId(), c.accountId());
+            case DeclareDefault c -> write(writer, DECLARE_DEFAULT, c.accountId(), c.finish() ? 1 : 0);
+            case SettleDefault c ->
+                write(
+                        writer,
+                        SETTLE_DEFAULT,
+                        c.accountId(),
+                        c.currency().ordinal(),
+                        c.claimedMicros(),
+                        c.end() ? 1 : 0);
             case FinishDayStep c -> write(writer, FINISH_DAY_STEP, c.marketId(), c.businessDay(), c.step());
             case WaiveDayStep c -> write(writer, WAIVE_DAY_STEP, c.marketId(), c.businessDay(), c.step());
             case SetPaymentTerm c -> write(writer, SET_PAYMENT_TERM, c.productId(), c.paymentDays());
@@ -240,6 +253,9 @@ public final class ClearingRows {
             case METER_DELIVERY_HOURS ->
                 new MeterDeliveryHours(reader.readLong(), small(reader), small(reader), reader.readLong());
             case END_DELIVERY -> new EndDelivery(reader.readLong(), small(reader));
+            case DECLARE_DEFAULT -> new DeclareDefault(small(reader), small(reader) != 0);
+            case SETTLE_DEFAULT ->
+                new SettleDefault(small(reader), Currency.of(small(reader)), reader.readLong(), small(reader) != 0);
             case FINISH_DAY_STEP -> new FinishDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));
             case WAIVE_DAY_STEP -> new WaiveDayStep(small(reader), small(reader), DayEndStep.of(small(reader)));
             case SET_PAYMENT_TERM -> new SetPaymentTerm(small(reader), small(reader));
