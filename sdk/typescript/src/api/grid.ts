@@ -58,6 +58,7 @@ export type GridPrice = { model: string; price: Decimal; dynamic: boolean; spot_
 export type HedgeRequestList = { now_s: number; requests: Array<HedgeRequestView> };
 export type HedgeRequestView = { hedge_request_id: number; state: "open" | "filled" | "cancelled" | "expired" | "unfunded"; product: string; currency: string; side: "buy" | "sell"; months: Array<RequestedMonth>; limit_price?: Decimal; expires_s: number };
 export type Holding = { region: string; active_wh: number; offered_wh: number; retired_wh: number };
+export type IdleFloor = { lease_id: number; price?: Decimal; hours_ahead?: number };
 export type Info = { agent_id: number; currency: string; release_fee_percent: number; dispute_window_s: number; now_s: number };
 export type InstanceQuote = { provider: string; region: string; simulated: boolean; has_network: boolean; image: string; model: string; gpus: number; price: Decimal; renewal_price: Decimal; budget: Decimal; hours: Decimal; disk_gb: number; disk_per_day: Decimal; keep_days: number; offer_end_s?: number; max_kept_until_s?: number; held: Decimal; allowance: Decimal; obstacle?: string; commission_percent?: Decimal };
 export type InstanceView = { name: string; state: "waiting" | "starting" | "running" | "stopped" | "failed" | "expired" | "deleted"; message?: string; image: string; model: string; gpus: number; files_only: boolean; provider: string; region: string; simulated: boolean; lease_id?: number; job_id?: number; ports: Array<number>; price: Decimal; budget: Decimal; idle_minutes: number; disk_lease_id: number; disk_gb: number; disk_per_day: Decimal; keep_days: number; kept_until_s: number; cost: Decimal };
@@ -179,7 +180,6 @@ export type Methods = {
   /** Extends a lease on the same nodes at today's price, once the exchange holds the added total. */ 'private/grid.extend': { params: { lease_id: number; end_s: number; max_price?: Decimal | number }; result: LeaseView };
   /** Ends a lease and its jobs. */ 'private/grid.release': { params: { lease_id: number }; result: LeaseView };
   /** Swaps nodes of a lease for others of the same cluster. */ 'private/grid.replace': { params: { lease_id: number; node?: string }; result: LeaseView };
-  /** Offers a lease's remaining time to other buyers. */ 'private/grid.resell': { params: { lease_id: number; price?: Decimal | number; from_s?: number }; result: LeaseView };
   /** Disputes reported usage, which stops the lease's payments. */ 'private/grid.dispute': { params: { lease_id: number; from_s: number; to_s: number; reason: string }; result: LeaseView };
   /** Returns the price and total of extending a lease. */ 'private/grid.get_extension_quote': { params: { lease_id: number; end_s: number; max_price?: Decimal | number }; result: Quote };
   /** Lists the market's latest events since the service started, newest first. */ 'public/grid.get_activity': { params: Record<string, never>; result: Array<Activity> };
@@ -296,9 +296,12 @@ export type Methods = {
   /** Proves a GPU's identity for an hour, with its certificates and its signed report of the node's nonce. */ 'public/grid.agent_attest': { params: { secret: string; node: string; uuid: string; certificates: string; report: string }; result: AttestedGpu };
   /** Unties a UUID from its device, after a wrong or dishonest pairing. */ 'private/grid.forget_attestation': { params: { uuid: string }; result: string };
   /** Places a standing bid. */ 'private/grid.buy': { params: { request_id: string; model: string; gpus: number; node_gpus?: number; start_s: number; hours: number; price: Decimal | number; expires_s?: number; all_or_nothing?: boolean; grade?: "a" | "b" | "c"; region?: string; one_interconnect?: boolean }; result: LeaseOrder };
-  /** Places a standing offer of a part of a lease, or of a cluster's free nodes. */ 'private/grid.sell': { params: { request_id: string; lease_id?: number; cluster_id?: number; model?: string; gpus: number; node_gpus?: number; start_s: number; hours: number; price: Decimal | number; expires_s?: number; all_or_nothing?: boolean }; result: LeaseOrder };
+  /** Places a standing offer of a part of a lease, of a contract's unpaid months, or of a cluster's free nodes. */ 'private/grid.sell': { params: { request_id: string; lease_id?: number; cluster_id?: number; model?: string; gpus: number; node_gpus?: number; start_s: number; hours: number; price: Decimal | number; expires_s?: number; all_or_nothing?: boolean }; result: LeaseOrder };
   /** Cancels the open part of a bid or offer. */ 'private/grid.cancel_order': { params: { order_id: number }; result: LeaseOrder };
   /** Lets the standard price of a cluster's unsold hours fall as they come near. */ 'private/grid.set_falling_price': { params: { cluster_id: number; model: string; floor?: Decimal | number; hours?: number }; result: string };
+  /** Offers a lease's remaining time, or a contract's unpaid months, to other buyers. */ 'private/grid.resell': { params: { lease_id: number; price?: Decimal | number; from_s?: number }; result: LeaseView };
+  /** Has a lease's or a contract's hours offered while the account's workloads leave them idle. */ 'private/grid.set_idle_floor': { params: { lease_id: number; price?: Decimal | number; hours_ahead?: number }; result: IdleFloor };
+  /** Returns how a lease's or a contract's idle hours are offered. */ 'private/grid.get_idle_floor': { params: { lease_id: number }; result: IdleFloor };
   /** Returns a bid or offer. */ 'private/grid.get_order': { params: { order_id: number }; result: LeaseOrder };
   /** Lists the account's bids and offers. */ 'private/grid.get_orders': { params: { count?: number; continuation?: string }; result: LeaseOrderPage };
   /** Lists all of the account's bids and offers that are pending or open. */ 'private/grid.get_open_orders': { params: Record<string, never>; result: Array<LeaseOrder> };

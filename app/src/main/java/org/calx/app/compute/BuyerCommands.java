@@ -234,9 +234,11 @@ final class BuyerCommands {
         }
     }
 
-    @Command(name = "resell", description = "Offer a lease's remaining time to other buyers.")
+    @Command(
+            name = "resell",
+            description = "Offer a lease's remaining time, a contract's unpaid months, or idle hours to other buyers.")
     static final class ResellCommand extends GridCall {
-        @Parameters(paramLabel = "LEASE", description = "The lease's number.")
+        @Parameters(paramLabel = "LEASE", description = "The number of the lease or the contract.")
         private long lease;
 
         @Option(
@@ -248,8 +250,26 @@ final class BuyerCommands {
         @Option(names = "--from", paramLabel = "TIME", description = "From when it is offered (default: now).")
         private String from;
 
+        @Option(
+                names = "--idle",
+                description = "Keep offering the hours that your workloads leave idle, for at least --price.")
+        private boolean isIdle;
+
+        @Option(
+                names = "--hours",
+                paramLabel = "N",
+                description = "With --idle: how far ahead hours are sold (default: 24).")
+        private Integer hours;
+
         @Override
         void run() {
+            if (isIdle ? from != null : hours != null) {
+                throw new UserError(ExitCode.USAGE, "--hours goes with --idle, and --from goes without it");
+            }
+            if (isIdle) {
+                book().idleFloor(lease, Optional.ofNullable(price), Optional.ofNullable(hours));
+                return;
+            }
             buyer().act(
                             "resell",
                             new Resell(

@@ -23,7 +23,9 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.OfferFilter;
+import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Trading.BookDepth;
 import org.calx.grid.api.Trading.BookLevel;
 import org.calx.grid.api.Trading.BookTrade;
@@ -41,6 +43,7 @@ import org.calx.grid.api.Trading.OrderTerms;
 import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.api.Trading.PlaceSell;
 import org.calx.grid.api.Trading.SetFallingPrice;
+import org.calx.grid.internal.IdleFloor;
 import org.calx.grid.market.BookViews;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
@@ -78,6 +81,7 @@ record BookMethods(GridService service, ServiceMethods<Grid> methods) {
 
     void declare(ServiceApi api) {
         orders();
+        resales();
         ownOrders();
         marketData();
         Channel<BookDepth> depth = api.channel(new ChannelSpec<>(
@@ -104,10 +108,10 @@ record BookMethods(GridService service, ServiceMethods<Grid> methods) {
                 command(
                                 "sell",
                                 TRADE,
-                                "Places a standing offer of a part of a lease, or of a cluster's free nodes.",
+                                "Places a standing offer of a part of a lease, of a contract's unpaid months, or of a cluster's free nodes.",
                                 new PlaceSell(REQUEST, Optional.of(17L), Optional.empty(), Optional.empty(), TERMS),
                                 ORDER)
-                        .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
+                        .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
                 (caller, request) -> BookViews.view(service.book.sell(caller.accountId(), request)));
         methods.stored(
                 command("cancel_order", TRADE, "Cancels the open part of a bid or offer.", new OrderId(4), ORDER)
@@ -129,6 +133,37 @@ record BookMethods(GridService service, ServiceMethods<Grid> methods) {
                     service.book.setFall(caller.accountId(), request);
                     return "ok";
                 });
+    }
+
+    private void resales() {
+        methods.stored(
+                command(
+                                "resell",
+                                TRADE,
+                                "Offers a lease's remaining time, or a contract's unpaid months, to other buyers.",
+                                new Resell(17, Optional.of(PRICE), Optional.empty()),
+                                Examples.LEASE)
+                        .errors(NOT_FOUND, WRONG_STATE, OVER_BUDGET, LIMIT_REACHED),
+                (caller, request) -> service.view(service.resales.offer(caller.accountId(), request)));
+        IdleFloor floor = new IdleFloor(17, Optional.of(PRICE), IdleFloor.DEFAULT_HOURS);
+        methods.stored(
+                command(
+                                "set_idle_floor",
+                                TRADE,
+                                "Has a lease's or a contract's hours offered while the account's workloads leave them idle.",
+                                floor,
+                                floor)
+                        .errors(NOT_FOUND, WRONG_STATE, OVER_BUDGET),
+                (caller, request) -> service.resales.setIdleFloor(caller.accountId(), request));
+        methods.stored(
+                query(
+                                "get_idle_floor",
+                                READ,
+                                "Returns how a lease's or a contract's idle hours are offered.",
+                                new LeaseId(17),
+                                floor)
+                        .errors(NOT_FOUND),
+                (caller, request) -> service.resales.idleFloor(caller.accountId(), request.leaseId()));
     }
 
     private void ownOrders() {

@@ -49,7 +49,6 @@ import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Rent;
 import org.calx.grid.api.Renting.Replace;
-import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Running.GetLogs;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobPage;
@@ -189,16 +188,7 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods) {
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 Replace::leaseId,
                 (lease, request) -> service.repairs.replace(Leases.requireUntransferred(lease), request.node()));
-        onLease(
-                command(
-                                "resell",
-                                TRADE,
-                                "Offers a lease's remaining time to other buyers.",
-                                new Resell(17, Optional.of(PRICE), Optional.empty()),
-                                LEASE)
-                        .errors(NOT_FOUND, WRONG_STATE),
-                Resell::leaseId,
-                service.resales::offer);
+
         onLease(
                 command(
                                 "dispute",

@@ -42,7 +42,7 @@ record Confirmation(Grid grid, FirmContract contract, ContractValue value, Confi
                 isFixed ? words.fixedPrice() : words.indexPrice(),
                 isFixed ? amount(contract.priceMicros) : basis(contract.priceMicros),
                 currency,
-                Amounts.decimal(value.rentMicros(_ -> true)),
+                Amounts.decimal(value.rentMicros(_ -> true) + value.resoldMicros(_ -> true)),
                 currency);
     }
 

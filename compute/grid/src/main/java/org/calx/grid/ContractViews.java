@@ -66,7 +66,7 @@ record ContractViews(Grid grid, Tenders tenders) {
                                 month.startS - FirmContract.LEAD_S,
                                 Amounts.decimal(value.priceMicros(month)),
                                 Amounts.decimal(value.rentMicros(month)),
-                                unlessZero(month.leaseId)))
+                                unlessZero(month.leaseId).filter(_ -> !contract.isResold(month))))
                         .toList(),
                 security(contract, ContractSide.BUYER, value),
                 security(contract, ContractSide.PROVIDER, value),

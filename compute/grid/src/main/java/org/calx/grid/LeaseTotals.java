@@ -63,7 +63,7 @@ final class LeaseTotals {
     /** The months that are no lease yet. One at the index fixes no price, and so hedges nothing. */
     private void addInstalments(FirmContract contract, int sign) {
         for (FirmContract.Month month : contract.months) {
-            if (month.isUnpaid() && month.priceMicros != null) {
+            if ((month.isUnpaid() || contract.isResold(month)) && month.priceMicros != null) {
                 addAhead(
                         contract.model,
                         sign * contract.gpus,

@@ -1,16 +1,12 @@
 package org.calx.grid;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -18,7 +14,6 @@ import org.calx.grid.state.Lease;
 import org.calx.service.account.HeldCashMove;
 import org.calx.service.account.Holdings;
 import org.calx.service.account.Holdings.Attention;
-import org.calx.service.account.Holdings.BilledUsage;
 import org.calx.service.account.Holdings.Concern;
 import org.calx.service.account.Holdings.OpenJob;
 import org.calx.service.account.Holdings.OpenLease;
@@ -46,7 +41,7 @@ record Overview(Grid grid) {
                         .toList(),
                 List.of(),
                 List.of(),
-                usage(accountId),
+                new MonthUsage(grid).of(accountId),
                 leases.stream()
                         .filter(lease -> lease.state == LeaseState.RUNNING && lease.endS - grid.nowS() <= ENDING_SOON_S)
                         .filter(lease -> lease.renewal == null || lease.renewal.problem != null)
@@ -72,21 +67,6 @@ record Overview(Grid grid) {
                 Amounts.decimal(lease.priceMicros()),
                 Amounts.decimal(lease.heldMicros),
                 grid.cluster(lease.clusterId).simulated);
-    }
-
-    private List<BilledUsage> usage(int accountId) {
-        LocalDate first = LocalDate.ofInstant(Instant.ofEpochSecond(grid.nowS()), ZoneOffset.UTC)
-                .withDayOfMonth(1);
-        return grid.sql()
-                .query(
-                        "SELECT model, SUM(unit_s), SUM(micros) FROM charge WHERE account = ? AND booked_s >= ? GROUP BY model ORDER BY model",
-                        row -> new BilledUsage(
-                                row.getString(1),
-                                currency(),
-                                PaymentCause.hours(row.getLong(2)),
-                                Amounts.decimal(row.getLong(3))),
-                        accountId,
-                        first.atStartOfDay().toEpochSecond(ZoneOffset.UTC));
     }
 
     /** For payments of earlier releases, which have no link. The reference is the number of a lease or of a bid, or 0 for a bond. */

@@ -65,12 +65,13 @@ record TransferMethods(GridService service, ServiceMethods<Grid> methods) {
             throw WRONG_STATE.because("account " + request.toAccount() + " cannot receive a lease now");
         }
         if (!lease.isLive()
+                || lease.awaitsRent
                 || lease.tier == Tier.SPOT
                 || lease.origin == Lease.Origin.DISK
                 || lease.origin == Lease.Origin.JOB
                 || lease.origin == Lease.Origin.AUCTION) {
             throw WRONG_STATE.because(
-                    "only a reserved or running lease can be transferred, and neither spot nor a job's own");
+                    "only a reserved or running lease can be transferred, once it is paid, and neither spot nor a job's own");
         }
         if (lease.resale != null || !lease.offers.isEmpty() || lease.pendingEndS > 0 || !lease.jobs.isEmpty()) {
             throw WRONG_STATE.because("lease " + lease.id + " has jobs, is offered for resale or is being extended");

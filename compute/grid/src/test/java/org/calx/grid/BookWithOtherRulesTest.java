@@ -69,6 +69,18 @@ class BookWithOtherRulesTest extends MarketTestBase {
     }
 
     @Test
+    void releasingResoldHoursLeavesEachResellerAsIfTheyWereDelivered() {
+        long last = resell(BOB, resell(ALICE, rented, BOB, "1.50"), RIVAL, "2.50");
+        market.act(RIVAL, "release", new LeaseId(last));
+        pass(8);
+
+        assertThat(market.gain(RIVAL)).as("0.90 on 32 hours").isEqualByComparingTo("-28.80");
+        assertThat(market.gain(BOB)).isEqualByComparingTo("32");
+        assertThat(market.gain(ALICE)).as("her own 16 hours, and 0.50 on 32").isEqualByComparingTo("-48");
+        assertThat(market.gain(SELLER)).as("those 16, and 20 % of 2.00 on 32").isEqualByComparingTo("44.80");
+    }
+
+    @Test
     void whenTheNodeFailsTheLastBuyerLeavesAndNobodyPaysForTheLostHours() {
         long last = resell(BOB, resell(ALICE, rented, BOB, "1.50"), RIVAL, "2.50");
         pass(3);

@@ -179,8 +179,8 @@ class ConversionTest extends MarketTestBase {
         assertThat(market.held(BOB)).as("3.20 for 2,190 hours").isEqualByComparingTo("7008");
         assertThat(market.act(BOB, "release", new LeaseId(latest(BOB).leaseId()))
                         .billed())
-                .as("20 % of that")
-                .isEqualByComparingTo("1401.60");
+                .as("the month stands at 2.50, which is 0.75 below the index of the conversion")
+                .isEqualByComparingTo("1642.50");
     }
 
     @Test
@@ -278,6 +278,36 @@ class ConversionTest extends MarketTestBase {
 
         assertThat(market.held(ALICE)).isEqualByComparingTo("19564");
         assertThat(market.lease(ALICE, latest(ALICE).leaseId()).state()).isEqualTo(LeaseState.RESERVED);
+    }
+
+    @Test
+    void anUnsettledGainCountsOnTheLastEveningAndHomeSpreadsItOverTheHours() {
+        market.pass((17 * 24 - 13) * Market.HOUR);
+        leave(ALICE, 15_200);
+        convert(ALICE, quote(SELLER, OrderSide.SELL, "0.10"), 8);
+        long leaseId = latest(ALICE).leaseId();
+        market.settle();
+        assertThat(market.lease(ALICE, leaseId).state()).isEqualTo(LeaseState.RUNNING);
+        assertThatThrownBy(() -> market.act(ALICE, "release", new LeaseId(leaseId)))
+                .hasMessageContaining("a part of its rent");
+
+        market.venue.done(market.venue.operator.setMarketPhase(ClockedVenue.MARKET, TODAY, MarketPhase.CLOSED));
+        market.venue.done(market.venue.operator.settleInstrument(FUTURE, TODAY));
+        market.settle();
+
+        assertThat(market.held(ALICE).add(market.billed(ALICE))).isEqualByComparingTo("19564");
+        var usage = market.grid.service.holdings(ALICE).usage().getFirst();
+        assertThat(usage.cost()
+                        .subtract(new BigDecimal("4380"))
+                        .add(usage.deferredGain().orElseThrow()))
+                .as("the net cost")
+                .isPositive()
+                .isEqualByComparingTo(usage.hours().multiply(new BigDecimal("2.60")));
+
+        market.clusters.getFirst().set("n1", NodeState.FAILED);
+        market.pass(1);
+        market.pass(60);
+        assertThat(InstanceHost.notices(market)).containsOnlyOnce("machines_failed");
     }
 
     @Test

@@ -22,6 +22,8 @@ import picocli.CommandLine.Option;
                 "The share of a core that a fleet's reports cost the compute market, and the time of a quote and of a match.")
 final class GridBench implements Callable<Integer> {
     private static final int NODES_PER_CLUSTER = 100;
+    private static final int NODE_GPUS = 8;
+    private static final int MAX_DAYS_AHEAD = 14;
     private static final int HEARTBEAT_S = 10;
     private static final int MINUTE_S = 60;
     private static final int WARMUP_QUOTES = 300;
@@ -45,6 +47,11 @@ final class GridBench implements Callable<Integer> {
     @Option(names = "--matches", defaultValue = "5000", description = "Timed matches.")
     private int matches;
 
+    @Option(
+            names = "--workloads",
+            description = "Measure only rentals, as many as --quotes, beside so many renewing jobs of one GPU.")
+    private Integer workloads;
+
     @Option(names = "--book-only", description = "Measure only the lease book.")
     private boolean bookOnly;
 
@@ -52,6 +59,10 @@ final class GridBench implements Callable<Integer> {
     public Integer call() throws IOException {
         Path folder = Files.createTempDirectory("calx-bench-grid");
         try {
+            if (workloads != null) {
+                rentals(folder);
+                return 0;
+            }
             if (!bookOnly) {
                 fleet(folder);
             }
@@ -95,6 +106,45 @@ final class GridBench implements Callable<Integer> {
                                                     "simulated clusters on a virtual clock; elapsed time of one thread that parses, validates and handles each call,"
                                                             + " with SQLite and without HTTP or a gateway; each node reports every 10 s, each cluster polls every"
                                                             + " second and signs its usage every minute; quotes are random, and many find nothing in any cluster")));
+        }
+    }
+
+    private void rentals(Path folder) throws IOException {
+        Conditions conditions = Conditions.now();
+        try (GridLoad rig = new GridLoad(folder)) {
+            for (int first = 0; first < nodes; first += NODES_PER_CLUSTER) {
+                rig.cluster(first / NODES_PER_CLUSTER, Math.min(NODES_PER_CLUSTER, nodes - first));
+            }
+            // The cheapest clusters fill first, so a rental has to look past all the workloads.
+            for (int i = 0; i < workloads; i++) {
+                rig.startWorkload(i, i / (NODES_PER_CLUSTER * NODE_GPUS));
+            }
+            rig.work();
+            SplittableRandom random = new SplittableRandom(1);
+            Histogram times = new Histogram(3);
+            for (int i = 0; i < WARMUP_QUOTES + quotes; i++) {
+                long beforeNs = rig.busyNs();
+                rig.rentDay(i, 1 << random.nextInt(4), random.nextInt(MAX_DAYS_AHEAD));
+                if (i >= WARMUP_QUOTES) {
+                    times.recordValue(rig.busyNs() - beforeNs);
+                }
+            }
+            System.out.println(
+                    new JsonLine()
+                            .put("bench", "grid-rentals")
+                            .put("gpus", nodes * NODE_GPUS)
+                            .put("workloads", workloads.intValue())
+                            .put("rentalMeanMs", times.getMean() / NS_PER_MS)
+                            .put("rentalP50Ms", times.getValueAtPercentile(50) / NS_PER_MS)
+                            .put("rentalP99Ms", times.getValueAtPercentile(99) / NS_PER_MS)
+                            .put(
+                                    "conditions",
+                                    conditions
+                                            .json()
+                                            .put(
+                                                    "load",
+                                                    "simulated clusters on a virtual clock; elapsed time of one thread from the call to the paid lease,"
+                                                            + " with SQLite and the exchange's hold, and without HTTP; 1 to 8 GPUs for a day within two weeks")));
         }
     }
 

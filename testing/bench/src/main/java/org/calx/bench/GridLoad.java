@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -163,6 +164,29 @@ final class GridLoad implements AutoCloseable {
         if (number % RENTS_PER_CYCLE == 0) {
             work();
         }
+    }
+
+    /** Starts a job on one GPU of a cluster, whose lease renews. */
+    void startWorkload(int number, int cluster) {
+        Rpc buyer = as(account(number));
+        Map<String, Object> resources = Map.of("model", "H100", "gpus", 1, "hours", 1, "region", "R" + cluster);
+        JsonNode job = buyer.call(
+                "private/grid.submit_job",
+                Map.of("request_id", "job " + number, "name", "bench", "command", "train", "resources", resources),
+                JsonNode.class);
+        buyer.call(
+                "private/grid.set_renewal", Map.of("lease_id", job.get("lease_id"), "budget", 1_000), JsonNode.class);
+        if (number % RENTS_PER_CYCLE == 0) {
+            work();
+        }
+    }
+
+    /** Rents GPUs of any cluster for a day, and waits until they are paid for. */
+    void rentDay(int number, int gpus, int daysAhead) {
+        Demand demand = Demand.of("H100", gpus, BigDecimal.valueOf(24), Tier.STANDARD)
+                .from(nowS + TimeUnit.DAYS.toSeconds(daysAhead));
+        as(account(number)).call("private/grid.rent", new Rent("day " + number, demand), JsonNode.class);
+        work();
     }
 
     /** Offers nodes of a cluster for an hour, from the cluster's account. */

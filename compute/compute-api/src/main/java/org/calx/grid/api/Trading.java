@@ -78,7 +78,8 @@ public final class Trading {
             @Field(value = "The caller's id of this request. A repeat returns the first order.", min = 1, max = 64)
             String requestId,
 
-            @Field("The lease to resell a part of.") Optional<Long> leaseId,
+            @Field("The lease to resell a part of, or the contract for its unpaid months.")
+            Optional<Long> leaseId,
 
             @Field("Or the cluster whose nodes are set aside for it.")
             Optional<Long> clusterId,

@@ -32,6 +32,7 @@ import org.calx.grid.api.Trading.PlaceSell;
 import org.calx.grid.api.Trading.SetFallingPrice;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.internal.IdleFloor;
 
 /** The commands of the lease book. */
 public final class BookCommands {
@@ -173,19 +174,39 @@ public final class BookCommands {
     /** @return the bid once the exchange has answered its hold */
     LeaseOrder placeBid(PlaceBuy request) {
         client.allow(total(request.terms()));
-        LeaseOrder bid = client.call("buy", request, LeaseOrder.class);
-        while (bid.state() == OrderState.PENDING) {
+        return awaitHold(client.call("buy", request, LeaseOrder.class));
+    }
+
+    private LeaseOrder awaitHold(LeaseOrder placed) {
+        LeaseOrder order = placed;
+        while (order.state() == OrderState.PENDING) {
             pause.run();
-            bid = client.call("get_order", new OrderId(bid.orderId()), LeaseOrder.class);
+            order = client.call("get_order", new OrderId(order.orderId()), LeaseOrder.class);
         }
-        return bid;
+        return order;
     }
 
     /** Places an offer. */
     public void sell(PlaceSell request) {
         String note = CommissionNote.of(rpc);
-        LeaseOrder offer = client.call("sell", request, LeaseOrder.class);
+        LeaseOrder offer = awaitHold(client.call("sell", request, LeaseOrder.class));
+        if (offer.state() == OrderState.REJECTED) {
+            throw new UserError(ExitCode.FAILED, "order " + offer.orderId() + " was rejected: " + text(offer.reason()));
+        }
         terminal.result(offer, () -> orderTable(List.of(offer)) + note);
+    }
+
+    /** Sets or ends the price at which idle hours are offered. */
+    public void idleFloor(long leaseId, Optional<BigDecimal> price, Optional<Integer> hoursAhead) {
+        IdleFloor floor = client.call(
+                "set_idle_floor",
+                new IdleFloor(leaseId, price, hoursAhead.orElse(IdleFloor.DEFAULT_HOURS)),
+                IdleFloor.class);
+        terminal.result(floor, () -> price.map(lowest ->
+                        "Idle hours are offered for at least %s, up to %d hours ahead. Your workloads get what is not sold yet."
+                                        .formatted(text(lowest), floor.hoursAhead())
+                                + CommissionNote.of(rpc))
+                .orElse("Idle hours are no longer offered."));
     }
 
     /** Cancels an order. */

@@ -78,9 +78,26 @@ public final class ContractValue {
         return month.priceMicros == null ? replacementMicros(month) : month.priceMicros;
     }
 
-    /** A month's whole rent. */
+    /** A month's rent, without the hours that were resold before its instalment. */
     public long rentMicros(Month month) {
-        return Amounts.valueMicros(priceMicros(month), contract.gpus, month.endS - month.startS);
+        return Amounts.valueMicros(
+                priceMicros(month), 1, contract.gpus * (month.endS - month.startS) - month.resoldUnitS);
+    }
+
+    /** The rent of those hours in some months. */
+    public long resoldMicros(Predicate<Month> which) {
+        return contract.months.stream()
+                .filter(which)
+                .mapToLong(month -> valueMicros(priceMicros(month), month.resoldUnitS))
+                .sum();
+    }
+
+    /** An unpaid month's resold hours no longer depend on the buyer, and the provider must still deliver them. */
+    private long resoldRiseMicros() {
+        return contract.months.stream()
+                .filter(Month::isUnpaid)
+                .mapToLong(month -> valueMicros(hourlyRiseMicros(month), month.resoldUnitS))
+                .sum();
     }
 
     /** The whole rent of some months. */
@@ -97,13 +114,17 @@ public final class ContractValue {
                 .filter(which)
                 .mapToLong(month -> valueMicros(
                         replacementMicros(month) - priceMicros(month),
-                        contract.gpus * Math.max(0, month.endS - Math.max(nowS, month.startS))))
+                        Math.max(
+                                0,
+                                contract.gpus * (month.endS - Math.max(nowS, month.startS))
+                                        - (month.isUnpaid() ? month.resoldUnitS : 0))))
                 .sum();
     }
 
     /** The deposit: a share of the unpaid rent for the buyer, and for the provider of the months that may still earn credits. */
     public long depositMicros(ContractSide side) {
-        return rentMicros(atRisk(side)) / 100 * contract.party(side).depositPercent;
+        long resoldMicros = side == ContractSide.PROVIDER ? resoldMicros(atRisk(side)) : 0;
+        return (rentMicros(atRisk(side)) + resoldMicros) / 100 * contract.party(side).depositPercent;
     }
 
     /** The deposit, plus what the other party would lose if this one defaulted now. */
@@ -114,7 +135,7 @@ public final class ContractValue {
                 : depositMicros(side)
                         + (side == ContractSide.BUYER
                                 ? Math.max(0, -riseMicros)
-                                : Math.max(0, riseMicros) + disputedRiseMicros());
+                                : Math.max(0, riseMicros) + disputedRiseMicros() + resoldRiseMicros());
     }
 
     /** The rise on past hours whose settlement a dispute has delayed, and which may still turn out to be undelivered. */

@@ -101,6 +101,9 @@ public final class FirmContract extends Document {
         /** 0 until its rent is held. */
         public long leaseId;
 
+        /** The GPU-seconds that were resold before its instalment. Their buyers have prepaid them. */
+        public long resoldUnitS;
+
         /** Whose default has cancelled it; null for none. */
         public ContractSide cancelledBy;
 
@@ -197,6 +200,11 @@ public final class FirmContract extends Document {
                 .filter(month -> month.endS > lease.startS)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Whether all of a month was resold before its instalment, so that its lease is another buyer's. */
+    public boolean isResold(Month month) {
+        return month.resoldUnitS == gpus * (month.endS - month.startS);
     }
 
     /** Whether it comes from a tender, and not from a conversion. */

@@ -40,6 +40,12 @@ public record LeaseMoney(Grid grid) {
         changed(part).heldMicros += takeHeld(whole, part.valueMicros(part.startS, part.endS));
     }
 
+    /** Moves the loss of a part that is split off an offer, up to what is held. */
+    public void fundPart(Order whole, Order part, long micros) {
+        part.heldMicros = Math.min(micros, whole.heldMicros);
+        grid.changed(whole).heldMicros -= part.heldMicros;
+    }
+
     /** Commits the seller's bond to a guaranteed lease, or frees it if the amount is negative. Other tiers have no bond. */
     public void commitBond(Lease lease, long micros) {
         if (lease.tier == Tier.GUARANTEED) {
@@ -51,6 +57,12 @@ public record LeaseMoney(Grid grid) {
     /** Covers a reseller's loss from the cash held for the hours that it has sold. */
     public void coverResaleLoss(Lease sold, Lease bought, long paidPriceMicros) {
         changed(bought).coverMicros = takeHeld(sold, lossMicros(bought, paidPriceMicros, bought.priceMicros()));
+    }
+
+    /** The same from the cash held for an offer of hours that were not paid yet. */
+    public void coverResaleLoss(Order offer, Lease bought, long costMicros) {
+        changed(bought).coverMicros = lossMicros(bought, costMicros, bought.priceMicros());
+        grid.changed(offer).heldMicros -= bought.coverMicros;
     }
 
     /** Gives a part that the buyer of a resold lease keeps its share of each reseller's cover. */

@@ -1,8 +1,10 @@
 package org.calx.grid.market;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.state.Amounts;
@@ -14,15 +16,22 @@ import org.calx.grid.state.Order.Window;
 import org.calx.grid.state.Placement;
 
 /** Lets a rental take a standing offer of the lease book. The offer changes only once the rent is held. */
-record BookRentals(Grid grid, LeaseBook book) {
-    /** The cheapest offer that has all of the machines, for a standard rental of whole hours. Changes nothing. */
+record BookRentals(Grid grid, LeaseBook book, IdleOffers idle) {
+    /** The cheapest offer that has all of the machines, for a standard rental of whole hours or of idle ones. Changes nothing. */
     Optional<Match> best(Want want, boolean resold, Predicate<Cluster> admits) {
-        if (want.tier() != Tier.STANDARD || want.fromS() % Amounts.HOUR_S != 0 || want.toS() % Amounts.HOUR_S != 0) {
+        if (want.tier() != Tier.STANDARD) {
             return Optional.empty();
         }
-        return book.book()
-                .offersAround(want.model(), want.fromS(), want.toS())
-                .takeWhile(offer -> offer.priceMicros <= want.maxPriceMicros())
+        Stream<Order> standing = want.fromS() % Amounts.HOUR_S == 0 && want.toS() % Amounts.HOUR_S == 0
+                ? book.book().offersAround(want.model(), want.fromS(), want.toS())
+                : Stream.empty();
+        return Stream.of(standing, book.idleOffers(want.model()))
+                .flatMap(offers -> first(offers, want, resold, admits).stream())
+                .min(Comparator.comparingLong(Match::priceMicros));
+    }
+
+    private Optional<Match> first(Stream<Order> offers, Want want, boolean resold, Predicate<Cluster> admits) {
+        return offers.takeWhile(offer -> offer.priceMicros <= want.maxPriceMicros())
                 .filter(offer -> !grid.actor.isAccount(offer.accountId)
                         && (resold || !offer.isResale)
                         && (offer.renter == null || offer.renter.state != LeaseState.PENDING)
@@ -33,6 +42,9 @@ record BookRentals(Grid grid, LeaseBook book) {
     }
 
     private Optional<Match> match(Order offer, Want want) {
+        if (offer.isIdle) {
+            return idle.match(offer, want);
+        }
         Window window = window(offer, want.fromS(), want.toS());
         int nodes = want.units() / window.nodeGpus();
         if (want.units() % window.nodeGpus() != 0
@@ -63,6 +75,9 @@ record BookRentals(Grid grid, LeaseBook book) {
                 || offer.accountId == lease.accountId
                 || match(offer, Want.rest(lease, 0)).isEmpty()) {
             return false;
+        }
+        if (offer.isIdle) {
+            return idle.take(offer, lease);
         }
         book.fills(window(offer, lease.startS, lease.endS)).rent(offer, lease);
         return true;

@@ -16,7 +16,8 @@ import org.calx.view.InstrumentView;
 
 /**
  * Collects the rent of a buyer whose money is still in its futures, as margin or as an unsettled gain. The buyer deposits the release fee
- * before the futures trade, and the rest as it becomes free. Until then the lease is pending, so it cannot be resold or financed.
+ * before the futures trade, and the rest as it becomes free. Until then the lease cannot be resold or financed. If it starts before the
+ * next settlement, the deposit also pays for the hours until then.
  */
 record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settlement) {
     private static final long MAX_WAIT_S = 72 * Amounts.HOUR_S;
@@ -52,8 +53,10 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
                 || freeAfterMicros(conversion, future) < rentMicros(lease)) {
             return false;
         }
-        grid.changed(conversion).dueByS = Math.min(grid.nowS() + MAX_WAIT_S, lease.startS);
-        hold(lease, feeMicros(rentMicros(lease)));
+        grid.changed(conversion).dueByS =
+                Math.clamp(lease.startS, grid.nowS() + SETTLES_WITHIN_S, grid.nowS() + MAX_WAIT_S);
+        long firstMicros = lease.valueMicros(lease.startS, conversion.dueByS);
+        hold(lease, firstMicros + feeMicros(rentMicros(lease) - firstMicros));
         return true;
     }
 
@@ -70,13 +73,10 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
         long unsettledMicros = (conversion.indexMicros - buyer.position(future).sessionPriceMicros())
                 * future.spec.unitsPerLot()
                 * conversion.lots;
-        long freeMicros = buyer.equityMicros(currency)
+        return buyer.equityMicros(currency)
                 - buyer.position(future).floatingMicros() / heldLots * conversion.lots
                 + unsettledMicros
                 - buyer.requirementMicros(currency) / allLots * (allLots - conversion.lots);
-        return conversion.startS - grid.nowS() > SETTLES_WITHIN_S
-                ? freeMicros
-                : Math.min(freeMicros, buyer.balanceMicros(currency));
     }
 
     /** Reserves the lease of a conversion that is done, or starts to collect what it lacks. */
@@ -86,6 +86,10 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
                     lease,
                     "waits for %s of its rent, which is held as it becomes free, until %s"
                             .formatted(Amounts.decimal(dueMicros(lease)), Instant.ofEpochSecond(conversion.dueByS)));
+            if (conversion.dueByS > lease.startS) {
+                lease.awaitsRent = true;
+                new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+            }
             collect(conversion);
         } else {
             reserve(conversion, lease);
@@ -100,8 +104,9 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
     void collect(Conversion conversion) {
         Lease lease = grid.leases.get(conversion.leaseId);
         grid.changed(conversion).collectS = Math.min(grid.nowS() + RETRY_S, conversion.dueByS);
-        if (lease == null || lease.state != LeaseState.PENDING) {
+        if (lease == null || lease.isOver()) {
             conversion.dueByS = 0;
+            new ConversionSecurity(grid, escrow).release(conversion);
         } else if (lease.pendingMicros == 0) {
             Currency currency = grid.settings.currency();
             AccountView buyer = grid.runtime.venue().accounts().get(conversion.buyer);
@@ -122,9 +127,13 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
         } else if (grid.nowS() >= conversion.dueByS) {
             long hourMicros = Amounts.valueMicros(lease.priceMicros(), lease.units, Amounts.HOUR_S);
             long droppedHours = Math.ceilDiv(dueMicros(lease), hourMicros - feeMicros(hourMicros));
-            long endS = Math.max(lease.startS, lease.endS - droppedHours * Amounts.HOUR_S);
+            long endS = Math.max(lease.payableS, lease.endS - droppedHours * Amounts.HOUR_S);
             String reason = "the rent from " + Instant.ofEpochSecond(endS) + " on was not paid in time";
-            settlement.payFee(lease, feeMicros(lease.valueMicros(endS, lease.endS)), endS, lease.endS);
+            settlement.payFee(
+                    lease,
+                    Math.min(lease.heldMicros, feeMicros(lease.valueMicros(endS, lease.endS))),
+                    endS,
+                    lease.endS);
             if (endS == lease.startS) {
                 grid.changed(conversion).dueByS = 0;
                 reject(conversion, lease, reason);
@@ -139,7 +148,10 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
 
     private void reserve(Conversion conversion, Lease lease) {
         grid.changed(conversion).dueByS = 0;
-        new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+        if (!lease.awaitsRent) {
+            new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+        }
+        grid.changed(lease).awaitsRent = false;
         new ContractRules(grid).makeFirm(lease, conversion);
     }
 
@@ -157,6 +169,6 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
     }
 
     private static long dueMicros(Lease lease) {
-        return rentMicros(lease) - lease.heldMicros;
+        return lease.valueMicros(lease.settledS, lease.endS) - lease.heldMicros;
     }
 }

@@ -176,11 +176,7 @@ final class Fills implements OrderBook.Machines {
 
     /** Up to so many nodes that an offer can give now, in this grade or better. */
     List<Placement> offered(Order offer, GradeClass grade, int nodes) {
-        Lease source = grid.leases.get(offer.leaseId);
-        if (offer.isResale
-                        && (source == null
-                                || source.pendingEndS > 0
-                                || LeaseParts.obstacle(source, window).isPresent())
+        if (offer.isResale && !isResellable(offer)
                 || offer.id != 0 && !grid.mayTrade(offer.accountId)
                 || !grid.maySell(offer.accountId)) {
             return List.of();
@@ -191,16 +187,47 @@ final class Fills implements OrderBook.Machines {
         return Slices.of(suitable, window, Math.min(nodes, offer.openNodes())).taken();
     }
 
+    private boolean isResellable(Order offer) {
+        Lease source = grid.leases.get(offer.leaseId);
+        return offer.isUnpaid
+                ? unpaid(offer).filter(lot -> lot.canSell(offer)).isPresent()
+                : source != null
+                        && source.pendingEndS == 0
+                        && LeaseParts.obstacle(source, window).isEmpty();
+    }
+
+    private Optional<ContractLot> unpaid(Order offer) {
+        return offer.isUnpaid ? ContractLot.find(grid, leases, offer.leaseId) : Optional.empty();
+    }
+
+    private List<Placement> nodes(Order offer) {
+        Lease source = grid.leases.get(offer.leaseId);
+        if (offer.isIdle) {
+            return IdleOffers.idle(grid, source, window.startS(), window.endS());
+        }
+        return unpaid(offer)
+                .map(lot -> lot.nodes(window.startS(), window.endS()))
+                .orElseGet(() -> source.during(window.startS(), window.endS()));
+    }
+
+    private void resell(Order offer, Lease bought) {
+        unpaid(offer)
+                .ifPresentOrElse(
+                        lot -> lot.sell(offer, bought), () -> parts.sell(grid.leases.get(offer.leaseId), bought));
+    }
+
     private boolean suits(Placement placement, GradeClass grade) {
         return placement.node.isSellable(grade, grid) && !placement.node.hasMaintenance(window.startS(), window.endS());
     }
 
-    /** The offer's nodes, those that the buyer can have first. */
+    /** The offer's nodes, those that the buyer can have first, and of these the ones without workloads. */
     private List<Placement> placements(GradeClass grade, Order offer) {
         return offer.leaseId == 0
                 ? free(offer.clusterId, grade)
-                : grid.leases.get(offer.leaseId).during(window.startS(), window.endS()).stream()
-                        .sorted(Comparator.comparing(placement -> !suits(placement, grade)))
+                : nodes(offer).stream()
+                        .sorted(Comparator.comparing((Placement placement) -> !suits(placement, grade))
+                                .thenComparing(placement -> placement.node.bookings.stream()
+                                        .anyMatch(booking -> Tenancy.isOccupied(booking.lease, window.startS()))))
                         .toList();
     }
 
@@ -222,9 +249,10 @@ final class Fills implements OrderBook.Machines {
             lease.isTraded = true;
             new LeaseMoney(grid).fundFromBid(bid, lease, match.totalMicros());
             if (offer.isResale) {
-                parts.sell(grid.leases.get(offer.leaseId), lease, slices.rest());
+                resell(offer, lease);
             }
             leases.open(lease);
+            unpaid(offer).ifPresent(lot -> lot.countSold(lease));
             if (offer.id == 0 && offer.partOf != 0) {
                 matcher.running.use(grid.orders.get(offer.partOf), lease, window.startS(), window.endS());
                 automatic = null;
@@ -244,9 +272,10 @@ final class Fills implements OrderBook.Machines {
         new LeaseStates(grid).move(lease, LeaseState.RESERVED);
         lease.placements.addAll(slices.taken());
         if (offer.isResale) {
-            parts.sell(grid.leases.get(offer.leaseId), lease, slices.rest());
+            resell(offer, lease);
         }
         grid.attach(lease);
+        unpaid(offer).ifPresent(lot -> lot.countSold(lease));
         grid.note(lease, "rented from an offer in the lease book");
         listener.filled(null, offer, List.of(lease));
     }
@@ -255,7 +284,10 @@ final class Fills implements OrderBook.Machines {
     private Slices cut(Order offer, GradeClass grade, int nodes) {
         List<Placement> placements = placements(grade, offer);
         Slices slices = Slices.of(placements, window, nodes);
-        if (offer.isResale) {
+        if (offer.isIdle) {
+            // What stays idle gets new offers.
+            grid.changed(offer).nodes = offer.filledNodes;
+        } else if (offer.isResale) {
             if (!offer.window.equals(window)) {
                 offerParts.ofLease(offer, window, nodes);
             }

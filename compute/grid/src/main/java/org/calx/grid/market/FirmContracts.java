@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
-import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.ContractApi.ContractGuarantee;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.ContractApi.FirmContractState;
@@ -17,8 +16,6 @@ import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.FirmContract.Financing;
 import org.calx.grid.internal.FirmContract.Month;
 import org.calx.grid.internal.FirmContract.Party;
-import org.calx.grid.internal.LeaseMoney;
-import org.calx.grid.internal.LeaseStates;
 import org.calx.grid.internal.Tender;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.ContractDamages;
@@ -26,7 +23,6 @@ import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
-import org.calx.grid.state.Placement;
 import org.calx.model.RejectReason;
 
 /** Runs firm contracts: signs them, turns each paid month into an ordinary lease, and ends them on a default. */
@@ -135,39 +131,9 @@ public final class FirmContracts {
         return contract.months.stream().filter(Month::isUnpaid).findFirst();
     }
 
-    /** Moves a month's nodes, and its rent from the buyer's held cash, into a lease. */
+    /** Moves a month's nodes, and its rent from the buyer's held cash, into leases. */
     private void roll(FirmContract contract, Month month) {
-        Lease lot = grid.changed(grid.leases.get(contract.id));
-        // Time that passed while the rent was late is neither delivered nor billed.
-        long fromS = Math.clamp(grid.nowS(), month.startS, month.endS - 1);
-        List<Placement> placements = lot.during(month.endS - 1, month.endS).stream()
-                .map(placement -> Placement.on(placement.node, placement.units, fromS, month.endS))
-                .toList();
-        Lease lease = new Match(
-                        Want.rest(lot, fromS).during(fromS, month.endS),
-                        grid.cluster(contract.clusterId),
-                        placements,
-                        month.priceMicros,
-                        null)
-                .lease(contract.accountId, Lease.Origin.HEDGE, null);
-        lease.grade = lot.grade;
-        lease.contractId = contract.id;
-        lease.userId = contract.userId;
-        long rentMicros = new ContractValue(grid, contract).rentMicros(month);
-        contract.buyer.heldMicros -= rentMicros;
-        new LeaseMoney(grid).confirmHold(lease, rentMicros);
-        new LeaseStates(grid).move(lease, LeaseState.RESERVED);
-        leases.open(lease);
-        grid.note(lease, "month " + (contract.months.indexOf(month) + 1) + " of contract " + contract.id);
-        month.leaseId = lease.id;
-        contract.paymentDueS = 0;
-        if (month == contract.months.getLast()) {
-            leases.free(lot);
-        } else {
-            lot.begin(month.endS, month.priceMicros);
-            lot.placements.forEach(
-                    placement -> placement.fromS = Math.clamp(month.endS, placement.fromS, placement.toS));
-        }
+        new ContractLot(grid, leases, contract, grid.leases.get(contract.id)).roll(month);
     }
 
     /** Holds the instalments that are due, follows the curve, and ends the contracts whose time has come. */

@@ -8,6 +8,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.Trading.OrderState;
@@ -19,8 +20,8 @@ import org.calx.grid.market.internal.OrderBook;
 import org.calx.grid.money.BookTrades;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
-import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -47,6 +48,9 @@ public final class LeaseBook {
     private final NavigableSet<Order> expiring =
             new TreeSet<>(Comparator.<Order>comparingLong(Order::dueS).thenComparingLong(order -> order.id));
     private final Set<Window> changedWindows = new LinkedHashSet<>();
+    private final Set<Order> idleOffers = new LinkedHashSet<>();
+    final IdleOffers idle;
+    final ContractOffers contracts;
     private OrderBook book = new OrderBook();
     private long lastSequence;
     private Window rematched;
@@ -61,7 +65,9 @@ public final class LeaseBook {
         this.trades = trades;
         newOrders = new NewOrders(grid, matcher);
         parts = new LeaseParts(grid, leases, settlement);
-        matcher.include(new BookRentals(grid, this));
+        idle = new IdleOffers(grid, leases, this);
+        contracts = new ContractOffers(grid, leases, this);
+        matcher.include(new BookRentals(grid, this, idle));
         grid.onLoad(this::load);
         escrow.onAnswer(Escrow.Kind.ORDER, this::onHold);
     }
@@ -69,6 +75,7 @@ public final class LeaseBook {
     private void load() {
         book = new OrderBook();
         expiring.clear();
+        idleOffers.clear();
         for (Order order : grid.orders.open()) {
             lastSequence = Math.max(lastSequence, order.sequence);
             if (order.state == OrderState.OPEN) {
@@ -93,8 +100,12 @@ public final class LeaseBook {
 
     private void attach(Order order) {
         grid.account(order.accountId).orders.add(order);
+        if (order.isIdle) {
+            idleOffers.add(order);
+        }
         Lease resold = order.isResale ? grid.leases.get(order.leaseId) : null;
         if (resold != null) {
+            resold.offers.remove(order);
             resold.offers.add(order);
             grid.changedOffers.add(resold);
         }
@@ -123,6 +134,7 @@ public final class LeaseBook {
         if (reason == RejectReason.NONE && grid.ownership.hasMakerLeft(bid)) {
             end(bid, OrderState.CANCELLED, Ownership.MAKER_LEFT);
         } else if (reason == RejectReason.NONE) {
+            attach(bid);
             enter(bid);
         } else {
             bid.heldMicros = 0;
@@ -141,55 +153,50 @@ public final class LeaseBook {
         }
         return grid.orders.ofRequest(seller, request.requestId()).orElseGet(() -> {
             grid.providers.requireMaySell(seller);
-            grid.providers.requireAdmitted(request.leaseId()
-                    .map(leaseId -> grid.cluster(grid.leases.owned(seller, leaseId).clusterId))
-                    .orElseGet(() ->
-                            grid.clusters.owned(seller, request.clusterId().orElseThrow())));
-            Order offer = request.leaseId().isPresent() ? ofLease(seller, request) : ofCluster(seller, request);
-            Lease source = grid.leases.get(offer.leaseId);
-            Cluster cluster = grid.cluster(source.clusterId);
-            offer.grade = source.grade;
-            offer.region = cluster.region;
-            offer.clusterId = cluster.id;
-            offer.oneInterconnect = cluster.hasInterconnect();
-            attach(grid.orders.add(offer));
-            enter(offer);
-            return offer;
+            return place(request.leaseId()
+                    .map(id -> resale(seller, id, request))
+                    .orElseGet(() -> ofCluster(seller, request)));
         });
     }
 
-    private Order ofLease(int seller, PlaceSell request) {
-        Lease lease = grid.leases.owned(seller, request.leaseId().orElseThrow());
-        new UserBudgets(grid).requireOwn(lease);
-        Order offer = newOrders.order(seller, OrderSide.SELL, request.requestId(), lease.model, request.terms());
-        Window window = offer.window;
-        LeaseParts.obstacle(lease, window).ifPresent(obstacle -> {
-            throw GridErrors.WRONG_STATE.because(obstacle);
-        });
-        if (lease.origin == Lease.Origin.RESALE && grid.cardCredit.hasPaidFor(lease)) {
-            // A cheap resale to an accomplice, who sells on at the full price, would turn card money into cash.
-            throw GridErrors.WRONG_STATE.because("these hours were first paid by card, and are resold only once");
+    private Order resale(int seller, long id, PlaceSell request) {
+        ContractLot unpaid = contracts.owned(seller, id).orElse(null);
+        if (unpaid != null) {
+            return contracts.prepare(
+                    unpaid,
+                    newOrders.order(seller, OrderSide.SELL, request.requestId(), unpaid.lot().model, request.terms()));
         }
-        for (Order other : lease.offers) {
-            if (other.window.startS() < window.endS() && window.startS() < other.window.endS()) {
-                throw GridErrors.WRONG_STATE.because(
-                        "order " + other.id + " already offers some of these hours; cancel it first");
-            }
+        Lease lease = grid.leases.owned(seller, id);
+        idle.withdraw(lease);
+        return newOrders.ofLease(lease, request);
+    }
+
+    /** Stores a new offer. One that needs cash for its loss enters the book once that is held. */
+    Order place(Order offer) {
+        Lease source = grid.leases.get(offer.leaseId);
+        Cluster cluster = grid.cluster(source.clusterId);
+        offer.grade = source.grade;
+        offer.region = cluster.region;
+        offer.clusterId = cluster.id;
+        offer.oneInterconnect = cluster.hasInterconnect();
+        attach(grid.orders.add(offer));
+        if (offer.heldMicros > 0) {
+            escrow.hold(Escrow.Kind.ORDER, offer.accountId, offer.heldMicros, offer.id);
+        } else {
+            enter(offer);
         }
-        requireNodes(offer, lease.during(window.startS(), window.endS()), "lease " + lease.id);
-        offer.isResale = true;
-        offer.leaseId = lease.id;
         return offer;
     }
 
     private Order ofCluster(int seller, PlaceSell request) {
         Cluster cluster = ownCluster(seller, request.clusterId().orElseThrow());
+        grid.providers.requireAdmitted(cluster);
         Order offer = newOrders.order(
                 seller, OrderSide.SELL, request.requestId(), request.model().orElseThrow(), request.terms());
         List<Placement> free = cluster.pools.containsKey(offer.window.model())
                 ? fills(offer.window).free(cluster.id, GradeClass.C)
                 : List.of();
-        requireNodes(offer, free, "the free part of cluster " + cluster.id);
+        NewOrders.requireNodes(offer, free, "the free part of cluster " + cluster.id);
         offer.leaseId = leases.setAside(
                         Slices.match(
                                 offer.window.model(),
@@ -209,14 +216,6 @@ public final class LeaseBook {
             throw GridErrors.NOT_FOUND.because("cluster " + clusterId + " has left");
         }
         return cluster;
-    }
-
-    private static void requireNodes(Order offer, List<Placement> placements, String owner) {
-        int nodes = Slices.nodes(placements, offer.window);
-        if (nodes < offer.nodes) {
-            throw GridErrors.NO_CAPACITY.because("%s has %d nodes of %d %s in that window, and the offer needs %d"
-                    .formatted(owner, nodes, offer.window.nodeGpus(), offer.window.model(), offer.nodes));
-        }
     }
 
     Window window(String model, int nodeGpus, long startS, int hours) {
@@ -254,10 +253,15 @@ public final class LeaseBook {
         }
     }
 
-    /** Ends an order's open part, and the offers that were split off it. */
+    /** Ends an order's open part, and the offers that were split off it. An offer of idle hours takes its floor with it. */
     public void cancel(Order order) {
         if (order.state == OrderState.PENDING) {
-            throw GridErrors.WRONG_STATE.because("the exchange has yet to hold the bid's money; try again");
+            throw GridErrors.WRONG_STATE.because("the exchange has yet to hold the order's money; try again");
+        }
+        if (order.isOpen() && order.isIdle) {
+            idle.clear(
+                    grid.account(order.accountId),
+                    grid.leases.find(order.leaseId).orElseThrow().contract());
         }
         if (order.isOpen()) {
             end(order, OrderState.CANCELLED, null);
@@ -267,7 +271,7 @@ public final class LeaseBook {
                 .forEach(part -> end(part, OrderState.CANCELLED, null));
     }
 
-    private void end(Order order, OrderState state, String reason) {
+    void end(Order order, OrderState state, String reason) {
         grid.changed(order).state = state;
         order.reason = reason;
         if (order.isRunning) {
@@ -275,6 +279,7 @@ public final class LeaseBook {
         }
         book.remove(order);
         expiring.remove(order);
+        idleOffers.remove(order);
         changedWindows.add(order.window);
         grid.account(order.accountId).orders.remove(order);
         escrow.release(order.accountId, order.heldMicros, PaymentCause.ofBid(order.id));
@@ -310,19 +315,19 @@ public final class LeaseBook {
 
     /** Ends what has expired or can no longer trade, and matches the next windows again. Called every second. */
     public void doWork() {
-        if (expiring.isEmpty()) {
+        List<Account> withFloors = grid.accounts.open().stream()
+                .filter(account -> !account.idleFloors.isEmpty())
+                .toList();
+        if (expiring.isEmpty() && withFloors.isEmpty()) {
             return;
         }
         grid.transact(() -> {
+            List.copyOf(grid.changedOffers)
+                    .forEach(lease -> List.copyOf(lease.offers).forEach(offer -> follow(lease, offer)));
+            grid.changedOffers.clear();
             expire();
             cancelStopped();
-            for (Lease lease : List.copyOf(grid.changedOffers)) {
-                for (Order offer : List.copyOf(lease.offers)) {
-                    LeaseParts.obstacle(lease, offer.window)
-                            .ifPresent(obstacle -> end(offer, OrderState.CANCELLED, obstacle));
-                }
-            }
-            grid.changedOffers.clear();
+            withFloors.forEach(idle::follow);
             for (int left = Math.min(MAX_REMATCHED_WINDOWS, book.windows().size());
                     left > 0 && !book.windows().isEmpty();
                     left--) {
@@ -332,6 +337,14 @@ public final class LeaseBook {
             }
             return null;
         });
+    }
+
+    private void follow(Lease lease, Order offer) {
+        if (offer.isUnpaid) {
+            contracts.follow(offer, new OfferParts(grid, leases, this::rest));
+        } else if (offer.expiresS > grid.nowS()) {
+            LeaseParts.obstacle(lease, offer.window).ifPresent(obstacle -> end(offer, OrderState.CANCELLED, obstacle));
+        }
     }
 
     /** Bids above the price of a cluster that is sold out are not looked at. */
@@ -367,6 +380,13 @@ public final class LeaseBook {
         grid.changed(cluster).falls.compute(model, (_, _) -> floorMicros
                 .map(micros -> new Cluster.Fall(micros, request.hours() * Amounts.HOUR_S))
                 .orElse(null));
+    }
+
+    /** The offers of a model's idle hours, cheapest first. */
+    Stream<Order> idleOffers(String model) {
+        return idleOffers.stream()
+                .filter(offer -> offer.window.model().equals(model))
+                .sorted(Comparator.comparingLong(offer -> offer.priceMicros));
     }
 
     OrderBook book() {

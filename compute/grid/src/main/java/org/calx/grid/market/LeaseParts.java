@@ -1,6 +1,7 @@
 package org.calx.grid.market;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,9 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
         String obstacle = null;
         if (!lease.isLive() || lease.holder() != lease.accountId) {
             obstacle = "is not reserved or running, or has been transferred";
-        } else if (lease.tier != Tier.STANDARD || !RESELLABLE.contains(lease.origin)) {
+        } else if (lease.awaitsRent) {
+            obstacle = "waits for a part of its rent";
+        } else if (!isResellable(lease)) {
             obstacle = "is not a standard lease that was rented, bought or converted";
         } else if (window.startS() < lease.startS || window.endS() > lease.endS) {
             obstacle = "runs from " + Instant.ofEpochSecond(lease.startS) + " to " + Instant.ofEpochSecond(lease.endS)
@@ -48,12 +51,32 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
         return Optional.ofNullable(obstacle).map(text -> "lease " + lease.id + " " + text);
     }
 
+    static boolean isResellable(Lease lease) {
+        return lease.tier == Tier.STANDARD && RESELLABLE.contains(lease.origin);
+    }
+
+    /** The other GPUs of a lease, for the time of a part. */
+    private static List<Placement> rest(Lease sold, Lease bought) {
+        List<Placement> rest = new ArrayList<>();
+        for (Placement whole : sold.during(bought.startS, bought.endS)) {
+            int units = whole.units
+                    - Slices.units(bought.placements.stream()
+                            .filter(taken -> taken.node == whole.node)
+                            .toList());
+            if (units > 0) {
+                rest.add(Slices.copy(whole, units, bought.startS, bought.endS));
+            }
+        }
+        return rest;
+    }
+
     private static long priceAt(Lease lease, long atS) {
         return lease.pricesMicros.floorEntry(atS).getValue();
     }
 
     /** Moves the taken slices of a lease to the new lease that has them, which is not yet stored. */
-    void sell(Lease sold, Lease bought, List<Placement> rest) {
+    void sell(Lease sold, Lease bought) {
+        List<Placement> rest = rest(sold, bought);
         long fromS = bought.startS;
         long toS = bought.endS;
         long paidMicros = priceAt(grid.changed(sold), fromS);

@@ -120,6 +120,10 @@ public final class Leases {
         if (lease.holder() != lease.accountId) {
             throw GridErrors.WRONG_STATE.because("lease " + lease.id + " has been transferred to another account");
         }
+        if (lease.awaitsRent) {
+            throw GridErrors.WRONG_STATE.because(
+                    "lease " + lease.id + " waits for a part of its rent; pay that in first");
+        }
         return lease;
     }
 

@@ -117,6 +117,7 @@ public final class Lifecycle {
             return Math.min(settlement.advance(lease), nowS + RETRY_RESUME_S);
         }
         long wakeS = repairs.repair(lease) ? lease.endS : Math.min(lease.endS, nowS + RETRY_REPAIR_S);
+        new FailureNotices(grid).review(lease);
         if (nowS < lease.startS) {
             return Math.min(wakeS, lease.startS);
         }

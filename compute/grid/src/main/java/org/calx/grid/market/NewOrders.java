@@ -1,14 +1,21 @@
 package org.calx.grid.market;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.Trading.OrderTerms;
+import org.calx.grid.api.Trading.PlaceSell;
+import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 import org.calx.grid.state.Order.Window;
+import org.calx.grid.state.Placement;
 import org.calx.service.method.ApiException;
 
 /** Checks the terms of a bid or an offer, and makes an order that is not yet stored. */
@@ -42,6 +49,72 @@ record NewOrders(Grid grid, Matcher matcher) {
             throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_OPEN_PER_ACCOUNT + " open orders");
         }
         return order;
+    }
+
+    Order ofLease(Lease lease, PlaceSell request) {
+        grid.providers.requireAdmitted(grid.cluster(lease.clusterId));
+        new UserBudgets(grid).requireOwn(lease);
+        Order offer = order(lease.accountId, OrderSide.SELL, request.requestId(), lease.model, request.terms());
+        Window window = offer.window;
+        LeaseParts.obstacle(lease, window).ifPresent(obstacle -> {
+            throw GridErrors.WRONG_STATE.because(obstacle);
+        });
+        if (lease.origin == Lease.Origin.RESALE && grid.cardCredit.hasPaidFor(lease)) {
+            // A cheap resale to an accomplice, who sells on at the full price, would turn card money into cash.
+            throw GridErrors.WRONG_STATE.because("these hours were first paid by card, and are resold only once");
+        }
+        requireUnoffered(lease, window);
+        requireNodes(offer, lease.during(window.startS(), window.endS()), "lease " + lease.id);
+        offer.isResale = true;
+        offer.leaseId = lease.id;
+        return offer;
+    }
+
+    static void requireNodes(Order offer, List<Placement> placements, String owner) {
+        int nodes = Slices.nodes(placements, offer.window);
+        if (nodes < offer.nodes) {
+            throw GridErrors.NO_CAPACITY.because("%s has %d nodes of %d %s in that window, and the offer needs %d"
+                    .formatted(owner, nodes, offer.window.nodeGpus(), offer.window.model(), offer.nodes));
+        }
+    }
+
+    static void requireUnoffered(Lease lease, Window window) {
+        for (Order other : lease.offers) {
+            if (other.window.startS() < window.endS() && window.startS() < other.window.endS()) {
+                throw GridErrors.WRONG_STATE.because(
+                        "order " + other.id + " already offers some of these hours; cancel it first");
+            }
+        }
+    }
+
+    /** An offer of the whole hours of placements that share one interval, in the largest nodes that divide them all. */
+    static Optional<Order> offerOf(int seller, Lease source, List<Placement> placements, long priceMicros) {
+        int nodeGpus = IntStream.rangeClosed(1, USUAL_NODE_GPUS)
+                .filter(size -> placements.stream().allMatch(placement -> placement.units % size == 0))
+                .max()
+                .orElseThrow();
+        return placements.stream()
+                .findFirst()
+                .flatMap(first -> wholeHours(source.model, nodeGpus, first.fromS, first.toS))
+                .map(window -> {
+                    Order offer = new Order();
+                    offer.accountId = seller;
+                    offer.side = OrderSide.SELL;
+                    offer.window = window;
+                    offer.nodes = Slices.nodes(placements, window);
+                    offer.priceMicros = priceMicros;
+                    offer.expiresS = window.startS();
+                    offer.isResale = true;
+                    offer.leaseId = source.id;
+                    return offer;
+                });
+    }
+
+    /** The whole hours within an interval, if it has any. */
+    static Optional<Window> wholeHours(String model, int nodeGpus, long fromS, long toS) {
+        long startS = Math.ceilDiv(fromS, Amounts.HOUR_S) * Amounts.HOUR_S;
+        long endS = toS / Amounts.HOUR_S * Amounts.HOUR_S;
+        return Optional.of(new Window(model, nodeGpus, startS, endS)).filter(_ -> startS < endS);
     }
 
     Window window(String model, int nodeGpus, long startS, int hours) {

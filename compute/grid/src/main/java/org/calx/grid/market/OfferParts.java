@@ -3,6 +3,7 @@ package org.calx.grid.market;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
@@ -37,6 +38,17 @@ record OfferParts(Grid grid, Leases leases, Consumer<Order> book) {
         grid.changed(offer).nodes = offer.filledNodes;
     }
 
+    /** Offers those of an offer's whole hours that a lease has. */
+    void within(Order offer, Lease lease) {
+        Window whole = offer.window;
+        NewOrders.wholeHours(
+                        whole.model(),
+                        whole.nodeGpus(),
+                        Math.max(whole.startS(), lease.startS),
+                        Math.min(whole.endS(), lease.endS))
+                .ifPresent(window -> add(offer, window, offer.openNodes(), lease.id));
+    }
+
     private static Stream<Window> around(Window whole, Window sold) {
         return Stream.of(
                         new Window(whole.model(), whole.nodeGpus(), whole.startS(), sold.startS()),
@@ -63,6 +75,13 @@ record OfferParts(Grid grid, Leases leases, Consumer<Order> book) {
         part.isResale = offer.isResale;
         part.clusterId = offer.clusterId;
         part.partOf = offer.partOf == 0 ? offer.id : offer.partOf;
+        if (offer.isUnpaid) {
+            part.expiresS = offer.expiresS == offer.window.startS() ? window.startS() : offer.expiresS;
+            ContractLot.find(grid, leases, leaseId).ifPresent(lot -> {
+                part.isUnpaid = true;
+                new LeaseMoney(grid).fundPart(offer, part, lot.lossMicros(part, nodes));
+            });
+        }
         book.accept(grid.orders.add(part));
     }
 }

@@ -12,6 +12,7 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.IdleFloor;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.LeaseStates;
 import org.calx.grid.money.Settlement;
@@ -40,6 +41,33 @@ public final class Resales {
         this.grid = grid;
         this.leases = leases;
         this.settlement = settlement;
+    }
+
+    /** Offers the rest of one of an account's leases, or a contract's unpaid months. Returns the lease that has those hours. */
+    public Lease offer(int accountId, Resell request) {
+        Optional<ContractLot> unpaid = book().contracts.owned(accountId, request.leaseId());
+        if (unpaid.isPresent()) {
+            book().contracts.offerAll(unpaid.get(), request);
+            return unpaid.get().lot();
+        }
+        Lease lease = grid.leases.owned(accountId, request.leaseId());
+        book().idle.withdraw(lease);
+        offer(lease, request);
+        return lease;
+    }
+
+    /** Sets, changes or ends the price at which idle hours are offered. */
+    public IdleFloor setIdleFloor(int accountId, IdleFloor floor) {
+        return book().idle.set(accountId, floor);
+    }
+
+    /** How the idle hours of a lease or a contract are offered. */
+    public IdleFloor idleFloor(int accountId, long leaseId) {
+        return book().idle.get(accountId, leaseId);
+    }
+
+    private LeaseBook book() {
+        return leases.matcher.standing().book();
     }
 
     /** Makes, changes or withdraws the offer. The machines stay the lease's until somebody buys. */

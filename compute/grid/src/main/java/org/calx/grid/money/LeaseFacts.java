@@ -115,6 +115,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
                 .orElseGet(() -> FINANCEABLE.contains(first.origin)
                         && first.tier != Tier.SPOT
                         && first.state != LeaseState.PENDING
+                        && !first.awaitsRent
                         && !isRelated(first));
     }
 
@@ -180,8 +181,10 @@ public record LeaseFacts(Grid grid, Bills bills) {
         for (FirmContract.Month month : firm.months) {
             if (month.cancelledBy == ContractSide.BUYER) {
                 long atS = Math.clamp(grid.nowS(), month.startS, month.endS);
-                dueMicros += ContractValue.valueMicros(month.priceMicros, firm.gpus * (atS - month.startS));
-                comingMicros += ContractValue.valueMicros(month.priceMicros, firm.gpus * (month.endS - atS));
+                long unitS = firm.gpus * (month.endS - month.startS) - month.resoldUnitS;
+                long pastUnitS = Math.min(unitS, firm.gpus * (atS - month.startS));
+                dueMicros += ContractValue.valueMicros(month.priceMicros, pastUnitS);
+                comingMicros += ContractValue.valueMicros(month.priceMicros, unitS - pastUnitS);
             }
         }
         return new Recourse(dueMicros, comingMicros);

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.calx.grid.api.internal.Choosing.Admission;
+import org.calx.grid.internal.IdleFloor;
 import org.calx.grid.internal.ProviderRecord;
 import org.calx.model.Rating;
 
@@ -72,6 +73,9 @@ public final class Account extends Document {
 
     /** How often the token of each endpoint has been replaced. */
     public Map<String, Integer> tokenRotations = new TreeMap<>();
+
+    /** How its idle hours are offered, by {@link Lease#contract}. */
+    public Map<Long, IdleFloor> idleFloors = new TreeMap<>();
 
     /** The open leases that it has bought. */
     public final transient Set<Lease> leases = new LinkedHashSet<>();

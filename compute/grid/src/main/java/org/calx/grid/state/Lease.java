@@ -178,6 +178,12 @@ public final class Lease extends Document {
     /** What an hour costs its buyer together with the futures that were converted into it; null without a hedge. */
     public Long allInMicros;
 
+    /** Whether it may run although a part of its rent is still in its buyer's futures. Until then it cannot change hands. */
+    public boolean awaitsRent;
+
+    /** Whether its holder has been notified of the failure that goes on. */
+    public boolean isFailureNotified;
+
     /** The forward for which it sets nodes aside; null for none. */
     public String forward;
 

@@ -37,6 +37,13 @@ public final class Order extends Document {
     public long leaseId;
 
     public boolean isResale;
+
+    /** Whether it offers a contract's unpaid months. Its loss against the contract's price is then held. */
+    public boolean isUnpaid;
+
+    /** Whether the service has placed it for hours that are idle. */
+    public boolean isIdle;
+
     public long clusterId;
     public List<Long> leaseIds = new ArrayList<>();
 

@@ -244,6 +244,11 @@ final class MailTexts {
                         "compute/leases/{id}",
                         "The node of lease {id} is sold from {due}\nWhat runs on it renews until then, and starts again when machines are free. Save your work before that time.",
                         "租约 {id} 的节点自 {due} 起已售出\n其上的任务将续租至该时刻，并在机器空闲后重新启动。请在此之前保存工作。");
+            case "machines_failed" ->
+                new Text(
+                        "compute/leases/{id}",
+                        "The machines of lease {id} have failed\nIts provider has no spare. Lost time is not billed, and its page says more.",
+                        "租约 {id} 的机器发生故障\n供应商没有备用节点。损失的时间不计费，详情见其页面。");
             case "cannot_renew" ->
                 new Text(
                         "compute/leases/{id}",

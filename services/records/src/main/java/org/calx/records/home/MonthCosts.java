@@ -64,8 +64,11 @@ final class MonthCosts {
         long entryMicros =
                 futures.stream().mapToLong(PositionView::entryValueMicros).sum();
         BigDecimal result = Balances.decimal(hedges.stream()
-                .mapToLong(position -> position.sinceEntryMicros() + position.realisedMicros())
-                .sum());
+                        .mapToLong(position -> position.sinceEntryMicros() + position.realisedMicros())
+                        .sum())
+                .subtract(bills.stream()
+                        .flatMap(billed -> billed.deferredGain().stream())
+                        .reduce(BigDecimal.ZERO, BigDecimal::add));
         BigDecimal cost = bills.stream().map(BilledUsage::cost).reduce(BigDecimal.ZERO, BigDecimal::add);
         return new MonthCost(
                 key.model(),

@@ -98,7 +98,8 @@ record Summary(
 
             @Field("Their mean price of entry.") Optional<BigDecimal> hedgePrice,
 
-            @Field("What futures and options on this month have gained, before fees.")
+            @Field(
+                    "What futures and options on this month have gained, before fees. Converted futures count as their hours are billed.")
             BigDecimal hedgeResult,
 
             @Field("The cost less that gain.") BigDecimal netCost) {}

@@ -265,14 +265,22 @@ record Bills(Scene scene) implements Check {
         }
     }
 
+    /** A contract's number is not that of a buyer's lease, so its paid months stand for it. */
+    private Stream<Deal> offered(long id) {
+        Deal deal = scene.deals.of(id);
+        return deal.view != null && deal.isOfMachines()
+                ? Stream.of(deal)
+                : scene.deals.all().filter(month -> month.isOfContract && month.id() > id);
+    }
+
     /** The leases from which this one's hours may have been resold. A buyer is not told. */
     private List<Deal> resaleSources(Deal deal) {
         List<Deal> sources = scene.history
-                .calls("sell", "resell")
+                .calls("sell", "resell", "set_idle_floor")
                 .filter(call -> call.params().has("lease_id") && !deal.isDisk() && !scene.isOfJob(deal.view))
                 .filter(call -> call.result().path("start_s").asLong(0) <= deal.view.startS()
                         && deal.view.startS() < call.result().path("end_s").asLong(Long.MAX_VALUE))
-                .map(call -> scene.deals.of(call.params().get("lease_id").asLong()))
+                .flatMap(call -> offered(call.params().get("lease_id").asLong()))
                 .filter(source -> source.view != null
                         && source.id() < deal.id()
                         && source.view.provider().equals(deal.view.provider()))

@@ -32,6 +32,8 @@ final class BookTraders {
                 actions.of("offer", 0.1, BookTraders::offerNodes, "sell", "buy"),
                 actions.of("sell-part", 0.25, BookTraders::sellPart, "sell", "buy"),
                 actions.of("resell", 0.1, BookTraders::resell, "resell", "rent"),
+                actions.of("sell-idle", 0.1, BookTraders::sellIdle, "set_idle_floor", "rent"),
+                actions.of("sell-months", 0.1, BookTraders::sellMonths, "sell", "buy"),
                 actions.of("cancel-order", 0.1, BookTraders::cancel, "cancel_order"),
                 actions.of("auction", 0.06, BookTraders::auction, "create_auction", "bid"));
     }
@@ -115,6 +117,45 @@ final class BookTraders {
                     .ifPresent(buyer -> Renters.rent(
                             scene, turn.as(buyer), lease.gpus(), BigDecimal.valueOf(hours), "'start_s': " + startS));
         });
+    }
+
+    private static void sellIdle(Scene scene, Turn turn) {
+        scene.withLease(turn, lease -> isResellable(scene, lease), (seller, lease) -> {
+            seller.call(
+                    GRID + "set_idle_floor",
+                    "'lease_id': %s, 'price': %s",
+                    lease.leaseId(),
+                    Draws.price(turn, 0.5, 0.9));
+            seller.other()
+                    .ifPresent(buyer -> Renters.rent(
+                            scene,
+                            turn.as(buyer),
+                            Math.min(lease.gpus(), Draws.gpus(turn)),
+                            BigDecimal.ONE,
+                            "'start_s': " + Math.max(lease.startS(), scene.nowS())));
+        });
+    }
+
+    /** Offers the first hours of a contract's last month, while that is unpaid. */
+    private static void sellMonths(Scene scene, Turn turn) {
+        scene.withFirst(
+                turn,
+                each -> each.any(
+                        each.read(GRID + "get_contracts", "").get("contracts"),
+                        contract -> "buyer".equals(contract.get("side").asString())
+                                && "active".equals(contract.get("state").asString())
+                                && !lastMonth(contract).hasNonNull("lease_id")),
+                (seller, contract) -> offer(
+                        scene,
+                        seller,
+                        Math.min(contract.get("gpus").asInt(), Draws.gpus(turn)),
+                        Math.ceilDiv(lastMonth(contract).get("start_s").asLong(), Draws.HOUR_S) * Draws.HOUR_S,
+                        Draws.hours(turn, 100),
+                        "'lease_id': " + contract.get("contract_id")));
+    }
+
+    private static JsonNode lastMonth(JsonNode contract) {
+        return contract.get("months").get(contract.get("months").size() - 1);
     }
 
     private static void cancel(Scene scene, Turn turn) {

@@ -43,7 +43,7 @@ record HeldCash(Scene scene) implements Check {
     private BigDecimal otherHolds(Customer customer) {
         List<JsonNode> holders = new ArrayList<>();
         Caller api = customer.api();
-        if (has(customer, "buy")) {
+        if (has(customer, "buy", "sell")) {
             api.read(GRID + "get_open_orders", "").forEach(holders::add);
         }
         if (has(customer, "accept_answer", "answer_tender")) {
@@ -72,7 +72,7 @@ record HeldCash(Scene scene) implements Check {
         return has(customer, "convert", "quote_basis")
                         && scene.history.calls("convert").findAny().isPresent()
                 || scene.history
-                        .callsOf(customer, "sell", "resell")
+                        .callsOf(customer, "sell", "resell", "set_idle_floor")
                         .filter(call -> call.params().has("lease_id"))
                         .anyMatch(offer -> scene.deals
                                 .all()

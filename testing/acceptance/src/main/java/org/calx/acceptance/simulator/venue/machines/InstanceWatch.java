@@ -222,7 +222,7 @@ final class InstanceWatch implements Check {
                 scene.history
                         .calls("sell", "create_auction")
                         .mapToLong(call -> call.params().get("start_s").asLong()));
-        if (message.contains("not free")
+        if ((message.contains("not free") || message.contains("is sold"))
                 && startsS.anyMatch(startS -> endS <= startS && startS <= endS + Draws.HOUR_S)) {
             return Optional.of(SOLD_AHEAD);
         }

@@ -19,14 +19,6 @@ final class MachinesFailures {
                     JobWatch.IDLE_HOURS,
                     "no-lease-named"),
             KnownFailure.of(
-                    "Any sale of its node's future hours stops a standard instance for good",
-                    InstanceWatch.STOPPED,
-                    InstanceWatch.SOLD_AHEAD),
-            KnownFailure.of(
-                    "Hours that were added to an instance or a job fix a price, and are given back without a fee",
-                    WalkingAway.FREE,
-                    WalkingAway.EXTENDED_WORKLOAD),
-            KnownFailure.of(
                     "A job fails when its node reboots or is repaired, instead of starting again from its checkpoint",
                     JobWatch.NOT_RESTARTED,
                     "same-node"),

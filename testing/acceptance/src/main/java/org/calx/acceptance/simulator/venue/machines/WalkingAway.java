@@ -21,9 +21,6 @@ import org.calx.grid.api.Renting.Tier;
 final class WalkingAway implements Check {
     static final String FREE = "leaving-is-free";
 
-    /** The circumstance of hours that were added to the lease of a job or an instance. */
-    static final String EXTENDED_WORKLOAD = "extended-workload";
-
     /** More than a renewal adds. */
     private static final long MIN_COMMITTED_S = 2 * Draws.HOUR_S;
 
@@ -32,12 +29,22 @@ final class WalkingAway implements Check {
     /** The index at which each lease of more than a day was rented. */
     private final Map<Deal, BigDecimal> agreedIndex = new HashMap<>();
 
+    /** The time that was added to each lease. A workload commits to no other. */
+    private final Map<Deal, Long> addedS = new HashMap<>();
+
     WalkingAway(Scene scene) {
         this.scene = scene;
     }
 
     @Override
     public void onCall(Call call) {
+        if (call.did(GRID + "extend")) {
+            addedS.merge(
+                    scene.deals.of(call.params().get("lease_id").asLong()),
+                    call.params().get("end_s").asLong()
+                            - call.result().get("end_s").asLong(),
+                    Long::sum);
+        }
         if (call.did(GRID + "rent")
                 && call.result().get("end_s").asLong() > scene.nowS() + Draws.DAY_S + Draws.HOUR_S
                 && isCalm()) {
@@ -85,7 +92,8 @@ final class WalkingAway implements Check {
         if (before.tier() == Tier.SPOT || givenUpS < MIN_COMMITTED_S || !isExtended && !isRented) {
             return;
         }
-        long unitS = before.gpus() * givenUpS;
+        long unitS =
+                before.gpus() * (scene.isOfJob(before) ? Math.min(givenUpS, addedS.getOrDefault(deal, 0L)) : givenUpS);
         BigDecimal rise = isExtended ? BigDecimal.ZERO : Money.value(rise(deal, before), unitS);
         if (!hasExcuse(before)) {
             BigDecimal percent = turn.read("public/grid.get_info", "")
@@ -99,7 +107,7 @@ final class WalkingAway implements Check {
                         FREE,
                         name,
                         "gave up %s committed hours for %s instead of %s".formatted(givenUpS / Draws.HOUR_S, fee, owed),
-                        scene.isOfJob(before) ? EXTENDED_WORKLOAD : "rented");
+                        scene.isOfJob(before) ? "extended-workload" : "rented");
             }
         } else if (before.releaseFee().signum() == 0
                 && Money.exceeds(rise, fee.negate())
@@ -116,7 +124,7 @@ final class WalkingAway implements Check {
     private boolean isFromProvider(Turn turn, LeaseView lease) {
         return scene.clusters.all().stream().noneMatch(cluster -> cluster.owner == turn.customer())
                 && scene.history
-                        .calls("sell", "resell")
+                        .calls("sell", "resell", "set_idle_floor")
                         .noneMatch(offer -> offer.params().has("lease_id")
                                 && offer.result().path("end_s").asLong(Long.MAX_VALUE) >= lease.endS());
     }
