@@ -50,7 +50,7 @@ export type EndpointView = { kind: string; name: string; job_id?: number; port_n
 export type Fault = { lease_id: number; reason: string };
 export type Features = { provider: string; features: Array<string> };
 export type FirmContractPage = { contracts: Array<FirmContractView>; continuation?: string };
-export type FirmContractView = { contract_id: number; state: "pending" | "active" | "terminated" | "completed" | "rejected"; side: "buyer" | "provider"; model: string; gpus: number; provider: string; simulated: boolean; pricing: "fixed" | "index"; price: Decimal; months: Array<ContractMonth>; buyer_security: ContractSecurity; provider_security: ContractSecurity; payment_due_s?: number; cure_due_s?: number; defaulter?: "buyer" | "provider"; damages: Decimal; claimed: Decimal; reason?: string; allowance: Decimal; confirmation: string };
+export type FirmContractView = { contract_id: number; state: "pending" | "active" | "terminated" | "completed" | "rejected"; side: "buyer" | "provider"; model: string; gpus: number; provider: string; simulated: boolean; pricing: "fixed" | "index"; price: Decimal; months: Array<ContractMonth>; buyer_security: ContractSecurity; provider_security: ContractSecurity; payment_due_s?: number; cure_due_s?: number; defaulter?: "buyer" | "provider"; damages: Decimal; claimed: Decimal; reason?: string; allowance: Decimal; confirmation: string; adjustments?: Array<RentAdjustment>; replacement?: ReplacementView };
 export type Fleet = { clusters: Array<ClusterView>; earned_this_month: Decimal; earned: Decimal; owed: Decimal; bond: Decimal; bond_committed: Decimal };
 export type FreeSlot = { start_s: number; end_s: number; capacity: number; available: number };
 export type Grade = { grade_class: "a" | "b" | "c"; unit_version: number; standard_units: Decimal; tflops?: Decimal; memory_gbps?: Decimal; all_reduce_gbps?: Decimal; measured_s: number; expires_s: number };
@@ -119,7 +119,9 @@ export type RelayInfo = { port: number };
 export type RenewalAllowance = { amount: Decimal };
 export type RenewalPlan = { terms?: RenewalTerms };
 export type RenewalTerms = { price: Decimal; budget: Decimal; hours: Decimal };
+export type RentAdjustment = { start_s: number; end_s: number; price: Decimal; amount: Decimal; paid: boolean };
 export type RentalTrade = { provider: string; group: string; region: string; model: string; tier: "spot" | "standard" | "guaranteed"; price: Decimal; gpu_hours: Decimal; simulated: boolean };
+export type ReplacementView = { request_by_s: number; tender_id?: number; correction?: Decimal };
 export type ReplicaView = { job_id: number; version: number; state: "waiting" | "starting" | "ready" | "unhealthy" | "draining"; message?: string };
 export type Report = { sequence: number; intervals: Array<Interval>; complete: Array<Complete> };
 export type ReportPage = { reports: Array<SignedReport>; continuation?: string };
@@ -145,7 +147,7 @@ export type Template = { name: string; title: string; description: string; descr
 export type TenderAnswer = { answer_id: number; provider: string; simulated: boolean; price: Decimal; rent: Decimal; first_instalment: Decimal; buyer_deposit: Decimal; provider_deposit: Decimal; confirmation: string };
 export type TenderList = { tenders: Array<TenderView> };
 export type TenderTerms = { model: string; gpus: number; start_s: number; months: number; pricing?: "fixed" | "index"; grade?: "a" | "b" | "c"; region?: string };
-export type TenderView = { tender_id: number; terms: TenderTerms; own: boolean; open: boolean; expires_s: number; answers: Array<TenderAnswer> };
+export type TenderView = { tender_id: number; terms: TenderTerms; own: boolean; open: boolean; expires_s: number; answers: Array<TenderAnswer>; sale?: boolean; answers_end_s?: number };
 export type Ticket = { ticket: string };
 export type TopUpRule = { threshold: Decimal; amount: Decimal; monthly_cap: Decimal };
 export type UnclaimedView = { item_id: number; description: string; job_id?: number };
@@ -325,7 +327,8 @@ export type Methods = {
   /** Lists the account's last 200 hedge requests, newest first. */ 'private/grid.get_own_hedge_requests': { params: Record<string, never>; result: HedgeRequestList };
   /** Asks providers for a firm contract of up to 36 months. */ 'private/grid.post_tender': { params: { request_id: string; terms: TenderTerms }; result: TenderView };
   /** Cancels a tender. */ 'private/grid.cancel_tender': { params: { tender_id: number }; result: TenderView };
-  /** Answers a tender with a price that binds until it is withdrawn. */ 'private/grid.answer_tender': { params: { tender_id: number; price?: Decimal | number }; result: TenderView };
+  /** Posts a replacement tender within three days of a termination. */ 'private/grid.test_damages': { params: { contract_id: number }; result: FirmContractView };
+  /** Answers a tender with a price that binds until it is withdrawn. */ 'private/grid.answer_tender': { params: { tender_id: number; price?: Decimal | number; buys?: boolean }; result: TenderView };
   /** Lists 200 open tenders: the account's own, those that it has answered, and then the newest. */ 'private/grid.get_tenders': { params: Record<string, never>; result: TenderList };
   /** Signs a firm contract. */ 'private/grid.accept_answer': { params: { tender_id: number; answer_id: number }; result: FirmContractView };
   /** Returns a firm contract with its confirmation. */ 'private/grid.get_contract': { params: { contract_id: number }; result: FirmContractView };

@@ -51,7 +51,7 @@ function Deadline({ label, dueS }: { label: string; dueS?: number }) {
 function Summary({ contract }: { contract: Contract }) {
   const c = useContractTexts();
   const { machines, provider, price, money } = useGrid();
-  const { state, months } = contract;
+  const { state, months, replacement } = contract;
   return (
     <>
       <Badge tone={state === 'active' ? 'good' : undefined}>{c.states[state] ?? state}</Badge>{' '}
@@ -73,6 +73,25 @@ function Summary({ contract }: { contract: Contract }) {
       <Deadline label={c.paymentDue} dueS={contract.payment_due_s} />
       <Deadline label={c.cureDue} dueS={contract.cure_due_s} />
       {contract.damages > 0 && <div>{`${c.damages}: ${money(contract.damages)}`}</div>}
+      {replacement?.tender_id === undefined && <Deadline label={c.testBy} dueS={replacement?.request_by_s} />}
+      {replacement?.correction !== undefined && <div>{`${c.correction}: ${money(replacement.correction)}`}</div>}
+    </>
+  );
+}
+
+function Adjustments({ contract: { adjustments } }: { contract: Contract }) {
+  const c = useContractTexts();
+  const { price, money } = useGrid();
+  if (!adjustments) return null;
+  return (
+    <>
+      <h3>{c.adjustments}</h3>
+      {adjustments.map((each) => (
+        <div key={each.start_s}>
+          <Time s={each.start_s} dateOnly /> · {price(each.price)} · {money(each.amount)} ·{' '}
+          {each.paid ? c.paid : c.expected}
+        </div>
+      ))}
     </>
   );
 }
@@ -103,9 +122,18 @@ function Actions({ contract }: { contract: Contract }) {
                 )}
               </div>
             ))}
+            <Adjustments contract={contract} />
           </>
         )}
       </Dialog>
+      {mayTrade && contract.replacement && contract.replacement.tender_id === undefined && (
+        <Ask
+          small
+          label={c.testDamages}
+          description={c.aboutTest}
+          onSubmit={() => call('test_damages', { contract_id })}
+        />
+      )}
       {mayTrade && owes !== undefined && (
         <Ask small primary label={c.pay} onSubmit={() => allow(0).then(() => call('pay_contract', { contract_id }))} />
       )}

@@ -81,60 +81,75 @@ function Summary({ tender }: { tender: Tender }) {
     <>
       <b>{machines(terms)}</b> · {c.term(terms.months)} <Time s={terms.start_s} />
       <div>
-        {[c.pricings[terms.pricing], `${c.grade} ${terms.grade.toUpperCase()}`, terms.region]
+        {[tender.sale && c.forSale, c.pricings[terms.pricing], `${c.grade} ${terms.grade.toUpperCase()}`, terms.region]
           .filter(Boolean)
           .join(' · ')}
       </div>
+      {tender.answers_end_s !== undefined && (
+        <div>
+          {c.replaces} <Time s={tender.answers_end_s} />
+        </div>
+      )}
       {tender.answers.map((answer) => (
         <Row key={answer.answer_id}>
           {`${provider(answer)}: ${price(answer.price)}`}
-          {tender.own && mayTrade && <Sign tenderId={tender.tender_id} answer={answer} />}
+          {tender.own && mayTrade && <Sign tender={tender} answer={answer} />}
         </Row>
       ))}
     </>
   );
 }
 
-function Sign({ tenderId, answer }: { tenderId: number; answer: TenderAnswer }) {
+/** The deposit, calls up to the rent, and a buyer's rent itself. */
+const allowance = (answer: TenderAnswer, buys: boolean) =>
+  answer.rent + (buys ? answer.buyer_deposit + answer.rent : answer.provider_deposit);
+
+function Sign({ tender, answer }: { tender: Tender; answer: TenderAnswer }) {
   const c = useContractTexts();
   const { call, allow, money } = useGrid();
-  const id = { tender_id: tenderId, answer_id: answer.answer_id };
+  const id = { tender_id: tender.tender_id, answer_id: answer.answer_id };
   return (
     <Ask
       small
       primary
       label={c.sign}
-      description={c.aboutSign(money(answer.rent), money(answer.first_instalment), money(answer.buyer_deposit))}
+      description={
+        tender.sale
+          ? c.aboutSell(money(answer.rent), money(answer.provider_deposit))
+          : c.aboutSign(money(answer.rent), money(answer.first_instalment), money(answer.buyer_deposit))
+      }
       top={<Confirmation english={answer.confirmation} of={{ answer: id }} />}
       onSubmit={async () => {
-        // The rent, and as much again for calls.
-        await allow(answer.buyer_deposit + 2 * answer.rent);
+        await allow(allowance(answer, !tender.sale));
         await call('accept_answer', id);
       }}
     />
   );
 }
 
-function Actions({ tender: { tender_id, own, terms, answers } }: { tender: Tender }) {
+function Actions({ tender: { tender_id, own, terms, answers, sale, answers_end_s } }: { tender: Tender }) {
   const c = useContractTexts();
   const { call, allow } = useGrid();
   const withdraw = (
     <Ask small label={c.withdraw} onSubmit={() => call(own ? 'cancel_tender' : 'answer_tender', { tender_id })} />
   );
-  if (own) return withdraw;
+  const isReplacement = answers_end_s !== undefined;
+  if (own) return isReplacement ? null : withdraw;
+  const about = sale ? c.aboutBid : c.aboutAnswer;
   const isFixed = terms.pricing === 'fixed';
   return (
     <>
       <Ask
         small
         primary
-        label={c.answer}
-        description={c.aboutAnswer}
-        top={<CommissionNote />}
+        label={sale ? c.bid : c.answer}
+        description={isReplacement ? `${about} ${c.aboutReplacement}` : about}
+        top={!sale && <CommissionNote />}
         fields={[{ name: 'price', label: isFixed ? c.price : c.basis, number: isFixed ? 'decimal' : 'signed' }]}
         onSubmit={async ({ price }) => {
-          const [made] = (await call<Tender>('answer_tender', { tender_id, price: Number(price) })).answers;
-          if (made) await allow(made.provider_deposit + made.rent);
+          const params = { tender_id, price: Number(price), ...(sale && { buys: true }) };
+          const [made] = (await call<Tender>('answer_tender', params)).answers;
+          if (made) await allow(allowance(made, Boolean(sale)));
         }}
       />
       {answers.length > 0 && withdraw}

@@ -22,6 +22,8 @@ export interface Tender {
     region?: string;
   };
   own: boolean;
+  sale?: boolean;
+  answers_end_s?: number;
   answers: TenderAnswer[];
 }
 
@@ -49,6 +51,8 @@ export interface Contract {
   payment_due_s?: number;
   cure_due_s?: number;
   damages: number;
+  adjustments?: { start_s: number; price: number; amount: number; paid: boolean }[];
+  replacement?: { request_by_s: number; tender_id?: number; correction?: number };
   reason?: string;
   confirmation: string;
 }

@@ -111,6 +111,9 @@ final class TenderCommands {
         @Option(names = "--withdraw", description = "Withdraw your answer.")
         private boolean withdraws;
 
+        @Option(names = "--buy", description = "Bid for the hours that a provider sells after a default.")
+        private boolean buys;
+
         @Mixin
         private LanguageOption language;
 
@@ -119,7 +122,7 @@ final class TenderCommands {
             if (withdraws == (price != null)) {
                 throw new UserError(ExitCode.USAGE, "give either --price or --withdraw");
             }
-            language.contracts(this).answer(new AnswerTender(tender, Optional.ofNullable(price)));
+            language.contracts(this).answer(new AnswerTender(tender, Optional.ofNullable(price), buys));
         }
     }
 
@@ -151,18 +154,27 @@ final class TenderCommands {
         @Option(names = "--terminate", description = "End it, because the other party's call for security is overdue.")
         private boolean terminates;
 
+        @Option(names = "--test-damages", description = "Test the damages of its termination by a replacement tender.")
+        private boolean testsDamages;
+
         @Mixin
         private LanguageOption language;
 
         @Override
         void run() {
-            if (pays && terminates || contract == null && (pays || terminates)) {
-                throw new UserError(ExitCode.USAGE, "give a contract with either --pay or --terminate");
+            if (Stream.of(pays, terminates, testsDamages)
+                            .filter(isGiven -> isGiven)
+                            .count()
+                    > (contract == null ? 0 : 1)) {
+                throw new UserError(
+                        ExitCode.USAGE, "give a contract with either --pay or --terminate, or with --test-damages");
             }
             if (contract == null) {
                 language.contracts(this).contracts();
             } else if (pays) {
                 language.contracts(this).pay(contract);
+            } else if (testsDamages) {
+                language.contracts(this).testDamages(contract);
             } else if (terminates) {
                 language.contracts(this).terminate(contract);
             } else {

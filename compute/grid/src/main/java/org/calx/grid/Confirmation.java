@@ -19,7 +19,15 @@ record Confirmation(Grid grid, FirmContract contract, ContractValue value, Confi
     private static final long CURE_DAYS = FirmContract.CURE_S / DAY_S;
 
     String text() {
-        return machines() + price() + commission() + payment() + security() + outages() + defaults();
+        return machines()
+                + price()
+                + adjustment()
+                + commission()
+                + payment()
+                + security()
+                + outages()
+                + defaults()
+                + (contract.isTendered() && value.isPriced() ? words.test() : "");
     }
 
     private String machines() {
@@ -44,6 +52,10 @@ record Confirmation(Grid grid, FirmContract contract, ContractValue value, Confi
                 currency,
                 Amounts.decimal(value.rentMicros(_ -> true) + value.resoldMicros(_ -> true)),
                 currency);
+    }
+
+    private String adjustment() {
+        return contract.indexPeriods.isEmpty() ? "" : format(words.adjustment(), basis(contract.priceMicros));
     }
 
     /** A draft has no number yet, and would be signed at today's rate. */

@@ -13,6 +13,7 @@ record ConfirmationWording(
         String simulated,
         String fixedPrice,
         String indexPrice,
+        String adjustment,
         String above,
         String below,
         String commission,
@@ -24,7 +25,8 @@ record ConfirmationWording(
         String minCredit,
         String defaults,
         String replacement,
-        String noReplacement) {
+        String noReplacement,
+        String test) {
 
     private static final ConfirmationWording ENGLISH = new ConfirmationWording(
             "d MMMM uuuu HH:mm",
@@ -32,6 +34,7 @@ record ConfirmationWording(
             " (simulated)",
             "Price: %s %s a GPU-hour, %,.2f %s in all. Only delivered hours are billed.\n",
             "Price: the curve's price of each month%s, in %s a GPU-hour, about %,.2f %s in all. Only delivered hours are billed.\n",
+            "Adjustment: after each calendar month, its delivered hours are repriced to the mean of the index in that month%s.\n",
             " plus %s",
             " less %s",
             "Commission: the provider pays the venue %s %% of the rent for delivered hours.\n",
@@ -51,7 +54,8 @@ record ConfirmationWording(
             Default: the defaulter pays the other's loss on the remaining hours at the replacement price, which is %s. \
             What exceeds its security is an unsecured claim. The venue guarantees neither party.""",
             "the curve%s",
-            "unknown without a curve, so the deposit is forfeited instead");
+            "unknown without a curve, so the deposit is forfeited instead",
+            "\nCurve: the index with the venue's stated slope, which no quote moves. Either party can test damages by a replacement tender.");
 
     private static final ConfirmationWording CHINESE = new ConfirmationWording(
             "uuuu年M月d日 HH:mm",
@@ -59,6 +63,7 @@ record ConfirmationWording(
             "（模拟）",
             "价格：每 GPU 小时 %s %s，合计 %,.2f %s。仅对已交付的小时计费。\n",
             "价格：每 GPU 小时为各月的远期曲线价格%s（%s），合计约 %,.2f %s。仅对已交付的小时计费。\n",
+            "调整：每个日历月结束后，已交付的小时按该月指数均值%s重新计价，多退少补。\n",
             "加 %s",
             "减 %s",
             "佣金：供应商按已交付小时租金的 %s%% 向交易场所支付佣金。\n",
@@ -73,7 +78,8 @@ record ConfirmationWording(
             "，且不低于该小时价格的 %d%%",
             "违约：违约方按替代价格赔偿对方在剩余小时上的损失。%s。超出其担保的部分为无担保债权。交易场所不为任何一方提供担保。",
             "替代价格为远期曲线价格%s",
-            "因没有远期曲线，替代价格无法确定，改为没收保证金");
+            "因没有远期曲线，替代价格无法确定，改为没收保证金",
+            "\n远期曲线：按交易场所公布的斜率调整后的指数，不受报价影响。任何一方均可通过替代招标检验赔偿金额。");
 
     static ConfirmationWording of(TermsLanguage language) {
         return language == TermsLanguage.ZH ? CHINESE : ENGLISH;

@@ -62,7 +62,8 @@ final class ContractMethods {
     private static final BigDecimal RENT = PRICE.multiply(BigDecimal.valueOf(8 * 744));
     private static final TenderTerms TERMS =
             new TenderTerms("H100", 8, START_S, 1, ContractPricing.FIXED, GradeClass.C, Optional.empty());
-    private static final TenderView TENDER = new TenderView(3, TERMS, true, true, START_S, List.of());
+    private static final TenderView TENDER =
+            new TenderView(3, TERMS, true, true, START_S, List.of(), Optional.empty(), Optional.empty());
     private static final FirmContractId ID = new FirmContractId(17);
     private static final ContractSecurity SECURITY =
             new ContractSecurity(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO, Optional.empty());
@@ -86,7 +87,9 @@ final class ContractMethods {
             BigDecimal.ZERO,
             Optional.empty(),
             RENT,
-            "Machines: 8 H100 of north in DE, ...");
+            "Machines: 8 H100 of north in DE, ...",
+            Optional.empty(),
+            Optional.empty());
 
     private final Grid grid;
     private final Tenders tenders;
@@ -120,11 +123,20 @@ final class ContractMethods {
                 (caller, request) -> views.view(tenders.post(caller.accountId(), request), caller.accountId()));
         methods.stored(
                 command("cancel_tender", TRADE, "Cancels a tender.", new TenderId(3), TENDER)
-                        .errors(NOT_FOUND),
+                        .errors(NOT_FOUND, WRONG_STATE),
+                (caller, id) -> views.view(tenders.cancel(caller.accountId(), id.tenderId()), caller.accountId()));
+        methods.stored(
+                command(
+                                "test_damages",
+                                TRADE,
+                                "Posts a replacement tender within three days of a termination. Its best answer corrects the damages.",
+                                ID,
+                                CONTRACT)
+                        .errors(NOT_FOUND, WRONG_STATE),
                 (caller, id) -> {
-                    Tender tender = grid.changed(grid.tenders.owned(caller.accountId(), id.tenderId()));
-                    tender.isClosed = true;
-                    return views.view(tender, caller.accountId());
+                    FirmContract contract = ofParty(caller.accountId(), id);
+                    tenders.replacements().open(contract);
+                    return views.view(contract, caller.accountId());
                 });
         methods.stored(
                 command(

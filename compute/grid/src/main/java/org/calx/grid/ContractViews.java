@@ -1,6 +1,5 @@
 package org.calx.grid;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.internal.ConfirmationApi.TermsLanguage;
@@ -8,10 +7,14 @@ import org.calx.grid.internal.ContractApi.ContractMonth;
 import org.calx.grid.internal.ContractApi.ContractSecurity;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.ContractApi.FirmContractView;
+import org.calx.grid.internal.ContractApi.RentAdjustment;
+import org.calx.grid.internal.ContractApi.ReplacementView;
 import org.calx.grid.internal.ContractApi.TenderAnswer;
 import org.calx.grid.internal.ContractApi.TenderView;
 import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.DamagesTest;
 import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.IndexRent;
 import org.calx.grid.internal.Tender;
 import org.calx.grid.market.FirmContracts;
 import org.calx.grid.market.Tenders;
@@ -25,10 +28,18 @@ record ContractViews(Grid grid, Tenders tenders) {
         boolean isOwn = tender.accountId == accountId;
         List<TenderAnswer> answers = tender.answers.stream()
                 .filter(answer -> answer.providerId() == accountId || isOwn && tenders.isShown(tender, answer))
-                .sorted(Comparator.comparingLong(Tender.Answer::priceMicros))
+                .sorted(tender.bestFirst())
                 .flatMap(answer -> tenders.draft(tender, answer).map(draft -> answer(answer.id(), draft)).stream())
                 .toList();
-        return new TenderView(tender.id, tender.terms, isOwn, tender.isOpen(), tender.expiresS, answers);
+        return new TenderView(
+                tender.id,
+                tender.terms,
+                isOwn,
+                !tender.isClosed,
+                tender.expiresS,
+                answers,
+                Optional.of(true).filter(_ -> tender.isSale),
+                Optional.of(tender.answersEndS()).filter(_ -> tender.replacedId != 0));
     }
 
     private TenderAnswer answer(long id, FirmContract draft) {
@@ -42,7 +53,7 @@ record ContractViews(Grid grid, Tenders tenders) {
                 Amounts.decimal(value.rentMicros(_ -> true)),
                 Amounts.decimal(value.rentMicros(draft.months.getFirst())),
                 Amounts.decimal(FirmContracts.buyerDepositMicros(draft, value)),
-                Amounts.decimal(value.depositMicros(ContractSide.PROVIDER)),
+                Amounts.decimal(value.depositMicros(ContractSide.PROVIDER) + draft.provider.upfrontMicros),
                 confirmation(draft, value, TermsLanguage.EN));
     }
 
@@ -77,7 +88,32 @@ record ContractViews(Grid grid, Tenders tenders) {
                 Amounts.decimal(contract.claimedMicros),
                 Optional.ofNullable(contract.reason),
                 Amounts.decimal(value.allowanceMicros(contract.sideOf(accountId))),
-                confirmation(contract, value, TermsLanguage.EN));
+                confirmation(contract, value, TermsLanguage.EN),
+                adjustments(contract),
+                replacement(contract));
+    }
+
+    private Optional<List<RentAdjustment>> adjustments(FirmContract contract) {
+        IndexRent rent = new IndexRent(grid, contract);
+        return Optional.of(rent.prepaid()
+                        .map(period -> new RentAdjustment(
+                                period.startS,
+                                period.endS,
+                                Amounts.decimal(rent.priceMicros(period)),
+                                Amounts.decimal(rent.amountMicros(period)),
+                                period.priceMicros != null))
+                        .toList())
+                .filter(all -> !all.isEmpty());
+    }
+
+    private Optional<ReplacementView> replacement(FirmContract contract) {
+        return Optional.ofNullable(contract.damagesTest)
+                .filter(test -> test.tenderId != 0
+                        || tenders.replacements().obstacle(contract).isEmpty())
+                .map(test -> new ReplacementView(
+                        test.terminatedS + DamagesTest.REQUEST_S,
+                        unlessZero(test.tenderId),
+                        Optional.ofNullable(test.correctionMicros).map(Amounts::decimal)));
     }
 
     private static ContractSecurity security(FirmContract contract, ContractSide side, ContractValue value) {

@@ -41,7 +41,7 @@ final class LeaseTotals {
                         grid.nowS() - HISTORY_S);
         for (Lease lease : grid.leases.open()) {
             // Nodes that are only set aside have no rent.
-            if (lease.isLive() && lease.origin != Lease.Origin.AUCTION) {
+            if (lease.isLive() && lease.origin != Lease.Origin.AUCTION && !isAtIndex(lease)) {
                 addAhead(
                         lease.model,
                         sign(lease, accountId) * lease.units,
@@ -56,6 +56,12 @@ final class LeaseTotals {
         return new LeaseMonths(List.copyOf(months.values()));
     }
 
+    /** Its rent follows the month's mean, so it hedges nothing. */
+    private boolean isAtIndex(Lease lease) {
+        FirmContract contract = grid.contracts.get(lease.contract());
+        return contract != null && contract.floatsFor(lease);
+    }
+
     private static int sign(Document deal, int accountId) {
         return (deal.accountId == accountId ? 1 : 0) - (deal.counterparty() == accountId ? 1 : 0);
     }
@@ -63,7 +69,9 @@ final class LeaseTotals {
     /** The months that are no lease yet. One at the index fixes no price, and so hedges nothing. */
     private void addInstalments(FirmContract contract, int sign) {
         for (FirmContract.Month month : contract.months) {
-            if ((month.isUnpaid() || contract.isResold(month)) && month.priceMicros != null) {
+            if ((month.isUnpaid() || contract.isResold(month))
+                    && month.priceMicros != null
+                    && contract.indexPeriods.isEmpty()) {
                 addAhead(
                         contract.model,
                         sign * contract.gpus,

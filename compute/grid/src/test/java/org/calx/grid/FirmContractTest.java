@@ -140,10 +140,11 @@ class FirmContractTest extends ContractTestBase {
         market.crashAfter(1);
         assertThat(contract().paymentDueS()).isEmpty();
         market.allow(SELLER, 0);
-        passUntil(START_S + 64 * DAY);
+        passUntil(START_S + 125 * DAY);
 
         assertThat(contract().state()).isEqualTo(FirmContractState.COMPLETED);
-        assertThat(gain(SELLER).doubleValue()).isCloseTo(2.60 * FIRST_HOURS + 3.10 * 8 * 28 * 24, CENT);
+        // January has the mean 2.75. The index then stops, so the other 43 days take its last fixing.
+        assertThat(gain(SELLER).doubleValue()).isCloseTo(8 * 24 * (16 * 2.85 + 43 * 3.10), CENT);
         assertThat(market.held(ALICE).add(market.held(SELLER))).isZero();
     }
 

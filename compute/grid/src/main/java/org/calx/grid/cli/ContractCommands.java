@@ -29,6 +29,7 @@ import org.calx.grid.internal.ContractApi.FirmContractState;
 import org.calx.grid.internal.ContractApi.FirmContractView;
 import org.calx.grid.internal.ContractApi.GuaranteeContract;
 import org.calx.grid.internal.ContractApi.PostTender;
+import org.calx.grid.internal.ContractApi.ReplacementView;
 import org.calx.grid.internal.ContractApi.TenderAnswer;
 import org.calx.grid.internal.ContractApi.TenderId;
 import org.calx.grid.internal.ContractApi.TenderList;
@@ -115,6 +116,11 @@ public final class ContractCommands {
                         tender.terms().grade(),
                         tender.terms().region(),
                         time(tender.expiresS()))));
+        tenders.forEach(tender -> tender.answersEndS()
+                .ifPresent(
+                        endS -> text.append("\nTender " + tender.tenderId() + " replaces a terminated contract. From "
+                                + time(endS) + ", its answers bind and the best can be signed."
+                                + (tender.sale().isPresent() ? " It sells these hours: answer with --buy." : ""))));
         tenders.stream().filter(tender -> !tender.answers().isEmpty()).forEach(tender -> text.append(
                         "\n\nAnswers to tender " + tender.tenderId() + "\n")
                 .append(table(
@@ -139,7 +145,7 @@ public final class ContractCommands {
     public void answer(AnswerTender request) {
         TenderView tender = client.call("answer_tender", request, TenderView.class);
         tender.answers().forEach(answer -> {
-            client.allow(answer.providerDeposit().add(answer.rent()));
+            client.allow(allowance(answer, request.buys()));
             terminal.err().println(confirmation(tender.tenderId(), answer));
         });
         show(tender);
@@ -147,8 +153,11 @@ public final class ContractCommands {
 
     /** Shows an answer's terms, asks, and signs. Without a number it takes the cheapest answer. */
     public void sign(long tenderId, Optional<Long> answerId) {
-        TenderAnswer answer = client.call("get_tenders", new NoParams(), TenderList.class).tenders().stream()
+        List<TenderView> own = client.call("get_tenders", new NoParams(), TenderList.class).tenders().stream()
                 .filter(tender -> tender.own() && tender.tenderId() == tenderId)
+                .toList();
+        boolean buys = own.stream().allMatch(tender -> tender.sale().isEmpty());
+        TenderAnswer answer = own.stream()
                 .flatMap(tender -> tender.answers().stream())
                 .filter(each -> answerId.map(id -> id == each.answerId()).orElse(true))
                 .findFirst()
@@ -157,10 +166,14 @@ public final class ContractCommands {
                         "you have no open tender " + tenderId + " with "
                                 + answerId.map(id -> "an answer " + id).orElse("an answer")));
         terminal.confirm(
-                confirmation(tenderId, answer) + "\nHeld now: the first instalment of "
-                        + cents(answer.firstInstalment()) + ", and a deposit of " + cents(answer.buyerDeposit()) + ".",
+                confirmation(tenderId, answer)
+                        + (buys
+                                ? "\nHeld now: the first instalment of " + cents(answer.firstInstalment())
+                                        + ", and a deposit of " + cents(answer.buyerDeposit())
+                                : "\nHeld now: a deposit of " + cents(answer.providerDeposit()))
+                        + ".",
                 "Sign?");
-        client.allow(answer.buyerDeposit().add(answer.rent().multiply(BigDecimal.TWO)));
+        client.allow(allowance(answer, buys));
         FirmContractView contract =
                 client.call("accept_answer", new AcceptAnswer(tenderId, answer.answerId()), FirmContractView.class);
         while (contract.state() == FirmContractState.PENDING) {
@@ -171,6 +184,27 @@ public final class ContractCommands {
             throw new UserError(ExitCode.FAILED, contract.reason().orElseThrow());
         }
         show(contract);
+    }
+
+    /** The deposit, calls up to the rent, and a buyer's rent itself. */
+    private static BigDecimal allowance(TenderAnswer answer, boolean buys) {
+        return answer.rent().add(buys ? answer.buyerDeposit().add(answer.rent()) : answer.providerDeposit());
+    }
+
+    /** Asks, and posts a replacement tender for a terminated contract. */
+    public void testDamages(long contractId) {
+        terminal.confirm(
+                "The best answer to a replacement tender can lower or raise the damages. It cannot be cancelled.",
+                "Post it?");
+        show(call("test_damages", contractId));
+    }
+
+    private static String describe(ReplacementView test) {
+        return test.correction()
+                .map(amount -> "A replacement tender has changed the damages by " + cents(amount) + ".")
+                .or(() -> test.tenderId().map(id -> "Tender " + id + " is testing the damages."))
+                .orElse("Until " + time(test.requestByS())
+                        + ", either party can post a replacement tender with --test-damages.");
     }
 
     private FirmContractView call(String method, long contractId) {
@@ -259,6 +293,7 @@ public final class ContractCommands {
             lines.add("Credits and damages: " + cents(contract.damages()) + ", of which " + cents(contract.claimed())
                     + " exceeded the security.");
         }
+        contract.replacement().ifPresent(test -> lines.add(describe(test)));
         lines.add("\n" + confirmation(contract) + "\n");
         List<Map.Entry<String, ContractSecurity>> securities = Stream.of(
                         Map.entry("buyer", contract.buyerSecurity()),
@@ -284,6 +319,17 @@ public final class ContractCommands {
                                 month.price(),
                                 cents(month.rent()),
                                 month.leaseId())));
+        contract.adjustments()
+                .ifPresent(all -> lines.add("\n"
+                        + table(
+                                "FROM,TO,MEAN AND BASIS,ADJUSTMENT,STATE",
+                                all,
+                                each -> List.of(
+                                        time(each.startS()),
+                                        time(each.endS()),
+                                        each.price(),
+                                        cents(each.amount()),
+                                        each.paid() ? "paid" : "expected"))));
         return String.join("\n", lines);
     }
 }

@@ -14,7 +14,7 @@ public final class ContractApi {
     /** How a contract's rent is set. */
     public enum ContractPricing {
         FIXED,
-        /** Each month costs its price on the curve, when its instalment falls due, plus a basis. */
+        /** Each hour costs the mean of the index in its calendar month, plus a basis. */
         INDEX
     }
 
@@ -63,7 +63,17 @@ public final class ContractApi {
 
             @Field(
                     "The price of a GPU-hour, or the basis if the tender is at the index. Without it, the answer is withdrawn.")
-            Optional<BigDecimal> price) {}
+            Optional<BigDecimal> price,
+
+            @Field(
+                    value = "Confirms that the tender is a sale, so that the caller would rent the GPUs.",
+                    byDefault = "false")
+            boolean buys) {
+        /** A provider's answer. */
+        public AnswerTender(long tenderId, Optional<BigDecimal> price) {
+            this(tenderId, price, false);
+        }
+    }
 
     /** Signs a contract. */
     public record AcceptAnswer(
@@ -96,7 +106,16 @@ public final class ContractApi {
             @Field(value = "When it lapses.", unit = "s") long expiresS,
 
             @Field("All answers for its buyer, cheapest first; for a provider, only its own.")
-            List<TenderAnswer> answers) {}
+            List<TenderAnswer> answers,
+
+            @Field(
+                    "True if a provider sells these hours after a default. The answers are then buyers' bids, highest first.")
+            Optional<Boolean> sale,
+
+            @Field(
+                    value = "For a replacement tender: when its answers close and bind, and the best can be signed.",
+                    unit = "s")
+            Optional<Long> answersEndS) {}
 
     /** Open tenders. */
     public record TenderList(@Field("The tenders.") List<TenderView> tenders) {}
@@ -181,7 +200,35 @@ public final class ContractApi {
             @Field("The allowance that the caller needs for the rest of it.")
             BigDecimal allowance,
 
-            @Field("The terms in plain English.") String confirmation) {}
+            @Field("The terms in plain English.") String confirmation,
+
+            @Field("At the index, for the paid instalments.")
+            Optional<List<RentAdjustment>> adjustments,
+
+            @Field("The test of its damages, if one is possible or has been asked for.")
+            Optional<ReplacementView> replacement) {}
+
+    /** What brings an instalment's hours in one calendar month to that month's mean. */
+    public record RentAdjustment(
+            @Field(value = "Their start.", unit = "s") long startS,
+            @Field(value = "Their end.", unit = "s") long endS,
+            @Field("The mean of the index, plus the basis.") BigDecimal price,
+
+            @Field("What the buyer pays on top; negative for a refund.")
+            BigDecimal amount,
+
+            @Field("Until it is paid, both figures are estimates.")
+            boolean paid) {}
+
+    /** A test of damages by a replacement tender. */
+    public record ReplacementView(
+            @Field(value = "Until when either party can ask for it.", unit = "s")
+            long requestByS,
+
+            @Field("Its tender, once a party has asked.") Optional<Long> tenderId,
+
+            @Field("Its result: what the defaulter pays on top of the damages; negative for a refund.")
+            Optional<BigDecimal> correction) {}
 
     /** Contracts, newest first. */
     public record FirmContractPage(

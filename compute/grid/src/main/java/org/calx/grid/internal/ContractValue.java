@@ -13,7 +13,7 @@ import org.calx.grid.state.Lease;
 
 /** What a firm contract is worth on today's curve. Changes nothing. */
 public final class ContractValue {
-    private static final long MIN_PRICE_MICROS = 10_000;
+    static final long MIN_PRICE_MICROS = 10_000;
 
     private final Grid grid;
     private final FirmContract contract;
@@ -25,7 +25,7 @@ public final class ContractValue {
         this.grid = grid;
         this.contract = contract;
         nowS = grid.nowS();
-        curve = new ModelCurve(grid, contract.model);
+        curve = new ModelCurve(grid, contract.model, contract.decayPpm);
     }
 
     /** What unit-seconds cost at an hourly price of either sign, rounded towards 0. */
@@ -48,17 +48,19 @@ public final class ContractValue {
 
     /** What a fixed price is above the curve's mean over the term; empty without a curve. */
     public Optional<Long> basisMicros() {
-        if (!hasCurve()) {
-            return Optional.empty();
-        }
+        return hasCurve() ? Optional.of(contract.priceMicros - curveMeanMicros(_ -> true)) : Optional.empty();
+    }
+
+    /** The curve's mean over one or more months. There must be a curve. */
+    public long curveMeanMicros(Predicate<Month> which) {
         long weighted = 0;
         long hours = 0;
-        for (Month month : contract.months) {
+        for (Month month : contract.months.stream().filter(which).toList()) {
             long length = (month.endS - month.startS) / Amounts.HOUR_S;
             weighted += curveMicros(month) * length;
             hours += length;
         }
-        return Optional.of(contract.priceMicros - weighted / hours);
+        return weighted / hours;
     }
 
     /** Whether a replacement price is known. */
@@ -112,6 +114,8 @@ public final class ContractValue {
     public long riseMicros(Predicate<Month> which) {
         return contract.months.stream()
                 .filter(which)
+                // An instalment at the index is only provisional.
+                .filter(month -> contract.indexPeriods.isEmpty() || !month.isUnpaid())
                 .mapToLong(month -> valueMicros(
                         replacementMicros(month) - priceMicros(month),
                         Math.max(
@@ -133,6 +137,7 @@ public final class ContractValue {
         return !contract.hasSecurity() || contract.isClosed
                 ? 0
                 : depositMicros(side)
+                        + new IndexRent(grid, contract).owedMicros(side)
                         + (side == ContractSide.BUYER
                                 ? Math.max(0, -riseMicros)
                                 : Math.max(0, riseMicros) + disputedRiseMicros() + resoldRiseMicros());
@@ -180,7 +185,19 @@ public final class ContractValue {
                 Math.max(0, requiredMicros(side) - contract.party(side).securityMicros());
         return !contract.hasSecurity() || contract.isClosed
                 ? 0
-                : missingMicros + rentMicros(atRisk(side)) * (side == ContractSide.BUYER ? 2 : 1);
+                : missingMicros
+                        + adjustedRentMicros()
+                        + rentMicros(atRisk(side)) * (side == ContractSide.BUYER ? 2 : 1);
+    }
+
+    /** Paid months at the index can still cause calls. */
+    private long adjustedRentMicros() {
+        return new IndexRent(grid, contract)
+                .pending()
+                .mapToInt(period -> period.monthIndex)
+                .distinct()
+                .mapToLong(index -> rentMicros(contract.months.get(index)))
+                .sum();
     }
 
     /** What an account should let the service hold for all its contracts. */

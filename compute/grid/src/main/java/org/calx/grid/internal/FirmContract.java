@@ -49,6 +49,9 @@ public final class FirmContract extends Document {
     /** What these machines cost above the curve; null while there has been no curve. */
     public Long basisMicros;
 
+    /** The curve's yearly decay at signing, in millionths. */
+    public long decayPpm;
+
     public List<Month> months = new ArrayList<>();
     public Party buyer = new Party();
     public Party provider = new Party();
@@ -79,6 +82,12 @@ public final class FirmContract extends Document {
     public long recourseMicros;
 
     public Financing financing = Financing.NONE;
+
+    /** Empty at a fixed price, and for a contract at the index that was signed without adjustments. */
+    public List<IndexRent.Period> indexPeriods = new ArrayList<>();
+
+    /** Null unless it has been terminated at a replacement price. */
+    public DamagesTest damagesTest;
 
     /** Whether an investor may have a claim on the provider's deposit. */
     public enum Financing {
@@ -133,6 +142,9 @@ public final class FirmContract extends Document {
         public int depositPercent;
 
         public long heldMicros;
+
+        /** What it secures at signing beyond its deposit, because its price differs from the replacement price. */
+        public long upfrontMicros;
 
         /** The cash of each guarantor. */
         public Map<Integer, Long> guaranteesMicros = new TreeMap<>();
@@ -210,6 +222,11 @@ public final class FirmContract extends Document {
     /** Whether it comes from a tender, and not from a conversion. */
     public boolean isTendered() {
         return tenderId != 0;
+    }
+
+    /** Whether a lease's holder pays the month's mean, and so loses nothing by a move of the index when its hours are not used. */
+    public boolean floatsFor(Lease lease) {
+        return !indexPeriods.isEmpty() && lease.accountId == accountId;
     }
 
     /** Whether it has deposits and calls. */

@@ -12,15 +12,30 @@ import org.calx.view.ProductView;
 public final class ModelCurve {
     private static final long DAY_S = 24 * Amounts.HOUR_S;
 
+    private static final long PPM = 1_000_000;
+
     private final long nowS;
     private final Optional<FinalPrices> prices;
 
     /** Reads the venue's prices. */
     public ModelCurve(Grid grid, String model) {
+        this(grid, model, decayPpm(grid, model));
+    }
+
+    /** The same with the slope of a deal, as {@link #decayPpm} gave it then. */
+    public ModelCurve(Grid grid, String model, long decayPpm) {
         nowS = grid.nowS();
         prices = product(grid, model)
-                .map(product -> new FinalPrices(grid.runtime, product))
+                .map(product -> new FinalPrices(grid.runtime, product, (double) decayPpm / PPM))
                 .filter(found -> !found.isEmpty());
+    }
+
+    /** The model's stated yearly decay in millionths; 0 for none. */
+    public static long decayPpm(Grid grid, String model) {
+        return product(grid, model)
+                .flatMap(product -> grid.runtime.underlyings().yearlyDecay(product.spec))
+                .map(decay -> Math.round(decay * PPM))
+                .orElse(0L);
     }
 
     /** The product that prices a model. */

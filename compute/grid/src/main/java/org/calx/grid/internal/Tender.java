@@ -1,6 +1,7 @@
 package org.calx.grid.internal;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.calx.grid.internal.ContractApi.TenderTerms;
 import org.calx.grid.state.Document;
@@ -19,15 +20,45 @@ public final class Tender extends Document {
     /** The contract of that answer. */
     public long contractId;
 
+    /** The terminated contract whose damages it tests; 0 for an ordinary tender. */
+    public long replacedId;
+
+    /** Whether that test has yet to be decided. */
+    public boolean isTesting;
+
+    /** Whether its owner is a provider, so that the answers are buyers' bids. */
+    public boolean isSale;
+
     /**
      * A provider's price.
      *
+     * @param providerId who has answered, which is a buyer if the tender is a sale
      * @param priceMicros of a GPU-hour, or the basis
      */
     public record Answer(long id, int providerId, long clusterId, long priceMicros) {}
 
     @Override
     public boolean isOpen() {
-        return !isClosed;
+        return !isClosed || isTesting;
+    }
+
+    /** Who would buy if this account's answer were signed. */
+    public int buyerId(int answeringId) {
+        return isSale ? answeringId : accountId;
+    }
+
+    /** Who would provide. */
+    public int providerId(int answeringId) {
+        return isSale ? accountId : answeringId;
+    }
+
+    /** Orders answers from the best for its owner. */
+    public Comparator<Answer> bestFirst() {
+        return Comparator.comparingLong(answer -> isSale ? -answer.priceMicros() : answer.priceMicros());
+    }
+
+    /** When a replacement tender stops taking answers, and can be signed. */
+    public long answersEndS() {
+        return expiresS - DamagesTest.SIGN_S;
     }
 }

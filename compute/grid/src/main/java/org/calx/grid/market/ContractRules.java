@@ -31,7 +31,10 @@ record ContractRules(Grid grid) {
     void noteCurve(Lease lease, long fromS, long toS) {
         Lease first = grid.leases.find(lease.contract()).orElse(lease);
         if (first.isFirm && fromS < toS && (toS - grid.nowS() > MIN_TERM_S || !first.agreedCurveMicros.isEmpty())) {
-            ModelCurve curve = new ModelCurve(grid, lease.model);
+            if (first.agreedCurveMicros.isEmpty()) {
+                first.agreedDecayPpm = ModelCurve.decayPpm(grid, lease.model);
+            }
+            ModelCurve curve = new ModelCurve(grid, lease.model, first.agreedDecayPpm);
             if (!curve.isEmpty()) {
                 long meanMicros = curve.meanMicros(fromS, toS);
                 var before = first.agreedCurveMicros.floorEntry(fromS);

@@ -12,6 +12,7 @@ import org.calx.grid.internal.ContractApi.GuaranteeContract;
 import org.calx.grid.internal.ContractNotices;
 import org.calx.grid.internal.ContractParts;
 import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.DamagesTest;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.FirmContract.Financing;
 import org.calx.grid.internal.FirmContract.Month;
@@ -20,6 +21,7 @@ import org.calx.grid.internal.Tender;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.ContractDamages;
 import org.calx.grid.money.Escrow;
+import org.calx.grid.money.RentAdjustments;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
@@ -28,9 +30,9 @@ import org.calx.model.RejectReason;
 /** Runs firm contracts: signs them, turns each paid month into an ordinary lease, and ends them on a default. */
 public final class FirmContracts {
     private final Grid grid;
-    private final Leases leases;
+    final Leases leases;
     private final ContractSecurities securities;
-    private final ContractDamages damages;
+    final ContractDamages damages;
     private final ContractNotices notices;
     private final ContractDeadlines deadlines;
 
@@ -59,7 +61,8 @@ public final class FirmContracts {
 
     /** The buyer's deposit at signing, which leaves out the first month because that is paid. */
     public static long buyerDepositMicros(FirmContract contract, ContractValue value) {
-        return value.rentMicros(month -> month != contract.months.getFirst()) / 100 * contract.buyer.depositPercent;
+        return value.rentMicros(month -> month != contract.months.getFirst()) / 100 * contract.buyer.depositPercent
+                + contract.buyer.upfrontMicros;
     }
 
     private void onHold(Escrow.Movement hold, RejectReason reason) {
@@ -95,7 +98,7 @@ public final class FirmContracts {
             reject(contract, side, micros, reason);
         } else if (side == ContractSide.BUYER) {
             long depositMicros = new ContractValue(grid, contract).depositMicros(ContractSide.PROVIDER);
-            securities.hold(contract, contract.provider, 0, depositMicros);
+            securities.hold(contract, contract.provider, 0, depositMicros + contract.provider.upfrontMicros);
         } else {
             contract.state = FirmContractState.ACTIVE;
             roll(contract, contract.months.getFirst());
@@ -113,8 +116,7 @@ public final class FirmContracts {
         Tender tender = grid.changed(grid.tenders.find(contract.tenderId).orElseThrow());
         tender.isClosed = false;
         tender.acceptedAnswerId = 0;
-        tender.answers.removeIf(
-                answer -> side == ContractSide.PROVIDER && answer.providerId() == contract.provider.accountId);
+        tender.answers.removeIf(answer -> answer.providerId() == contract.party(side).accountId);
     }
 
     private void onMissed(FirmContract contract, long rentMicros) {
@@ -163,8 +165,9 @@ public final class FirmContracts {
         if (contract.isUncured) {
             terminate(contract, ContractSide.PROVIDER, "the provider has not cured an outage");
         }
+        boolean isAdjusting = new RentAdjustments(grid, damages).advance(contract);
         Optional<Month> unpaid = nextUnpaid(contract);
-        if (unpaid.isEmpty() && parts(contract).findAny().isEmpty()) {
+        if (!isAdjusting && unpaid.isEmpty() && parts(contract).findAny().isEmpty()) {
             if (!contract.buyer.isWaiting() && !contract.provider.isWaiting()) {
                 close(contract);
             }
@@ -182,7 +185,7 @@ public final class FirmContracts {
             securities.adjust(contract, ContractSide.BUYER, value);
         }
         // Once nothing is left to deliver, the provider's security only waits for the credits of the last hours.
-        if (unpaid.isPresent() || parts(contract).anyMatch(Lease::isLive)) {
+        if (unpaid.isPresent() || isAdjusting || parts(contract).anyMatch(Lease::isLive)) {
             securities.adjust(contract, ContractSide.PROVIDER, value);
         }
     }
@@ -234,6 +237,9 @@ public final class FirmContracts {
         long beforeMicros = contract.damagesMicros;
         long riseMicros = value.riseMicros(Month::isUnpaid);
         long lossMicros = value.isPriced() ? (isBuyer ? -riseMicros : riseMicros) : value.depositMicros(defaulter);
+        if (value.isPriced() && contract.defaulter == null) {
+            contract.damagesTest = DamagesTest.of(grid.nowS(), lossMicros, value.depositMicros(defaulter));
+        }
         if (!isBuyer) {
             contract.recourseMicros += value.rentMicros(Month::isUnpaid);
             for (Lease lease : parts(contract).filter(Lease::isLive).toList()) {

@@ -17,6 +17,8 @@ import org.calx.grid.internal.ContractNotices;
 import org.calx.grid.internal.ContractValue;
 import org.calx.grid.internal.Deposits;
 import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.IndexRent;
+import org.calx.grid.internal.ModelCurve;
 import org.calx.grid.internal.Tender;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -75,12 +77,24 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         if (tender.accountId == providerId) {
             throw GridErrors.WRONG_STATE.because("tender " + tender.id + " is your own");
         }
+        if (request.price().isPresent() && request.buys() != tender.isSale) {
+            throw ApiException.invalid(
+                    "buys",
+                    tender.isSale
+                            ? "must be true, or --buy given: this tender sells hours, and your answer would rent them"
+                            : "must be left out: this tender asks for providers");
+        }
+        if (tender.isTesting) {
+            replacements().requireMayAnswer(tender, providerId);
+        }
         Optional<Tender.Answer> answer = request.price().map(price -> {
             long priceMicros = Amounts.micros("price", price);
             if (tender.terms.pricing() == ContractPricing.FIXED && priceMicros < MIN_PRICE_MICROS) {
                 throw ApiException.invalid("price", "must be at least 0.01");
             }
-            requireProvider(tender, providerId);
+            if (!tender.isSale) {
+                requireProvider(tender, providerId);
+            }
             long clusterId = match(tender, providerId, priceMicros, 0).cluster().id;
             Tender.Answer made = new Tender.Answer(tender.lastAnswerId + 1, providerId, clusterId, priceMicros);
             // Rejects a contract that is worth more than a lease may be.
@@ -137,6 +151,41 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                 || find(tender, answer.providerId(), answer.clusterId()).isPresent();
     }
 
+    /** Whether nothing on the answering side, and no lack of machines, stands in the way of signing. */
+    boolean canBeSigned(Tender tender, Tender.Answer answer) {
+        Optional<FirmContract> draft = draft(tender, answer);
+        if (draft.isEmpty() || !isShown(tender, answer) || !grid.maySell(tender.providerId(answer.providerId()))) {
+            return false;
+        }
+        try {
+            if (tender.isSale) {
+                ContractValue value = new ContractValue(grid, draft.get());
+                contracts.leases.checkLimits(
+                        answer.providerId(),
+                        value.rentMicros(draft.get().months.getFirst())
+                                + FirmContracts.buyerDepositMicros(draft.get(), value));
+            }
+            return true;
+        } catch (ApiException _) {
+            return false;
+        }
+    }
+
+    /** The tenders that test damages. */
+    public ReplacementTenders replacements() {
+        return new ReplacementTenders(grid, this);
+    }
+
+    /** Cancels an account's tender. */
+    public Tender cancel(int accountId, long tenderId) {
+        Tender tender = grid.tenders.owned(accountId, tenderId);
+        if (tender.isTesting) {
+            throw GridErrors.WRONG_STATE.because("tender " + tenderId + " tests damages, and ends by itself");
+        }
+        grid.changed(tender).isClosed = true;
+        return tender;
+    }
+
     private Match match(Tender tender, int providerId, long priceMicros, long clusterId) {
         Want want = want(tender);
         return find(tender, providerId, clusterId)
@@ -151,12 +200,14 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     }
 
     /** The provider's nodes for the whole term: of one cluster, or of any if that is 0. */
-    private Optional<Match> find(Tender tender, int providerId, long clusterId) {
+    private Optional<Match> find(Tender tender, int answeringId, long clusterId) {
+        int providerId = tender.providerId(answeringId);
+        int buyerId = tender.buyerId(answeringId);
         return matcher.cheapest(
-                want(tender).with(Purpose.hoursOf(tender.accountId)),
+                want(tender).with(Purpose.hoursOf(buyerId)),
                 cluster -> cluster.accountId == providerId
                         && (clusterId == 0 || cluster.id == clusterId)
-                        && grid.providers.serves(cluster, tender.accountId));
+                        && grid.providers.serves(cluster, buyerId));
     }
 
     private Want want(Tender tender) {
@@ -175,15 +226,19 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     /** The contract that an answer would make now, not yet stored; empty if it is at the index and there is no curve. */
     public Optional<FirmContract> draft(Tender tender, Tender.Answer answer) {
         FirmContract contract = new FirmContract();
-        contract.accountId = tender.accountId;
+        contract.accountId = tender.buyerId(answer.providerId());
         contract.tenderId = tender.id;
         contract.clusterId = answer.clusterId();
         contract.model = tender.terms.model();
         contract.gpus = tender.terms.gpus();
+        contract.decayPpm = grid.contracts
+                .find(tender.replacedId)
+                .map(old -> old.decayPpm)
+                .orElseGet(() -> ModelCurve.decayPpm(grid, contract.model));
         contract.pricing = tender.terms.pricing();
         contract.priceMicros = answer.priceMicros();
-        contract.buyer = party(tender.accountId);
-        contract.provider = party(answer.providerId());
+        contract.buyer = party(contract.accountId);
+        contract.provider = party(tender.providerId(answer.providerId()));
         boolean isFixed = contract.pricing == ContractPricing.FIXED;
         for (int index = 0; index < tender.terms.months(); index++) {
             FirmContract.Month month = new FirmContract.Month();
@@ -198,6 +253,14 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         }
         contract.basisMicros = isFixed ? value.basisMicros().orElse(null) : Long.valueOf(answer.priceMicros());
         contract.months.getFirst().priceMicros = value.priceMicros(contract.months.getFirst());
+        if (!isFixed) {
+            contract.indexPeriods = new IndexRent(grid, contract).split();
+        }
+        if (tender.replacedId != 0) {
+            replacements().secure(tender, contract);
+        }
+        // On a falling curve, one price for all months makes the unpaid ones dear.
+        contract.buyer.upfrontMicros = Math.max(0, -value.riseMicros(month -> month != contract.months.getFirst()));
         return Optional.of(contract);
     }
 
@@ -219,7 +282,10 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                 .findFirst()
                 .orElseThrow(() -> GridErrors.NOT_FOUND.because("tender " + tender.id + " has no answer "
                         + request.answerId() + "; its provider may have changed or withdrawn it"));
-        if (!grid.maySell(answer.providerId())) {
+        if (tender.isTesting) {
+            replacements().requireMaySign(tender, answer);
+        }
+        if (!grid.maySell(tender.providerId(answer.providerId()))) {
             throw GridErrors.WRONG_STATE.because("the provider of answer " + answer.id() + " cannot sell at present");
         }
         FirmContract draft = draft(tender, answer).orElseThrow(() -> noCurve(tender));
@@ -235,11 +301,18 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     public void doWork() {
         contracts.doWork();
         List<Tender> due = grid.tenders.open().stream()
-                .filter(tender -> tender.expiresS <= grid.nowS() || !grid.mayTrade(tender.accountId))
+                .filter(tender ->
+                        tender.isTesting || tender.expiresS <= grid.nowS() || !grid.mayTrade(tender.accountId))
                 .toList();
         if (!due.isEmpty()) {
             grid.transact(() -> {
-                due.forEach(tender -> grid.changed(tender).isClosed = true);
+                for (Tender tender : due) {
+                    if (tender.isTesting) {
+                        replacements().advance(tender);
+                    } else {
+                        grid.changed(tender).isClosed = true;
+                    }
+                }
                 return null;
             });
         }

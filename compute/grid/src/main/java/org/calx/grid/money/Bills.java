@@ -21,6 +21,7 @@ import org.calx.grid.api.Billing.RentalTrade;
 import org.calx.grid.api.Billing.Spending;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.Rentals;
 import org.calx.grid.internal.UsageMonths;
@@ -91,6 +92,27 @@ public final class Bills {
                         micros,
                         grid.nowS(),
                         kind == Kind.USAGE ? fromS : grid.nowS());
+    }
+
+    /** Adds a line that belongs to a whole contract, and to none of its leases. */
+    void charge(FirmContract contract, Kind kind, long fromS, long toS, long micros) {
+        if (micros != 0) {
+            grid.sql()
+                    .update(
+                            "INSERT INTO charge SELECT COALESCE(MAX(id), 0) + 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ? FROM charge",
+                            contract.id,
+                            contract.accountId,
+                            contract.provider.accountId,
+                            contract.clusterId,
+                            contract.model,
+                            Tier.STANDARD.name(),
+                            kind.name(),
+                            fromS,
+                            toS,
+                            micros,
+                            grid.nowS(),
+                            grid.nowS());
+        }
     }
 
     /** A loss on a resale is on no bill, and without this a budget could be spent again and again. */

@@ -31,6 +31,8 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         } else {
             onLost(contract, lease, fromS, lostUnitS, upheldRiseMicros);
             followOutage(contract, lease, fromS);
+            new RentAdjustments(grid, this)
+                    .count(contract, fromS, lease.settledS, lease.usedUnitS(fromS, lease.settledS));
         }
     }
 
@@ -39,6 +41,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         FirmContract contract = grid.contracts.get(lease.contract());
         if (contract != null) {
             onLost(contract, lease, lease.startS, lostUnitS, Optional.empty());
+            new RentAdjustments(grid, this).count(contract, lease.startS, lease.settledS, -lostUnitS);
         }
     }
 
@@ -114,8 +117,10 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             lossMicros = leaseDamages().fallMicros(lease, fromS, toS);
         } else {
             FirmContract.Month month = contract.monthOf(lease);
-            lossMicros = ContractValue.valueMicros(
-                    month.priceMicros - new ContractValue(grid, contract).replacementMicros(month), unitS);
+            lossMicros = contract.floatsFor(lease)
+                    ? 0
+                    : ContractValue.valueMicros(
+                            month.priceMicros - new ContractValue(grid, contract).replacementMicros(month), unitS);
         }
         if (lease.origin == Lease.Origin.RESALE) {
             long costMicros = ContractValue.valueMicros(lease.placements.getFirst().costMicros, unitS);
@@ -170,7 +175,9 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     }
 
     private long riseMicros(FirmContract contract, Lease lease) {
-        return new ContractValue(grid, contract).hourlyRiseMicros(contract.monthOf(lease));
+        return contract.floatsFor(lease)
+                ? 0
+                : new ContractValue(grid, contract).hourlyRiseMicros(contract.monthOf(lease));
     }
 
     private void credit(FirmContract contract, Lease lease, Lease.Claim claim, long unitS) {
@@ -185,12 +192,31 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
 
     /** Pays from a party's held cash, its guarantors' in the order of their accounts, and its titles. The rest is claimed from its cash. */
     public void pay(FirmContract contract, ContractSide side, int payeeId, long micros) {
+        pay(contract, side, payeeId, micros, PaymentCause.ofContract(contract.id, Purpose.CREDIT));
+    }
+
+    /** Claims a correction of damages from free cash, since the security has been returned. It is positive if the buyer pays. */
+    public void correct(FirmContract contract, long micros) {
+        if (micros != 0) {
+            int payerId = micros > 0 ? contract.accountId : contract.provider.accountId;
+            grid.changed(grid.account(payerId)).hasContractClaims = true;
+            escrow.claim(
+                    payerId,
+                    micros > 0 ? contract.provider.accountId : contract.accountId,
+                    Math.abs(micros),
+                    PaymentCause.ofContract(contract.id, Purpose.CREDIT));
+            bills.earn(contract.provider.accountId, micros);
+            bills.charge(contract, micros > 0 ? Bills.Kind.FEE : Bills.Kind.CREDIT, grid.nowS(), grid.nowS(), micros);
+        }
+    }
+
+    void pay(FirmContract contract, ContractSide side, int payeeId, long micros, PaymentCause cause) {
         FirmContract.Party payer = grid.changed(contract).party(side);
         if (micros <= 0 || payeeId == payer.accountId) {
             return;
         }
-        PaymentCause cause = PaymentCause.ofContract(contract.id, Purpose.CREDIT);
-        contract.damagesMicros += micros;
+        boolean isDamages = cause.purpose() == Purpose.CREDIT;
+        contract.damagesMicros += isDamages ? micros : 0;
         bills.earn(contract.provider.accountId, side == ContractSide.BUYER ? micros : -micros);
         long ownMicros = Math.min(micros, payer.heldMicros);
         payer.heldMicros -= ownMicros;
@@ -211,7 +237,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             }
         }
         if (leftMicros > 0) {
-            contract.claimedMicros += leftMicros;
+            contract.claimedMicros += isDamages ? leftMicros : 0;
             grid.changed(grid.account(payer.accountId)).hasContractClaims = true;
             escrow.claim(payer.accountId, payeeId, leftMicros, cause);
         }

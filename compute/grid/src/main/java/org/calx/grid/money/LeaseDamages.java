@@ -92,7 +92,7 @@ record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
 
     /** The curve's mean move on an hour since it was agreed; 0 without a curve. */
     private long meanMoveMicros(Lease first, long fromS, long toS) {
-        ModelCurve curve = new ModelCurve(grid, first.model);
+        ModelCurve curve = new ModelCurve(grid, first.model, first.agreedDecayPpm);
         long weighted = 0;
         for (Map.Entry<Long, Long> agreed : first.agreedCurveMicros.entrySet()) {
             long startS = Math.max(fromS, agreed.getKey());

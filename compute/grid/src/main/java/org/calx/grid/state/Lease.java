@@ -154,6 +154,9 @@ public final class Lease extends Document {
     /** The curve's mean price of its hours from each time on, when they were agreed. Likewise. */
     public TreeMap<Long, Long> agreedCurveMicros = new TreeMap<>();
 
+    /** The yearly decay of that curve, in millionths. */
+    public long agreedDecayPpm;
+
     /** The provider's rent of the firm hours that were released because it did not deliver. */
     public long undeliveredMicros;
 

@@ -25,8 +25,22 @@ public final class FinalPrices {
 
     /** Reads a product's present prices. */
     public FinalPrices(ServiceRuntime runtime, ProductView product) {
+        this(runtime, product, runtime.underlyings().yearlyDecay(product.spec));
+    }
+
+    /** The same with the slope at which a deal was agreed, so that restating the slope moves no money between its parties. */
+    public FinalPrices(ServiceRuntime runtime, ProductView product, double agreedDecay) {
+        this(
+                runtime,
+                product,
+                agreedDecay == 0
+                        ? runtime.underlyings().yearlyDecay(product.spec).map(_ -> agreedDecay)
+                        : Optional.of(agreedDecay));
+    }
+
+    private FinalPrices(ServiceRuntime runtime, ProductView product, Optional<Double> yearlyDecay) {
         this.product = product;
-        ageing = runtime.underlyings().yearlyDecay(product.spec).map(Ageing::new);
+        ageing = yearlyDecay.map(Ageing::new);
         last = product.fixings.last().map(published -> published.fixing());
         for (InstrumentView future : runtime.venue().listings().live()) {
             if (future.product == product && future.isWholeMonth() && future.deliveryTerms() == null) {

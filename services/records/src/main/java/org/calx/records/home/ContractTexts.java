@@ -43,6 +43,16 @@ final class ContractTexts {
                         PAGE,
                         "Contract {id}: the provider has defaulted\nIts leases have ended, and unused rent is returned. The contract shows the damages.",
                         "合同 {id}：供应商违约\n相关租约已终止，未使用的租金已退还。赔偿金额见合同。");
+            case "damages_tested" ->
+                new Text(
+                        PAGE,
+                        "Contract {id}: a replacement tender tests the damages\nThe injured party can sign the best answer in the two days before {due}. A better price lowers the damages even if it is not signed.",
+                        "合同 {id}：正在通过替代招标检验赔偿金额\n守约方可在 {due} 前的两天内与最优报价签约。即使不签约，更优的价格也会降低赔偿金额。");
+            case "damages_final" ->
+                new Text(
+                        PAGE,
+                        "Contract {id}: the damages are final\nThe replacement tender has ended. The contract shows the correction.",
+                        "合同 {id}：赔偿金额已确定\n替代招标已结束。调整金额见合同。");
             default ->
                 new Text(
                         PAGE,

@@ -54,6 +54,7 @@ final class FirmDeal implements Actor {
     private OffsetDateTime stopped;
     private BigDecimal shownSecurity;
     private double indexAtDefault;
+    private LocalDate defaultDate;
     private boolean isOver;
 
     FirmDeal(ThinVenue venue, boolean isRise, LocalDate stopDate, RandomGenerator random) {
@@ -148,6 +149,7 @@ final class FirmDeal implements Actor {
         JsonNode contract = contract();
         if (indexAtDefault == 0 && contract.has("defaulter")) {
             indexAtDefault = venue.index();
+            defaultDate = date;
         }
         // A defaulted provider's deposit waits for the finance service.
         isOver = indexAtDefault != 0
@@ -181,8 +183,9 @@ final class FirmDeal implements Actor {
                 .isCloseTo(dealer.tradingProfitAt(mark), within(BigDecimal.ONE));
         OffsetDateTime end = START.plusMonths(MONTHS);
         double hours = gpuHours(START, end);
-        double replacement = (price.doubleValue() + indexAtDefault - firstIndex)
-                * gpuHours(isRise ? stopped : START.plusMonths(1), end);
+        OffsetDateTime from = isRise ? stopped : START.plusMonths(1);
+        double basis = price.doubleValue() - firstIndex * meanShare(START.toLocalDate(), START, end);
+        double replacement = (basis + indexAtDefault * meanShare(defaultDate, from, end)) * gpuHours(from, end);
         double result = isRise
                 ? replacement - lab.profit().subtract(lab.tradingProfitAt(mark)).doubleValue()
                 : replacement + provider.customer.profit().add(LENDERS_GAIN).doubleValue();
@@ -191,6 +194,15 @@ final class FirmDeal implements Actor {
         assertThat(result)
                 .as("the whole term, with the rest at the new price")
                 .isCloseTo(price.doubleValue() * hours, within(TOLERANCE_PER_HOUR * hours));
+    }
+
+    /** By the rulebook, rents fall at 17.5 % a year from the 62nd day on. */
+    private static double meanShare(LocalDate today, OffsetDateTime from, OffsetDateTime to) {
+        return from.toLocalDate()
+                .datesUntil(to.toLocalDate())
+                .mapToDouble(day -> Math.exp(-0.175 * Math.max(0, day.toEpochDay() - today.toEpochDay() - 62) / 365))
+                .average()
+                .orElseThrow();
     }
 
     private static double gpuHours(OffsetDateTime from, OffsetDateTime to) {

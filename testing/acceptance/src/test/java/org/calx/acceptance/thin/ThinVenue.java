@@ -222,9 +222,11 @@ final class ThinVenue implements AutoCloseable {
         return fixings;
     }
 
-    /** The month's mean fixing if the index stays where it is. */
+    /** The month's mean fixing if the index follows the rulebook's slope. */
     BigDecimal expectedMean() {
-        return meanAfterJump(1);
+        long days = fixingDates.getFirst().withDayOfMonth(15).toEpochDay()
+                - fixings.lastKey().toEpochDay();
+        return meanAfterJump(Math.exp(-0.175 * Math.max(0, days - 62) / 365));
     }
 
     /** The month's mean fixing if all further fixings are this multiple of the last one. */

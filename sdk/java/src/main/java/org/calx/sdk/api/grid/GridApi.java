@@ -739,7 +739,12 @@ public final class GridApi {
         return Request.of("private/grid.cancel_tender", TenderView.class).with("tender_id", tenderId);
     }
 
-    /** Answers a tender with a price that binds until it is withdrawn. Optional: price. */
+    /** Posts a replacement tender within three days of a termination. */
+    public static Request<FirmContractView> testDamages(long contractId) {
+        return Request.of("private/grid.test_damages", FirmContractView.class).with("contract_id", contractId);
+    }
+
+    /** Answers a tender with a price that binds until it is withdrawn. Optional: price, buys. */
     public static Request<TenderView> answerTender(long tenderId) {
         return Request.of("private/grid.answer_tender", TenderView.class).with("tender_id", tenderId);
     }

@@ -158,7 +158,15 @@ record ContractWatch(Scene scene) implements Check {
                 .paidBy(_ -> true);
         boolean hasOtherCover = scene.world.allCustomers().stream().anyMatch(scene.history::hasTitles)
                 || scene.history.calls("guarantee_contract").findAny().isPresent();
-        if (Money.exceeds(paid, damages)
+        // These are paid under the contract's number too, and may wait for their payer's cash.
+        BigDecimal corrections = Money.sum(contract.path("adjustments")
+                        .valueStream()
+                        .filter(each -> each.get("paid").asBoolean())
+                        .map(each -> each.get("amount").decimalValue().abs()))
+                .add(contract.at("/replacement/correction")
+                        .asDecimal(BigDecimal.ZERO)
+                        .abs());
+        if (Money.exceeds(paid, damages.add(corrections))
                 || !hasOtherCover
                         && Money.exceeds(
                                 damages.subtract(contract.get("claimed").decimalValue()), paid)) {

@@ -39,6 +39,7 @@ final class Contractors {
                         "pay_contract",
                         "terminate_contract",
                         "guarantee_contract"),
+                actions.of("contract-replace", 0.3, Contractors::replace, "test_damages"),
                 actions.of(
                         "contract-neglect",
                         0.02,
@@ -133,12 +134,57 @@ final class Contractors {
         scene.awaitHolds();
         JsonNode contract = turn.read(GRID + "get_contract", CONTRACT, signed.get("contract_id"));
         new ContractWatch(scene).onSigned(answer, contract);
-        if (contract.at("/months/0").hasNonNull("lease_id") && turn.chance(0.7)) {
+        if (contract.at("/months/0").hasNonNull("lease_id")
+                && "buyer".equals(contract.get("side").asString())
+                && turn.chance(0.7)) {
             JobUsers.runOn(
                     scene,
                     turn,
                     scene.deals.read(
                             turn.customer(), contract.at("/months/0/lease_id").asLong()));
+        }
+    }
+
+    /** Takes each test of damages one step further: asking for it, answering, or signing. */
+    private static void replace(Scene scene, Turn turn) {
+        for (Customer customer :
+                scene.world.customers().stream().filter(Customer::isPresent).toList()) {
+            Turn party = turn.as(customer);
+            for (JsonNode contract : party.read(GRID + "get_contracts", "").get("contracts")) {
+                if (contract.hasNonNull("replacement")
+                        && !contract.get("replacement").hasNonNull("tender_id")) {
+                    customer.api().attempt(GRID + "test_damages", CONTRACT, contract.get("contract_id"));
+                }
+            }
+            party.any(party.read(GRID + "get_tenders", "").get("tenders"), tender -> tender.hasNonNull("answers_end_s"))
+                    .ifPresent(tender -> answerOrSign(scene, party, tender));
+        }
+    }
+
+    private static void answerOrSign(Scene scene, Turn party, JsonNode tender) {
+        boolean isOwn = tender.get("own").asBoolean();
+        if (isOwn != scene.nowS() >= tender.get("answers_end_s").asLong() || party.chance(0.5)) {
+            return;
+        }
+        JsonNode terms = tender.get("terms");
+        scene.allow(
+                party,
+                Money.value(
+                        Draws.price(party, 1.5, 2),
+                        terms.get("gpus").asLong() * terms.get("months").asLong() * MAX_MONTH_S));
+        if (!isOwn) {
+            party.customer()
+                    .api()
+                    .attempt(
+                            GRID + "answer_tender",
+                            "'tender_id': %s, 'price': %s, 'buys': %s",
+                            tender.get("tender_id"),
+                            "fixed".equals(terms.get("pricing").asString())
+                                    ? Draws.price(party, 0.7, 1.3)
+                                    : Draws.price(party, 0.01, 0.1),
+                            tender.hasNonNull("sale"));
+        } else if (!tender.get("answers").isEmpty()) {
+            sign(scene, party, tender.get("tender_id"), tender.at("/answers/0"));
         }
     }
 

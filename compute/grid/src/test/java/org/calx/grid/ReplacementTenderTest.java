@@ -1,0 +1,133 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
+import static org.calx.grid.Market.RIVAL;
+import static org.calx.grid.Market.SELLER;
+
+import java.math.BigDecimal;
+import java.util.Optional;
+import org.calx.grid.internal.ContractApi.AcceptAnswer;
+import org.calx.grid.internal.ContractApi.AnswerTender;
+import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.calx.grid.internal.ContractApi.FirmContractView;
+import org.calx.grid.internal.ContractApi.TenderId;
+import org.calx.grid.internal.ContractApi.TenderView;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The manual's contract is terminated in its first month, after a move of 1.00. The other 23 months have 134,400 GPU-hours. */
+class ReplacementTenderTest extends ContractTestBase {
+    private long tenderId;
+
+    private void terminate(int defaulter) {
+        fix("2.50");
+        sign(24, ContractPricing.FIXED, "2.50");
+        assertThatThrownBy(() -> act(ALICE, "test_damages"))
+                .hasMessageContaining("only a contract that was terminated");
+        market.allow(defaulter, 0);
+        fix(defaulter == ALICE ? "1.50" : "3.50");
+        passUntil(START_S + 3 * DAY);
+        act(defaulter == ALICE ? SELLER : ALICE, "terminate_contract");
+        market.allow(defaulter, 5_000_000);
+        market.cluster(RIVAL, 1, "2.50", 0);
+        market.cluster(BOB, 1, "2.50", 0);
+    }
+
+    private void ask(int party) {
+        tenderId = act(party, "test_damages")
+                .replacement()
+                .orElseThrow()
+                .tenderId()
+                .orElseThrow();
+    }
+
+    private void passDays(int days) {
+        passUntil(market.nowS + days * DAY);
+    }
+
+    private void take(int owner, long answerId) {
+        market.call(owner, "accept_answer", new AcceptAnswer(tenderId, answerId), FirmContractView.class);
+        market.work();
+        market.pass(60);
+    }
+
+    private BigDecimal correction() {
+        return contract().replacement().orElseThrow().correction().orElseThrow();
+    }
+
+    @Test
+    void aCheaperOfferLowersTheDamagesEvenIfItIsNotSigned() {
+        terminate(SELLER);
+        ask(SELLER);
+        assertThatThrownBy(() -> answer(SELLER, tenderId, "2.50")).hasMessageContaining("cannot answer");
+        assertThatThrownBy(() -> market.call(ALICE, "cancel_tender", new TenderId(tenderId), TenderView.class))
+                .hasMessageContaining("ends by itself");
+        long offer = answer(RIVAL, tenderId, "3.20");
+        assertThatThrownBy(() -> take(ALICE, offer)).hasMessageContaining("can be signed from");
+        passDays(3);
+        assertThatThrownBy(() -> answer(RIVAL, tenderId, "3.60")).hasMessageContaining("are closed");
+        BigDecimal before = gain(SELLER);
+        market.crashAfter(1);
+        passDays(3);
+
+        assertThat(correction()).isEqualByComparingTo("-40320");
+        assertThat(gain(SELLER).subtract(before)).isEqualByComparingTo("40320");
+    }
+
+    @Test
+    void aBluffThatCannotSecureItsDiscountChangesNothing() {
+        terminate(SELLER);
+        ask(SELLER);
+        long bluff = answer(RIVAL, tenderId, "0.50");
+        // Enough for the deposit of 20,160, but not for the discount of 403,200.
+        market.allow(RIVAL, 100_000);
+        passDays(3);
+        take(ALICE, bluff);
+        assertThat(correction()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.60, true, 13440", "3.60, false, 0", "5.00, true, 35088"})
+    void aDearerReplacementRaisesThemOnlyWithCompetitionAndUpToTheDeposit(
+            String price, boolean hasRival, String expected) {
+        terminate(SELLER);
+        ask(ALICE);
+        long best = answer(RIVAL, tenderId, price);
+        if (hasRival) {
+            answer(BOB, tenderId, "6.00");
+        }
+        passDays(3);
+        take(ALICE, best);
+        assertThat(correction()).isEqualByComparingTo(expected);
+    }
+
+    @Test
+    void afterABuyersDefaultOtherBuyersBidAndAMoveOfTheIndexDoesNotCount() {
+        terminate(ALICE);
+        ask(ALICE);
+        fix("1.60");
+        assertThatThrownBy(() -> answer(BOB, tenderId, "1.80")).hasMessageContaining("this tender sells hours");
+        market.call(
+                BOB,
+                "answer_tender",
+                new AnswerTender(tenderId, Optional.of(new BigDecimal("1.80")), true),
+                TenderView.class);
+        passDays(3);
+        take(SELLER, 1);
+        assertThat(correction()).isEqualByComparingTo("-26880");
+        // 5,376 hours are prepaid. The other 129,024 need 30 % of 1.80, and the 0.20 above the curve.
+        assertThat(market.held(BOB).doubleValue()).isCloseTo(5_376 * 1.80 + 129_024 * 0.74, within(0.01));
+    }
+
+    @Test
+    void damagesAreFinalAfterThreeDays() {
+        terminate(SELLER);
+        passDays(3);
+        assertThatThrownBy(() -> ask(ALICE)).hasMessageContaining("have been final since");
+    }
+}
