@@ -59,7 +59,7 @@ const en = {
   adjustments: 'Adjustments to the month’s mean',
   paid: 'paid',
   expected: 'expected',
-  aboutTerminate: 'Ends the contract at the cost of the other party, once its call for security is overdue.',
+  aboutTerminate: 'Ends the contract at the cost of the other party, once its call is overdue or it is closed out.',
 };
 
 const zh: typeof en = {
@@ -113,7 +113,7 @@ const zh: typeof en = {
   adjustments: '按月度均值调整',
   paid: '已结算',
   expected: '预计',
-  aboutTerminate: '对方逾期未追加担保时，可终止合同，损失由对方承担。',
+  aboutTerminate: '对方逾期未追加担保或已被终止结算时，可终止合同，损失由对方承担。',
 };
 
 export const useContractTexts = () => useTranslated({ en, zh });

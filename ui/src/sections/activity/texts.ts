@@ -48,6 +48,7 @@ const WORDS: Record<string, [string, string]> = {
   currency_exchange: ['Currency exchange', '换汇'],
   currency_quote: ['Currency quote', '换汇报价'],
   currency_deal: ['Currency deal', '换汇交易'],
+  estate: ['Payout in a default', '违约清偿'],
   unit_bid: ['Bid for units', '份额出价'],
   creation: ['Subscription', '申购'],
   redemption: ['Redemption', '赎回'],

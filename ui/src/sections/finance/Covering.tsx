@@ -1,4 +1,5 @@
 import { usePolled } from '../../kit';
+import { ClaimsButton } from './Claims';
 import { byId, Listing, State } from './parts';
 import type { Word } from './texts';
 import { field, useFinance, useMe } from './useFinance';
@@ -65,6 +66,7 @@ export function Receivables() {
         modelPrice: (row) => money(row.quote.price),
         price: (row) => money(row.price),
         collected: (row) => money(row.collected),
+        debt: (row) => row.state === 'offered' && <ClaimsButton of={{ receivable_id: row.id }} />,
         arrears: (row) => money(row.arrears),
         losses: (row) => money(row.written_off),
       }}

@@ -1,5 +1,6 @@
 import { Page, SignInFirst } from '../../kit';
 import { useRoute } from '../useRoute';
+import { Claims, Defaults } from './Claims';
 import { Policies, Receivables } from './Covering';
 import { CurrencyDeals, CurrencyQuotes } from './Currencies';
 import { Funds } from './Funds';
@@ -11,7 +12,7 @@ import { useFinance } from './useFinance';
 
 const PAGES = {
   funds: [Funds],
-  loans: [Loans, Titles],
+  loans: [Defaults, Loans, Titles, Claims],
   pools: [Pools],
   receivables: [LeaseReceivables, Receivables],
   swaps: [Swaps],

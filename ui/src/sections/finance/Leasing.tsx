@@ -1,6 +1,7 @@
 import { usePolled } from '../../kit';
 import type { Lease } from '../../screens/compute/types';
 import { useVisitor } from '../useVisitor';
+import { ClaimsButton } from './Claims';
 import { byId, Listing, State } from './parts';
 import type { Word } from './texts';
 import { field, useFinance, useMe } from './useFinance';
@@ -70,6 +71,7 @@ export function LeaseReceivables() {
         modelPrice: (row) => money(row.quote.price),
         price: (row) => money(row.price),
         collected: (row) => money(row.collected),
+        debt: (row) => row.state === 'offered' && <ClaimsButton of={{ receivable_id: row.id }} />,
         arrears: (row) => money(row.arrears),
         losses: (row) => money(row.written_off),
       }}

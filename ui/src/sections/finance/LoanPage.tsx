@@ -1,4 +1,5 @@
 import { Chart, Columns, Empty, Facts, Loaded, Money, Page, Panel, Stack, Stats, Time, usePolled } from '../../kit';
+import { Claims } from './Claims';
 import css from './finance.module.css';
 import { PledgedLeases } from './Leasing';
 import { LienPanel } from './Ledger';
@@ -74,6 +75,7 @@ export function LoanPage({ id }: { id: number }) {
       />
       <Columns aside="end">
         <Stack>
+          <Claims of={{ loan_id: id }} />
           <LoanToValue loan={found} />
           <Covenants loan={found} />
           <Schedule schedule={payoff?.schedule ?? []} />

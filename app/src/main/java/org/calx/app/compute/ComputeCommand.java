@@ -75,6 +75,7 @@ import picocli.CommandLine.Spec;
             TenderCommands.FirmContractsCommand.class,
             TenderCommands.GuaranteeCommand.class,
             PledgeCommand.class,
+            ClaimsCommand.class,
             SellerCommands.AuctionsCommand.class,
             BuyerCommands.BidCommand.class,
             SellerCommands.TokenCommand.class,

@@ -80,7 +80,7 @@ final class Closing {
             throw new UserError(
                     ExitCode.CONFLICT,
                     "in the finance service account " + id + " still has " + String.join(", ", assets)
-                            + "; wait until these have ended, or add --despite-assets to make others pay now");
+                            + "; calx operate default declare turns these into cash. Wait for that, or add --despite-assets: others then pay now, and are repaid first");
         }
     }
 

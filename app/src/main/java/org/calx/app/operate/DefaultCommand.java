@@ -2,19 +2,23 @@ package org.calx.app.operate;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.grid.cli.PledgeCommands;
 import org.calx.model.ClearingBounds;
 import org.calx.model.Currency;
 import org.calx.operations.manual.OperatorClient;
+import org.calx.service.method.ApiJson;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** {@code calx operate default}: money that is held against defaults, and who bears one. */
 @Command(
@@ -26,7 +30,8 @@ final class DefaultCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "contribution, capital, auction or close is missing");
+        throw new ParameterException(
+                spec.commandLine(), "contribution, capital, declare, auction, close, finish or show is missing");
     }
 
     /** One account's, or all of a file. */
@@ -165,18 +170,60 @@ final class DefaultCommand implements Runnable {
             @Option(
                             names = "--despite-assets",
                             description =
-                                    "Close it although the account still has titles, units or claims in the finance service.")
+                                    "Close it although the account still has titles, units or claims in the finance service. What those bring later repays whoever pays now.")
                     boolean despiteAssets,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         if (percent < 0 || percent > ClearingBounds.MAX_ASSESSMENT_PERCENT) {
             throw new UserError(ExitCode.USAGE, "--assess is from 0 to " + ClearingBounds.MAX_ASSESSMENT_PERCENT);
         }
         OrderOutput output = new OrderOutput("defaults closed", json);
-        return OneOrder.send(given, "account " + account, output, operator -> {
-            if (!despiteAssets) {
-                Closing.requireNoAssets(VenueOptions.orStandard(given), operator, account);
-            }
-            return operator.client().closeDefault(account, currency, percent);
-        });
+        return OneOrder.send(given, "account " + account, output, operator -> new Declaration(
+                        VenueOptions.orStandard(given), operator, account)
+                .close(currency, percent, despiteAssets));
+    }
+
+    @Command(
+            name = "declare",
+            description = "Close out a defaulter's contracts and loans, and pay all its creditors by rank.")
+    int declare(
+            @ArgGroup(exclusive = true) VenueOptions given,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
+            @Option(
+                            names = "--insolvent",
+                            description = "Declare it although the account has failed no creditor at this venue.")
+                    boolean insolvent,
+            @Option(names = "--json", description = "Print a JSON object.") boolean json) {
+        return OneOrder.send(
+                given, "account " + account, new OrderOutput("defaults declared", json), operator -> new Declaration(
+                                VenueOptions.orStandard(given), operator, account)
+                        .declare(insolvent));
+    }
+
+    @Command(name = "finish", description = "End a declared default without waiting for its remaining assets.")
+    int finish(
+            @ArgGroup(exclusive = true) VenueOptions given,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
+            @Option(names = "--json", description = "Print a JSON object.") boolean json) {
+        return OneOrder.send(
+                given, "account " + account, new OrderOutput("defaults finishing", json), operator -> new Declaration(
+                                VenueOptions.orStandard(given), operator, account)
+                        .finish());
+    }
+
+    @Command(name = "show", description = "Show an account's defaults, with each claim and what is not cash yet.")
+    int show(
+            @ArgGroup(exclusive = true) VenueOptions given,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
+            @Option(names = "--json", description = "Print a JSON object.") boolean json) {
+        try (VenueConnection connection =
+                VenueConnection.open(VenueOptions.orStandard(given).operator())) {
+            List<JsonNode> defaults =
+                    new Declaration(VenueOptions.orStandard(given), connection.operator(), account).defaults();
+            System.out.println(
+                    json
+                            ? ApiJson.MAPPER.writeValueAsString(Map.of("defaults", defaults))
+                            : PledgeCommands.describeDefaults(defaults));
+            return ExitCode.OK;
+        }
     }
 }

@@ -95,8 +95,11 @@ record Confirmation(Grid grid, FirmContract contract, ContractValue value, Confi
 
     private String defaults() {
         return format(
-                words.defaults(),
-                value.isPriced() ? format(words.replacement(), basis(contract.basisMicros)) : words.noReplacement());
+                        words.defaults(),
+                        value.isPriced()
+                                ? format(words.replacement(), basis(contract.basisMicros))
+                                : words.noReplacement())
+                + (contract.isTwoWay ? format(words.closeOut(), FirmContract.REPLACEMENT_COST_PERCENT) : "");
     }
 
     private String basis(long micros) {

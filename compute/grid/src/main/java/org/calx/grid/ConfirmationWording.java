@@ -26,7 +26,8 @@ record ConfirmationWording(
         String defaults,
         String replacement,
         String noReplacement,
-        String test) {
+        String test,
+        String closeOut) {
 
     private static final ConfirmationWording ENGLISH = new ConfirmationWording(
             "d MMMM uuuu HH:mm",
@@ -55,7 +56,12 @@ record ConfirmationWording(
             What exceeds its security is an unsecured claim. The venue guarantees neither party.""",
             "the curve%s",
             "unknown without a curve, so the deposit is forfeited instead",
-            "\nCurve: the index with the venue's stated slope, which no quote moves. Either party can test damages by a replacement tender.");
+            "\nCurve: the index with the venue's stated slope, which no quote moves. Either party can test damages by a replacement tender.",
+            """
+
+            Close-out: a party that gains on the unpaid months by the other's default pays that gain, less %d %% of their rent if they are cancelled. \
+            A default that the venue declares counts under this contract too. A provider's working machines then run on at the replacement price, \
+            without security, until the buyer ends the contract.""");
 
     private static final ConfirmationWording CHINESE = new ConfirmationWording(
             "uuuu年M月d日 HH:mm",
@@ -79,7 +85,8 @@ record ConfirmationWording(
             "违约：违约方按替代价格赔偿对方在剩余小时上的损失。%s。超出其担保的部分为无担保债权。交易场所不为任何一方提供担保。",
             "替代价格为远期曲线价格%s",
             "因没有远期曲线，替代价格无法确定，改为没收保证金",
-            "\n远期曲线：按交易场所公布的斜率调整后的指数，不受报价影响。任何一方均可通过替代招标检验赔偿金额。");
+            "\n远期曲线：按交易场所公布的斜率调整后的指数，不受报价影响。任何一方均可通过替代招标检验赔偿金额。",
+            "\n终止结算：一方因对方违约而在未付月份上获益的，应支付该收益；月份被取消的，可扣除其租金的 %d%%。交易场所宣布的违约同样构成本合同的违约。此时供应商正常运行的机器按替代价格继续提供，不再设担保，直至买方终止合同。");
 
     static ConfirmationWording of(TermsLanguage language) {
         return language == TermsLanguage.ZH ? CHINESE : ENGLISH;

@@ -114,6 +114,7 @@ final class GridService implements Service, AutoCloseable {
     final InstanceWatch instanceWatch;
     CardDesk cardDesk;
     UnclaimedDesk unclaimedDesk;
+    private final Defaulters defaulters;
     private final Lifecycle lifecycle;
     private final Forwards forwards;
 
@@ -160,6 +161,7 @@ final class GridService implements Service, AutoCloseable {
         conversions = new Conversions(grid, matcher, leases, escrow);
         hedgeRequests = new HedgeRequests(grid);
         tenders = new Tenders(grid, matcher, new FirmContracts(grid, leases, escrow, bills));
+        defaulters = new Defaulters(this, tenders.contracts());
         renewals = new Renewals(grid, leases, pricing);
         services = new Services(tasks, endpoints, renewals);
         InstanceRentals rentals = new InstanceRentals(grid, matcher, leases, settlement);
@@ -276,6 +278,7 @@ final class GridService implements Service, AutoCloseable {
 
     private void everySecond(long nowS) {
         registry.doWork();
+        defaulters.doWork();
         auctions.doWork();
         jobs.endOverdue();
         services.doWork();

@@ -6,14 +6,18 @@ import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.money.LeaseFacts;
+import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
 import org.calx.service.ServiceMethods;
+import org.calx.service.internal.AccountFacts;
 import org.calx.service.internal.ComputeFacts.BilledHours;
 import org.calx.service.internal.ComputeFacts.HoursQuery;
 import org.calx.service.internal.ComputeFacts.LeaseRevenue;
 import org.calx.service.internal.ComputeFacts.Revenues;
+import org.calx.service.internal.EstateFacts.EstateReport;
 import org.calx.service.internal.SharedFacts;
 import org.calx.service.method.Access;
+import org.calx.service.method.MethodSpec;
 import org.calx.service.method.ServiceApi;
 
 /** How a lease reaches the finance service: first as its provider's statement, and then through that service's own calls. */
@@ -29,6 +33,17 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                                 new LeaseFacts.SignedLease("{}", "c2ln"))
                         .errors(GridErrors.NOT_FOUND, GridErrors.WRONG_STATE),
                 (caller, request) -> facts.statement(caller.accountId(), request.leaseId()));
+        api.unlistedMethod(
+                MethodSpec.query(
+                                "private/grid.calx_closed_out",
+                                Access.OPERATOR,
+                                "Returns whether a declared default is closed out here.")
+                        .params(AccountFacts.OfAccount.class)
+                        .returns(Boolean.class)
+                        .example(new AccountFacts.OfAccount(1), true),
+                (_, asked) -> service.grid.accounts.get(asked.accountId()) instanceof Account account
+                        && account.closeOut != null
+                        && account.closeOut.isDone);
         SharedFacts.LEASE_MONTHS.serve(
                 api, query -> service.grid.transact(() -> new LeaseTotals(service.grid).of(query.accountId())));
         SharedFacts.LEASE_REVENUE.serve(
@@ -42,7 +57,11 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                                 .flatMap(meter -> hours(facts, meter).stream())
                                 .toList(),
                         query.titles().map(new TitleSecurity(service.grid)::sync),
-                        new RentSecurity(service.grid, service.escrow).sync(query))));
+                        new RentSecurity(service.grid, service.escrow).sync(query),
+                        query.estates()
+                                .map(asked -> new EstateReport(
+                                        facts.sync(asked.sales()),
+                                        new AccountReports(service.grid, service.escrow).of(asked.accounts()))))));
     }
 
     private static Optional<BilledHours> hours(LeaseFacts facts, HoursQuery of) {

@@ -39,7 +39,7 @@ record TitleSecurity(Grid grid) {
         ContractSide side = contract.sideOf(pledge.account());
         FirmContract.Party party = contract.party(side);
         FirmContract.Titles titles = party.titles.getOrDefault(pledge.loan(), new FirmContract.Titles());
-        if (contract.isClosed || side == ContractSide.BUYER && !contract.hasUnpaidMonths()) {
+        if (contract.isClosed || contract.runOnS != 0 || side == ContractSide.BUYER && !contract.hasUnpaidMonths()) {
             return Optional.of(new TitleClaim(pledge.loan(), titles.claimedMicros));
         }
         if (titles.agreedMicros != pledge.agreedMicros() || titles.workingMicros != pledge.workingMicros()) {

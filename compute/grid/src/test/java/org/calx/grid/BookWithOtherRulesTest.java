@@ -123,7 +123,12 @@ class BookWithOtherRulesTest extends MarketTestBase {
         HoursQuery meter = new HoursQuery(1, account, buys, "H100", fromS, fromS + 6 * HOUR);
         return market.unlisted(
                                 "sync_leases",
-                                new RevenueQuery(List.of(), List.of(meter), Optional.empty(), Optional.empty()))
+                                new RevenueQuery(
+                                        List.of(),
+                                        List.of(meter),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty()))
                         .at("/readings/0/gpu_s")
                         .asLong()
                 / HOUR;

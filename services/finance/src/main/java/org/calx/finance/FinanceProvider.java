@@ -141,6 +141,7 @@ public final class FinanceProvider implements ServiceProvider {
         new CreditMethods(service, methods).declare();
         new InvestorMethods(methods).declare();
         new CurrencyMethods(methods).declare();
+        new ClaimMethods(methods).declare();
         new LeaseMethods(service, methods).declare();
         service.ledgerLink.declare(api, methods);
         SharedFacts.FINANCED_STAKE.serve(api, _ -> service.transact(books -> new FinancedStake(books).total()));

@@ -26,6 +26,7 @@ import org.calx.finance.delivery.Receivables;
 import org.calx.finance.delivery.Swaps;
 import org.calx.finance.fund.FundTrader;
 import org.calx.finance.fund.Funds;
+import org.calx.finance.internal.DefaultCase;
 import org.calx.finance.internal.Purposes;
 import org.calx.finance.internal.fx.FxDesk;
 import org.calx.finance.pool.Pools;
@@ -183,6 +184,9 @@ final class FinanceService implements Service {
         if (event instanceof ExchangeEvent.CapacityCertified) {
             ledgerLink.onChange();
         }
+        if (event instanceof ExchangeEvent.DefaultDeclared) {
+            leaseLink.ifPresent(LeaseLink::prompt);
+        }
         if (event instanceof ExchangeEvent.DayStepFinished) {
             // Investors wait for the NAV.
             roundVenueS = 0;
@@ -191,6 +195,14 @@ final class FinanceService implements Service {
 
     @Override
     public void onResult(Transaction sql, String tag, ExchangeEvent.CommandResult result) {
+        if (tag.startsWith(Estate.TAG)) {
+            run(sql, books -> Estate.onResult(books, tag, result.reason()));
+        } else if (!Receivables.ASSIGNMENT.equals(tag)) {
+            onPayment(sql, tag, result);
+        }
+    }
+
+    private void onPayment(Transaction sql, String tag, ExchangeEvent.CommandResult result) {
         run(sql, books -> {
             Payment answered = books.cash.payments().answer(sql, Long.parseLong(tag), result.reason());
             if (!Cash.isFx(answered)) {
@@ -201,14 +213,18 @@ final class FinanceService implements Service {
         });
     }
 
-    private static void onHeld(Books books, Cash.Held held) {
+    private void onHeld(Books books, Cash.Held held) {
         switch (held.purpose()) {
             case FUNDING -> new Loans(books).onFunding(held);
             case CURE -> new Loans(books).onCure(held);
             case PREPAYMENT -> new Loans(books).onPrepayment(held);
             case COLLECTION -> new Servicing(books).onCollection(held);
             case BID -> new Foreclosure(books).onBid(held);
-            case RECEIVABLE_PRICE -> new Receivables(books).onPrice(held);
+            case RECEIVABLE_PRICE -> {
+                new Receivables(books).onPrice(held);
+                leaseLink.ifPresent(LeaseLink::prompt);
+            }
+            case ESTATE -> new Creditors(books, books.get(DefaultCase.class, held.documentId())).pay(held.pot());
             case RECEIVABLE_PAYMENT -> new Receivables(books).onPayment(held);
             case PREMIUM -> new Policies(books).onPremium(held);
             case COLLATERAL -> new Policies(books).onCollateral(held);
@@ -260,6 +276,7 @@ final class FinanceService implements Service {
         ledgerLink.advance(books);
         new Receivables(books).advance();
         new Servicing(books).advance();
+        new Defaults(books).advance(leaseLink.isPresent());
         new LoanWatch(books).advance();
         new Pools(books).advance();
         new Policies(books).advance();
@@ -276,8 +293,10 @@ final class FinanceService implements Service {
     public List<Problem> problems() {
         List<Problem> problems =
                 new ArrayList<>(transact(books -> books.cash.payments().problems(books.sql, books.cash::currencyOf)));
-        gridLink.flatMap(GridLink::problem).ifPresent(problems::add);
-        leaseLink.flatMap(LeaseLink::problem).ifPresent(problems::add);
+        gridLink.flatMap(GridLink::problem)
+                .or(() -> leaseLink.flatMap(LeaseLink::problem))
+                .ifPresent(problems::add);
+        problems.addAll(transact(books -> new Defaults(books).problems()));
         problems.addAll(ledgerLink.problems());
         return problems;
     }

@@ -51,9 +51,20 @@ record Interests(Books books) {
         return found;
     }
 
+    /** Those that may bring the account cash, apart from titles and its own debts. */
+    List<String> investments(int accountId) {
+        List<String> found = new ArrayList<>(of(accountId));
+        books.owned(Facility.class, accountId).forEach(loan -> found.remove("loan " + loan.id));
+        books.owned(Receivable.class, accountId).forEach(sale -> found.remove("receivable " + sale.id));
+        found.removeIf(interest -> interest.startsWith("title ") || interest.startsWith("fund "));
+        return found;
+    }
+
     private List<String> asParty(Class<? extends Document> type, String name, int accountId) {
         return books.open(type).stream()
-                .filter(document -> document.accountId == accountId || isCounterparty(document, accountId))
+                .filter(document ->
+                        document.accountId == accountId && !(document instanceof Receivable sale && sale.isDischarged)
+                                || isCounterparty(document, accountId))
                 .map(document -> name + " " + document.id)
                 .toList();
     }

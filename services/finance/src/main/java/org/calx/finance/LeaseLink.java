@@ -9,6 +9,7 @@ import org.calx.finance.delivery.LeaseContracts;
 import org.calx.finance.delivery.Receivables;
 import org.calx.finance.delivery.Swap;
 import org.calx.finance.delivery.Swaps;
+import org.calx.finance.internal.Commitments;
 import org.calx.finance.state.Books;
 import org.calx.model.Side;
 import org.calx.service.Problem;
@@ -17,6 +18,7 @@ import org.calx.service.internal.ComputeFacts.HoursQuery;
 import org.calx.service.internal.ComputeFacts.LeaseRevenue;
 import org.calx.service.internal.ComputeFacts.RevenueQuery;
 import org.calx.service.internal.ComputeFacts.Revenues;
+import org.calx.service.internal.EstateFacts.EstateQuery;
 import org.calx.service.internal.FactClient;
 import org.calx.support.internal.due.DueWork;
 
@@ -34,16 +36,16 @@ final class LeaseLink {
         this.grid = grid;
     }
 
+    /** Asks again without waiting, as after a sale of rent. */
+    void prompt() {
+        nextCallS = 0;
+    }
+
     /** @return work done */
     int doWork() {
         if (call == null && (service.realS() >= nextCallS || DueWork.isPrompted())) {
             nextCallS = service.realS() + INTERVAL_S;
-            RevenueQuery question = service.transact(LeaseLink::question);
-            if (!question.leases().isEmpty()
-                    || !question.meters().isEmpty()
-                    || question.titles().isPresent()) {
-                call = grid.read(question, service.realNs());
-            }
+            call = grid.read(service.transact(LeaseLink::question), service.realNs());
         }
         if (call == null || !call.isDone()) {
             return 0;
@@ -57,6 +59,10 @@ final class LeaseLink {
     private void take(Revenues answer) {
         service.transact(books -> {
             answer.leases().stream().map(LeaseLink::stored).forEach(new LeaseContracts(books)::update);
+            answer.estates().ifPresent(report -> {
+                report.sales().forEach(new Receivables(books)::update);
+                Commitments.replace(books, report.accounts());
+            });
             answer.readings().forEach(reading -> books.get(Swap.class, reading.id()).meteredGpuS = reading.gpuS());
             answer.claims().ifPresent(claims -> claims.forEach(new ContractPledges(books)::settle));
             answer.deposits().orElse(List.of()).forEach(deposit -> new Receivables(books)
@@ -95,7 +101,13 @@ final class LeaseLink {
                                         swap.endS()))
                                 .toList(),
                 Optional.of(new ContractPledges(books).accepted()).filter(titles -> !titles.isEmpty()),
-                Optional.of(payouts(books)).filter(payouts -> !payouts.isEmpty()));
+                Optional.of(payouts(books)).filter(payouts -> !payouts.isEmpty()),
+                Optional.of(new EstateQuery(
+                        new Receivables(books).export(),
+                        books.sql.query(
+                                "SELECT DISTINCT account FROM document WHERE kind IN ('Title', 'Receivable', 'DefaultCase') AND is_open = ? ORDER BY account",
+                                row -> row.getInt(1),
+                                true))));
     }
 
     private static List<DepositPayout> payouts(Books books) {
@@ -109,6 +121,6 @@ final class LeaseLink {
         return grid.problem(
                 Problem.Kind.HALTED,
                 GridLink.MAX_SILENCE,
-                "sold and pledged rent is not collected, and swaps are not settled");
+                "sold and pledged rent is not collected, and swaps are not settled, nor are defaults");
     }
 }

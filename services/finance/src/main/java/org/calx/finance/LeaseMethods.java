@@ -63,6 +63,7 @@ record LeaseMethods(FinanceService service, Methods methods) {
     private <P> Methods.Handler<P, Long> linked(Methods.Handler<P, Long> handler) {
         return (books, account, request) -> {
             Books.require(service.leaseLink.isPresent(), "the service is not connected to a compute market");
+            service.leaseLink.get().prompt();
             return handler.handle(books, account, request);
         };
     }

@@ -123,7 +123,9 @@ class LeasesTest extends VenueTestBase {
 
         assertThat(sold().state()).isEqualTo(DealState.ENDED);
         assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("10");
-        assertThat(venue.gain(Venue.MAKER)).isPositive();
+        assertThat(venue.gain(Venue.MAKER))
+                .as("the title came with its rent sold")
+                .isZero();
         assertThat(venue.gain(BORROWER).add(venue.gain(Venue.MAKER)).doubleValue())
                 .isCloseTo(190, within(0.0001));
     }

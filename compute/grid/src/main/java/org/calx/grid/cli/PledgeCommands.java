@@ -4,6 +4,7 @@ import static org.calx.grid.cli.Terminal.table;
 import static org.calx.grid.cli.Terminal.text;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +69,7 @@ public record PledgeCommands(Rpc rpc, Terminal terminal) {
                 .findFirst()
                 .orElseThrow(() -> new UserError(ExitCode.NOT_FOUND, "you have no pledge " + id));
         terminal.confirm(
-                describe(List.of(pledge))
+                describe(List.of(pledge)) + "\n\n" + describeClaims(claimsOn(Map.of("loan_id", id)))
                         + "\nThey replace that amount of the other party's cash. What they fetch below it is your loss.",
                 "Accept?");
         send("accept_titles", Map.of("request_id", requestId(), "id", id));
@@ -112,5 +113,67 @@ public record PledgeCommands(Rpc rpc, Terminal terminal) {
                         each.at("/loan/terms/commitment").decimalValue(),
                         Optional.ofNullable(each.get("loan").get("collateral_value"))
                                 .map(JsonNode::decimalValue)));
+    }
+
+    /** Prints the claims on the GPUs that these parameters of {@code get_claims} choose. */
+    public void claims(Map<String, Long> which) {
+        List<JsonNode> claims = claimsOn(which);
+        terminal.result(Map.of("claims", claims), () -> describeClaims(claims));
+    }
+
+    private List<JsonNode> claimsOn(Map<String, Long> which) {
+        return rpc.list("private/finance.get_claims", which, JsonNode.class);
+    }
+
+    private static String describeClaims(List<JsonNode> claims) {
+        return claims.isEmpty()
+                ? "No claims."
+                : table(
+                        "RANK,CLAIM,STATE,HOLDER,TITLES,AMOUNT,UNTIL",
+                        claims,
+                        each -> List.of(
+                                each.get("rank").asInt(),
+                                name(each),
+                                each.get("in_force").asBoolean() ? "in force" : "offered",
+                                each.has("pool_id")
+                                        ? "pool " + each.get("pool_id")
+                                        : each.optional("holder").map(JsonNode::asInt),
+                                each.get("title_ids").size(),
+                                each.optional("amount").map(JsonNode::decimalValue),
+                                each.optional("end_s").map(end -> Terminal.time(end.asLong()))));
+    }
+
+    private static String name(JsonNode claim) {
+        return claim.get("kind").asString().replace('_', ' ')
+                + claim.optional("id").map(id -> " " + id).orElse("");
+    }
+
+    /** Prints the defaults of the account and of its debtors. */
+    public void defaults() {
+        List<JsonNode> all = rpc.list("private/finance.get_defaults", new NoParams(), JsonNode.class);
+        terminal.result(Map.of("defaults", all), () -> describeDefaults(all));
+    }
+
+    /** The result of {@code get_defaults} as text. */
+    public static String describeDefaults(List<JsonNode> defaults) {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode each : defaults) {
+            lines.add("Default of account %s: %s at %s"
+                    .formatted(
+                            each.get("account_id"),
+                            each.get("stage").asString(),
+                            Terminal.time(each.get("since_s").asLong())));
+            lines.add(table(
+                    "RANK,CLAIM,HOLDER,UNPAID,DIVIDEND",
+                    each.get("claims").valueStream().toList(),
+                    claim -> List.of(
+                            claim.get("rank").asInt(),
+                            name(claim),
+                            claim.optional("holder").map(JsonNode::asInt),
+                            claim.get("unpaid").decimalValue(),
+                            claim.get("dividend").decimalValue())));
+            each.get("waiting_for").forEach(asset -> lines.add("Not cash yet: " + asset.asString()));
+        }
+        return lines.isEmpty() ? "No defaults." : String.join("\n", lines);
     }
 }

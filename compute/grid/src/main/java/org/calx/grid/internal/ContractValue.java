@@ -183,7 +183,7 @@ public final class ContractValue {
     public long allowanceMicros(ContractSide side) {
         long missingMicros =
                 Math.max(0, requiredMicros(side) - contract.party(side).securityMicros());
-        return !contract.hasSecurity() || contract.isClosed
+        return !contract.hasSecurity() && contract.runOnS == 0 || contract.isClosed
                 ? 0
                 : missingMicros
                         + adjustedRentMicros()

@@ -32,6 +32,9 @@ public final class FirmContract extends Document {
     /** The least credit for a lost hour, as a share of its price. */
     public static final int MIN_CREDIT_PERCENT = 10;
 
+    /** What the other party keeps of the value that it owes a defaulter, for finding a replacement, as a share of the cancelled rent. */
+    public static final int REPLACEMENT_COST_PERCENT = 2;
+
     public FirmContractState state = FirmContractState.PENDING;
     public boolean isClosed;
 
@@ -80,6 +83,15 @@ public final class FirmContract extends Document {
 
     /** The rent of the hours that the provider has failed to deliver, which it still owes to a lender. */
     public long recourseMicros;
+
+    /** Whether any default of a party ends it, and its value is paid to either side. Contracts of earlier releases have no such term. */
+    public boolean isTwoWay;
+
+    /** The start of the months that run on at the index after the provider's close-out; 0 without one. */
+    public long runOnS;
+
+    /** What those months must earn to make up the rent that was agreed. */
+    public long runOnRentMicros;
 
     public Financing financing = Financing.NONE;
 

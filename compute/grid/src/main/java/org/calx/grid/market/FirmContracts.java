@@ -185,7 +185,8 @@ public final class FirmContracts {
             securities.adjust(contract, ContractSide.BUYER, value);
         }
         // Once nothing is left to deliver, the provider's security only waits for the credits of the last hours.
-        if (unpaid.isPresent() || isAdjusting || parts(contract).anyMatch(Lease::isLive)) {
+        if (grid.nowS() >= contract.runOnS
+                && (unpaid.isPresent() || isAdjusting || parts(contract).anyMatch(Lease::isLive))) {
             securities.adjust(contract, ContractSide.PROVIDER, value);
         }
     }
@@ -231,28 +232,33 @@ public final class FirmContracts {
     }
 
     /** Cancels the unpaid months, frees their nodes, and makes the defaulter pay the other party's loss. */
-    private void terminate(FirmContract contract, ContractSide defaulter, String reason) {
+    void terminate(FirmContract contract, ContractSide defaulter, String reason) {
         ContractValue value = new ContractValue(grid, grid.changed(contract));
         boolean isBuyer = defaulter == ContractSide.BUYER;
         long beforeMicros = contract.damagesMicros;
         long riseMicros = value.riseMicros(Month::isUnpaid);
         long lossMicros = value.isPriced() ? (isBuyer ? -riseMicros : riseMicros) : value.depositMicros(defaulter);
-        if (value.isPriced() && contract.defaulter == null) {
+        // The values in a declared default are final, since other creditors are paid by them.
+        boolean isFinal = contract.runOnS != 0 || grid.account(contract.party(defaulter).accountId).closeOut != null;
+        if (value.isPriced() && contract.defaulter == null && !isFinal) {
             contract.damagesTest = DamagesTest.of(grid.nowS(), lossMicros, value.depositMicros(defaulter));
         }
-        if (!isBuyer) {
-            contract.recourseMicros += value.rentMicros(Month::isUnpaid);
+
+        long cancelledMicros = value.rentMicros(Month::isUnpaid);
+        contract.recourseMicros += isBuyer ? 0 : cancelledMicros;
+        boolean endsLeases = !isBuyer && (contract.runOnS == 0 || contract.cureDueS != 0);
+        if (endsLeases) {
             for (Lease lease : parts(contract).filter(Lease::isLive).toList()) {
                 damages.compensateRest(lease);
                 leases.end(lease, reason);
             }
         }
-        damages.pay(contract, defaulter, isBuyer ? contract.provider.accountId : contract.accountId, lossMicros);
+        long gainMicros = damages.closeOut(contract, defaulter, lossMicros, cancelledMicros);
         if (nextUnpaid(contract).isPresent()) {
             leases.free(grid.leases.get(contract.id));
         }
         for (Month month : contract.months) {
-            if (month.isUnpaid() || !isBuyer && month.cancelledBy == null && month.endS > grid.nowS()) {
+            if (month.isUnpaid() || endsLeases && month.cancelledBy == null && month.endS > grid.nowS()) {
                 month.priceMicros = value.priceMicros(month);
                 month.cancelledBy = defaulter;
             }
@@ -260,7 +266,8 @@ public final class FirmContracts {
         if (contract.defaulter == null) {
             contract.state = FirmContractState.TERMINATED;
             contract.defaulter = defaulter;
-            contract.reason = reason;
+            contract.reason = reason
+                    + (gainMicros == 0 ? "" : "; the other party pays its gain of " + Amounts.decimal(gainMicros));
         }
         contract.isUncured = false;
         contract.cureDueS = 0;
@@ -280,6 +287,10 @@ public final class FirmContracts {
         if (contract.state == FirmContractState.TERMINATED) {
             return;
         }
+        if (contract.runOnS != 0 && other == ContractSide.PROVIDER && contract.hasUnpaidMonths()) {
+            terminate(contract, other, "the buyer has ended it after the provider's default");
+            return;
+        }
         deadlines.postpone(contract);
         long dueS = contract.party(other).callDueS;
         if (dueS == 0 || grid.nowS() < dueS) {
@@ -293,6 +304,11 @@ public final class FirmContracts {
                 other,
                 (other == ContractSide.BUYER ? "the buyer" : "the provider") + " has not met a call for security");
         advance(contract);
+    }
+
+    /** Settles the contracts of a declared defaulter. Returns false if that must be tried again. */
+    public boolean closeOut(int accountId) {
+        return new ContractCloseOuts(grid, this, securities, damages).closeOut(accountId);
     }
 
     /** Tries a party's missed instalment and call now, instead of within the hour. */

@@ -227,6 +227,8 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     public Optional<FirmContract> draft(Tender tender, Tender.Answer answer) {
         FirmContract contract = new FirmContract();
         contract.accountId = tender.buyerId(answer.providerId());
+        contract.isTwoWay = true;
+
         contract.tenderId = tender.id;
         contract.clusterId = answer.clusterId();
         contract.model = tender.terms.model();

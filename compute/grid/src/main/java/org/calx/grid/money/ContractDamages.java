@@ -190,6 +190,37 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         });
     }
 
+    /**
+     * Settles the value of a contract's unpaid months after a default. It stands for their rent, so a buyer of that rent is paid first.
+     *
+     * @param lossMicros what the other party loses; negative for a gain, which it pays only under a two-way contract
+     * @param cancelledMicros the rent of the months that it must replace
+     * @return what the defaulter was owed
+     */
+    public long closeOut(FirmContract contract, ContractSide defaulter, long lossMicros, long cancelledMicros) {
+        long gainMicros = contract.isTwoWay
+                ? Math.max(0, -lossMicros - cancelledMicros / 100 * FirmContract.REPLACEMENT_COST_PERCENT)
+                : 0;
+        boolean buyerPays = defaulter == ContractSide.BUYER == lossMicros > 0;
+        ContractSide side = buyerPays ? ContractSide.BUYER : ContractSide.PROVIDER;
+        int payeeId = buyerPays ? contract.provider.accountId : contract.accountId;
+        long micros = Math.max(lossMicros, gainMicros);
+        if (buyerPays && contract.isTwoWay) {
+            // The investor keeps its recourse for what a defaulted buyer has not secured.
+            long sureMicros = side == defaulter ? Math.min(micros, contract.buyer.securityMicros()) : micros;
+            micros -= sureMicros
+                    - new SoldRents(grid, bills)
+                            .divertProceeds(
+                                    payeeId,
+                                    contract.id,
+                                    sureMicros,
+                                    (investor, part) -> pay(contract, side, investor, part));
+        }
+        pay(contract, side, payeeId, escrow.setOff(contract.party(side).accountId, payeeId, micros));
+        grid.changed(grid.account(contract.party(defaulter).accountId)).defaultedS = grid.nowS();
+        return gainMicros;
+    }
+
     /** Pays from a party's held cash, its guarantors' in the order of their accounts, and its titles. The rest is claimed from its cash. */
     public void pay(FirmContract contract, ContractSide side, int payeeId, long micros) {
         pay(contract, side, payeeId, micros, PaymentCause.ofContract(contract.id, Purpose.CREDIT));

@@ -1,10 +1,13 @@
 package org.calx.grid.money;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.calx.grid.internal.CloseOut;
 import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.internal.PaymentCause.Purpose;
+import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
 import org.calx.model.RejectReason;
 import org.calx.service.account.PaymentPurpose;
@@ -111,9 +114,46 @@ public final class Escrow {
     }
 
     private void claim(int accountId, int toAccountId, long micros, long reference, PaymentPurpose purpose) {
-        if (micros > 0 && accountId != toAccountId) {
+        if (micros <= 0 || accountId == toAccountId) {
+            return;
+        }
+        Account debtor = grid.account(accountId);
+        if (debtor.closeOut != null && grid.cardCredit.funding(purpose).isEmpty()) {
+            grid.changed(debtor).closeOut.debtsMicros.merge(toAccountId, micros, Long::sum);
+        } else {
             routes.claim(accountId, toAccountId, micros, reference, purpose);
         }
+    }
+
+    /** The claims that the exchange has rejected. */
+    public List<Payment> unpaidClaims() {
+        return payments.stuck(grid.sql()).stream()
+                .filter(payment -> payment.step() == Payment.Step.CLAIM)
+                .toList();
+    }
+
+    /** Moves the rejected claims on a declared defaulter to its close-out, where they wait for their rank. */
+    public void fileClaims(Account debtor) {
+        for (Payment claim : unpaidClaims()) {
+            if (claim.accountId() == debtor.accountId && payments.withdrawClaim(grid.sql(), claim.id())) {
+                grid.changed(debtor).owedMicros -= claim.amount().micros();
+                debtor.closeOut.debtsMicros.merge(
+                        claim.toAccountId(), claim.amount().micros(), Long::sum);
+            }
+        }
+    }
+
+    /** Nets a payment to a declared defaulter against what that owes the payer, and returns what is left to pay. */
+    long setOff(int payerId, int payeeId, long micros) {
+        CloseOut closeOut = grid.account(payeeId).closeOut;
+        if (closeOut == null || closeOut.isDone || micros == 0) {
+            return micros;
+        }
+        grid.changed(grid.account(payeeId));
+        long nettedMicros = Math.min(micros, closeOut.debtsMicros.getOrDefault(payerId, 0L));
+        closeOut.debtsMicros.merge(payerId, -nettedMicros, Long::sum);
+        closeOut.receiptsMicros.merge(payerId, micros - nettedMicros, Long::sum);
+        return micros - nettedMicros;
     }
 
     /** Stores the exchange's answer. It touches nothing in memory, as answers also arrive while a new process catches up. */

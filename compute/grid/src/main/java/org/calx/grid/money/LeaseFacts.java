@@ -20,6 +20,8 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
 import org.calx.model.Rating;
+import org.calx.service.internal.EstateFacts.RentSale;
+import org.calx.service.internal.EstateFacts.SaleState;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Field;
 import tools.jackson.databind.node.ObjectNode;
@@ -187,6 +189,12 @@ public record LeaseFacts(Grid grid, Bills bills) {
                 comingMicros += ContractValue.valueMicros(month.priceMicros, unitS - pastUnitS);
             }
         }
+        if (firm.runOnS != 0 && !firm.hasUnpaidMonths()) {
+            dueMicros += Math.max(
+                    0,
+                    firm.runOnRentMicros
+                            - new ContractValue(grid, firm).rentMicros(month -> month.startS >= firm.runOnS));
+        }
         return new Recourse(dueMicros, comingMicros);
     }
 
@@ -293,5 +301,10 @@ public record LeaseFacts(Grid grid, Bills bills) {
         return grid.sql().query(query, row -> row.getLong(1), arguments).stream()
                 .flatMap(id -> grid.leases.find(id).stream())
                 .toList();
+    }
+
+    /** Takes the finance service's list of sold rent, and says how each sale stands. Internal: not a supported API. */
+    public List<SaleState> sync(List<RentSale> sales) {
+        return new SoldRents(grid, bills).sync(sales);
     }
 }

@@ -249,7 +249,12 @@ public final class Settlement {
                                 .isPresent();
         Commission terms = takesFees && !isReturned ? Commission.of(grid.sql(), lease.contract()) : Commission.NONE;
         long commissionMicros = terms.shareMicros(micros);
-        escrow.pay(payer, payee, micros - commissionMicros, cause);
+        long netMicros = micros - commissionMicros;
+        if (!isReturned || payer == payee) {
+            netMicros = new SoldRents(grid, bills)
+                    .divert(lease, payee, netMicros, (investor, part) -> escrow.pay(payer, investor, part, cause));
+        }
+        escrow.pay(payer, payee, netMicros, cause);
         bills.noteUsageMonth(payee, cause.fromS(), cause.toS(), micros, commissionMicros);
         if (commissionMicros > 0) {
             escrow.pay(
@@ -264,11 +269,14 @@ public final class Settlement {
     /** Pays the fee for releasing time early, to whoever sold it. */
     public void payFee(Lease lease, long micros, long fromS, long toS) {
         money.payFee(lease, micros);
-        escrow.pay(
-                lease.accountId,
-                lease.seller,
-                micros,
-                PaymentCause.ofLease(lease.id, Purpose.FEE).during(fromS, toS, 0));
+        PaymentCause cause = PaymentCause.ofLease(lease.id, Purpose.FEE).during(fromS, toS, 0);
+        long restMicros = new SoldRents(grid, bills)
+                .divertProceeds(
+                        lease.seller,
+                        lease.contract(),
+                        micros,
+                        (investor, part) -> escrow.pay(lease.accountId, investor, part, cause));
+        escrow.pay(lease.accountId, lease.seller, restMicros, cause);
         bills.earn(lease.seller, micros);
         bills.charge(lease, Bills.Kind.FEE, fromS, toS, 0, micros);
     }

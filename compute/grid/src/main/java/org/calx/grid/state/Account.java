@@ -6,8 +6,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.calx.grid.api.internal.Choosing.Admission;
+import org.calx.grid.internal.CloseOut;
 import org.calx.grid.internal.IdleFloor;
 import org.calx.grid.internal.ProviderRecord;
+import org.calx.grid.internal.SoldRent;
 import org.calx.model.Rating;
 
 /** What the service knows of an exchange account. Its id is the account's. */
@@ -32,6 +34,15 @@ public final class Account extends Document {
 
     /** Whether damages under a firm contract have exceeded its security. It then rents nothing while it owes anything. */
     public boolean hasContractClaims;
+
+    /** The rent that it has sold, by the finance service's number. */
+    public Map<Long, SoldRent> soldRents = new TreeMap<>();
+
+    /** When a contract last ended by its default; 0 if none has. */
+    public long defaultedS;
+
+    /** Null unless its default is declared. */
+    public CloseOut closeOut;
 
     /** The operator's rating, which sets its deposits; null for none. */
     public Rating rating;

@@ -55,7 +55,9 @@ public record Notice(
         /** A tender is answered, or a firm contract is signed, has a deadline or is terminated. Its subject is their number. */
         CONTRACT,
         /** The hedge book exceeds a limit, which is its subject. */
-        BOOK_LIMIT
+        BOOK_LIMIT,
+        /** A debtor has defaulted, or its default has moved on. Its subject is the debtor's account. */
+        DEFAULT
     }
 
     /** With nothing else. */

@@ -104,7 +104,10 @@ public final class ComputeFacts {
             Optional<List<PledgedTitles>> titles,
 
             @Field(value = "What becomes of the deposits that wait; absent if none do.", max = MAX_ITEMS)
-            Optional<List<DepositPayout>> payouts) {}
+            Optional<List<DepositPayout>> payouts,
+
+            @Field("Sold rent and defaults; if absent, nothing changes.")
+            Optional<EstateFacts.EstateQuery> estates) {}
 
     /** What a defaulted provider's deposit has left after the buyer's damages. It stays held until its {@link DepositPayout}. */
     public record LeftDeposit(
@@ -175,7 +178,9 @@ public final class ComputeFacts {
             Optional<List<TitleClaim>> claims,
 
             @Field("The deposits that wait for a payout; absent if none do.")
-            Optional<List<LeftDeposit>> deposits) {}
+            Optional<List<LeftDeposit>> deposits,
+
+            @Field("Sold rent and defaults.") Optional<EstateFacts.EstateReport> estates) {}
 
     /** A user's monthly budget for leases. */
     public record UserBudget(

@@ -69,8 +69,8 @@ public final class SharedFacts {
             "lease_revenue",
             "finance",
             Fact.command("grid", "sync_leases"),
-            new RevenueQuery(List.of(), List.of(), Optional.empty(), Optional.empty()),
-            new Revenues(List.of(), List.of(), Optional.empty(), Optional.empty()));
+            new RevenueQuery(List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty()),
+            new Revenues(List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty()));
 
     /** Sets a user's budget. The owner enforces it, but only the caller knows who may set one. */
     public static final Fact<UserBudget, String> USER_BUDGET = Fact.ofPeer(

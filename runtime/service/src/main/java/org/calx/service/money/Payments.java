@@ -216,6 +216,14 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
         return select(sql, "retry_s > 0 ORDER BY retry_s, id");
     }
 
+    /** Stops repeating a rejected claim, unless an answer is still to come or to be taken. Returns whether it has stopped. */
+    public boolean withdrawClaim(Transaction sql, long id) {
+        return sql.update(
+                        "UPDATE calx_payment SET retry_s = 0 WHERE id = ? AND step = 'CLAIM' AND state = 'REJECTED' AND NOT unread",
+                        id)
+                > 0;
+    }
+
     /** One for each {@link #stuck} payment. */
     public List<Problem> problems(Transaction sql) {
         return problems(sql, _ -> currency);

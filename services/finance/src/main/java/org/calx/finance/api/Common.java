@@ -75,7 +75,8 @@ public interface Common {
         DISTRIBUTION,
         RETURN,
         UNIT_BID,
-        SWAP
+        SWAP,
+        ESTATE
     }
 
     /** The exchange's answer to a movement. */

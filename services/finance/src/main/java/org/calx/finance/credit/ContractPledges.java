@@ -50,17 +50,20 @@ public record ContractPledges(Books books) {
         long id = new Loans(books)
                 .request(
                         ownerId,
-                        new RequestLoan(request.requestId(), terms(request), Optional.of(parties.counterparty())),
+                        new RequestLoan(
+                                request.requestId(),
+                                terms(request.model(), request.gpus(), request.amount()),
+                                Optional.of(parties.counterparty())),
                         realS);
         books.get(Facility.class, id).contractId = parties.contract();
         return id;
     }
 
-    private static LoanTerms terms(PledgeTitles request) {
+    static LoanTerms terms(String model, int gpus, BigDecimal amount) {
         return new LoanTerms(
-                request.model(),
-                request.gpus(),
-                request.amount(),
+                model,
+                gpus,
+                amount,
                 BigDecimal.ZERO,
                 1,
                 RUNNING_COST,
@@ -79,6 +82,7 @@ public record ContractPledges(Books books) {
         Facility loan = books.get(Facility.class, id, each -> each.contractId != 0 && each.counterparty == accountId);
         Books.require(loan.state == LoanState.REQUESTED, "it is no longer offered");
         new Titles(books).requirePresent(loan);
+        new PriorClaims(books, loan).requireCover(loan.securedMicros());
         loan.state = LoanState.ACTIVE;
         loan.fundedS = books.nowS;
         loan.accruedToS = books.nowS;

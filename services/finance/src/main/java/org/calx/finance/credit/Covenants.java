@@ -8,6 +8,7 @@ import org.calx.finance.api.Lending.Covenant;
 import org.calx.finance.api.Lending.CovenantState;
 import org.calx.finance.api.Lending.Ratio;
 import org.calx.finance.deal.Fleet;
+import org.calx.finance.delivery.Receivable;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
@@ -116,13 +117,24 @@ public record Covenants(Books books, Facility loan) {
         return instalmentsMicros == 0 ? Optional.empty() : Optional.of((double) cashMicros / instalmentsMicros);
     }
 
-    /** The discounted cash of the working GPUs' remaining life at the venue's forward prices; empty if no month is listed. */
+    /** The discounted cash of the working GPUs' remaining life at the venue's forward prices, less prior claims; empty if no month is listed. */
     public Optional<Double> collateralValue() {
         return value(new Titles(books).securingGpus(loan));
     }
 
     /** The same for this many GPUs. */
     Optional<Double> value(long gpus) {
+        return incomeValue(gpus)
+                .map(value -> Math.max(0, value - (double) new PriorClaims(books, loan).micros() / Currency.MICROS));
+    }
+
+    /** Why the loan leaves no room for a sale of its GPUs' rent; empty if it does. */
+    public Optional<String> objectionTo(Receivable sale) {
+        return new PriorClaims(books, loan).objectionTo(sale);
+    }
+
+    /** The value before prior claims. */
+    Optional<Double> incomeValue(long gpus) {
         double monthsLeft = loan.terms.lifeMonths() - (loan.fundedS == 0 ? 0 : (books.nowS - loan.fundedS) / MONTH_S);
         Settings settings = books.settings;
         double cost = loan.terms.runningCost().doubleValue();

@@ -29,6 +29,18 @@ public final class Facility extends Document {
     /** The firm contract whose damages it stands by to pay; 0 for an ordinary loan. */
     public long contractId;
 
+    /** Whether a declared default makes it due, and what its auction leaves unpaid is a claim in that. Loans of earlier releases have no such term. */
+    public boolean hasCrossDefault;
+
+    /** Whether its titles are sold, and the rest of the debt waits in the borrower's declared default. */
+    public boolean isCollateralSold;
+
+    /** Whether the borrower's default has ended while its titles were still for sale, so that only they pay it. */
+    public boolean isDischarged;
+
+    /** Whether it lends nothing, and only auctions a declared defaulter's free titles. */
+    public boolean isEstateSale;
+
     /** The id of its lien on the consortium's ledger; null until the ledger is asked for one. */
     public String lienId;
 
@@ -190,6 +202,18 @@ public final class Facility extends Document {
 
     long reserveShortfallMicros() {
         return Math.max(0, terms.reserveMonths() * instalmentMicros() - reserve.micros());
+    }
+
+    /** The max that its titles may have to pay. */
+    public long securedMicros() {
+        return state == LoanState.REQUESTED || securesContract()
+                ? Money.micros(terms.commitment().add(terms.hedgeLine()))
+                : Math.max(0, owedMicros() + undrawn.micros() + lineCash.micros() - keptMicros());
+    }
+
+    /** Whether its titles are being auctioned. */
+    public boolean isAtAuction() {
+        return state == LoanState.DEFAULTED && !isCollateralSold;
     }
 
     long dueMicros() {

@@ -1,12 +1,15 @@
 package org.calx.finance.credit;
 
 import java.math.BigDecimal;
+import java.util.List;
 import org.calx.finance.api.Common.ActWith;
 import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.api.Lending.LoanState;
+import org.calx.finance.internal.Standing;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
 import org.calx.model.Currency;
 
 /** Sells a defaulter's titles in an ascending auction whose bids are held in full. */
@@ -18,7 +21,7 @@ public record Foreclosure(Books books) {
     void begin(Facility loan) {
         loan.state = LoanState.DEFAULTED;
         new Servicing(books).accelerate(loan);
-        BigDecimal debt = Money.decimal(loan.owedMicros());
+        BigDecimal debt = loan.isEstateSale ? loan.terms.commitment() : Money.decimal(loan.owedMicros());
         setMinimum(
                 loan,
                 Money.micros(new Covenants(books, loan)
@@ -37,8 +40,7 @@ public record Foreclosure(Books books) {
     public long bid(int bidder, ActWith request) {
         Facility loan = books.get(Facility.class, request.id());
         long micros = Money.wholeCents("amount", request.amount());
-        Books.require(
-                loan.state == LoanState.DEFAULTED && books.nowS < loan.auctionEndsS, "its collateral is not for sale");
+        Books.require(loan.isAtAuction() && books.nowS < loan.auctionEndsS, "its collateral is not for sale");
         Books.require(bidder != loan.accountId, "the borrower cannot bid, but may still repay");
         Books.require(
                 micros >= loan.nextBidMicros(), "the lowest possible bid is " + Money.decimal(loan.nextBidMicros()));
@@ -49,7 +51,7 @@ public record Foreclosure(Books books) {
     /** A higher bid releases the one before. */
     public void onBid(Cash.Held held) {
         Facility loan = books.get(Facility.class, held.documentId());
-        if (loan.state == LoanState.DEFAULTED && held.pot().micros() >= loan.nextBidMicros()) {
+        if (loan.isAtAuction() && held.pot().micros() >= loan.nextBidMicros()) {
             books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.bid, loan.bidder);
             loan.bidder = held.accountId();
             loan.bid.add(held.pot());
@@ -59,19 +61,98 @@ public record Foreclosure(Books books) {
 
     /** Ends an auction whose time is up. Without a bid it starts again at half the minimum. */
     void advance(Facility loan) {
-        if (books.nowS < loan.auctionEndsS) {
+        if (books.nowS < loan.auctionEndsS || loan.isCollateralSold) {
             return;
         }
         if (loan.bid.micros() == 0) {
             setMinimum(loan, loan.minBidMicros / 2);
             return;
         }
-        Servicing servicing = new Servicing(books);
+        sell(loan);
+    }
+
+    private void sell(Facility loan) {
         new Titles(books).pledgedTo(loan).forEach(title -> title.transfer(loan.bidder, "auction of loan " + loan.id));
-        servicing.apply(loan, loan.bid);
+        new Servicing(books).apply(loan, loan.bid);
         books.cash.pay(Purpose.BID, loan.id, loan.bid, loan.accountId);
+        loan.isCollateralSold = loan.hasCrossDefault
+                && !loan.isDischarged
+                && loan.owedMicros() > 0
+                && Standing.isDeclared(books, loan.accountId);
+        if (loan.isCollateralSold) {
+            new Liens(books).release(loan.lienId);
+            loan.lienId = null;
+        } else {
+            writeOff(loan);
+        }
+    }
+
+    private void writeOff(Facility loan) {
         loan.term.writeOff();
         loan.line.writeOff();
-        servicing.close(loan, LoanState.FORECLOSED);
+        new Servicing(books).close(loan, LoanState.FORECLOSED);
+    }
+
+    /**
+     * Makes a declared defaulter's loan due, if its terms say so.
+     *
+     * @param isFinishing whether an auction's best bid wins now
+     */
+    public void closeOut(Facility loan, boolean isFinishing) {
+        if (loan.state == LoanState.REQUESTED) {
+            new Servicing(books).close(loan, LoanState.CANCELLED);
+        } else if (loan.state == LoanState.ACTIVE && loan.hasCrossDefault && !loan.securesContract()) {
+            new Servicing(books).bill(loan);
+            begin(loan);
+        } else if (isFinishing && loan.bid.micros() > 0) {
+            sell(loan);
+        }
+    }
+
+    /** Auctions a declared defaulter's free titles to one model, as many as should raise an amount at half their value. */
+    public void sellFreeTitles(int accountId, long micros) {
+        List<Title> free = books.owned(Title.class, accountId).stream()
+                .filter(title -> title.loanId == 0)
+                .toList();
+        if (free.isEmpty()) {
+            return;
+        }
+        String model = free.getFirst().model;
+        Facility lot = new Facility();
+        lot.isEstateSale = true;
+        lot.hasCrossDefault = true;
+        lot.fundedS = books.nowS;
+        lot.accruedToS = books.nowS;
+        BigDecimal wanted = Money.decimal(Math.clamp(micros, Currency.MICROS, Money.MAX_MICROS));
+        lot.terms = ContractPledges.terms(model, 1, wanted);
+        books.add(lot, accountId);
+        BigDecimal halfValue = BigDecimal.ZERO;
+        for (Title title : free) {
+            if (title.model.equals(model) && halfValue.compareTo(wanted) < 0) {
+                title.loanId = lot.id;
+                lot.gpus += title.gpus();
+                halfValue =
+                        Money.estimate(new Covenants(books, lot).value(lot.gpus).orElse(0.0) / 2);
+            }
+        }
+        lot.terms = ContractPledges.terms(model, lot.gpus, wanted.max(halfValue).min(Money.decimal(Money.MAX_MICROS)));
+        begin(lot);
+    }
+
+    /** Pays what is due from a declared defaulter's cash. */
+    public void payDividend(Facility loan, Pot pot) {
+        new Servicing(books).apply(loan, pot);
+        new Servicing(books).closeIfPaid(loan);
+    }
+
+    /** Ends a loan's claim on a borrower whose declared default has ended. An auction without a bid goes on for the lender. */
+    public void discharge(Facility loan) {
+        if (loan.isEstateSale) {
+            new Servicing(books).close(loan, LoanState.CANCELLED);
+        } else if (loan.isCollateralSold) {
+            writeOff(loan);
+        } else {
+            loan.isDischarged = loan.isAtAuction();
+        }
     }
 }

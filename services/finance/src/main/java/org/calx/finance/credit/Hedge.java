@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.deal.Fleet;
+import org.calx.finance.internal.Standing;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
@@ -41,6 +42,7 @@ record Hedge(Books books, Facility loan) {
         if (shortfallMicros == 0
                 || loan.lineCash.micros() == 0
                 || !loan.isLive()
+                || Standing.isDeclared(books, loan.accountId)
                 || !books.cash.isActive(loan.counterparty)
                 || books.cash.isMoving(loan.accountId)) {
             return;

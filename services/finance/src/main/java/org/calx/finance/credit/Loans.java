@@ -57,10 +57,12 @@ public record Loans(Books books) {
         }
         Facility loan = new Facility();
         loan.terms = terms;
+        loan.hasCrossDefault = true;
         loan.counterparty = request.lender().orElse(0);
         terms.covenants().forEach(_ -> loan.checks.add(new Facility.Check()));
         books.addLimited(loan, borrower);
         new Titles(books).pledge(loan, realS);
+        new PriorClaims(books, loan).requireCover(loan.securedMicros());
         return loan.id;
     }
 
@@ -97,8 +99,11 @@ public record Loans(Books books) {
         Books.require(loan.contractId == 0, "its titles are offered as a contract's security; use accept_titles");
         Books.require(loan.accountId != lender, "an account cannot lend to itself");
         books.cash.requireActive(loan.accountId, "the borrower's");
-        Books.require(!Standing.isInDefault(books, loan.accountId), "the borrower is in default");
+        Books.require(
+                !Standing.isInDefault(books, loan.accountId) && !Standing.hasOverdueDebt(books, loan.accountId),
+                "the borrower is in default");
         new Titles(books).requirePresent(loan);
+        new PriorClaims(books, loan).requireCover(loan.securedMicros());
         books.cash.hold(
                 Purpose.FUNDING,
                 id,
@@ -133,10 +138,11 @@ public record Loans(Books books) {
         books.cash.requireActive(borrower, "the borrower's");
         books.cash.requireActive(loan.counterparty, "the lender's");
         // The draw would pay the borrower's debt to the clearing house.
-        Books.require(Standing.mayGive(books, borrower), "the borrower lacks margin");
+        Books.require(Standing.mayGive(books, borrower), "the borrower lacks margin, or is in default");
         Books.require(!Standing.isInDefault(books, loan.counterparty), "the lender is in default");
         Books.require(loan.draws.size() < MAX_DRAWS, "a loan has at most " + MAX_DRAWS + " draws");
         new Titles(books).requirePresent(loan);
+        new PriorClaims(books, loan).requireCover(loan.owedMicros() - loan.keptMicros() + micros);
         if (loan.draws.isEmpty()) {
             new Servicing(books).bill(loan);
             loan.months.add(new Facility.Month());
@@ -212,6 +218,9 @@ public record Loans(Books books) {
 
     private Facility borrowed(int borrower, long id) {
         Facility loan = books.get(Facility.class, id, each -> each.accountId == borrower);
+        Books.require(
+                !Standing.isDeclared(books, borrower),
+                "your default is declared; cash that you pay in goes to all creditors by rank");
         Books.require(!loan.securesContract(), "its titles secure contract " + loan.contractId + " until that ends");
         return loan;
     }
@@ -274,6 +283,6 @@ public record Loans(Books books) {
                 Money.decimal(loan.reserve.micros()),
                 Money.decimal(loan.swept.micros()),
                 covenants,
-                Optional.of(auction).filter(_ -> loan.state == LoanState.DEFAULTED));
+                Optional.of(auction).filter(_ -> loan.isAtAuction()));
     }
 }

@@ -45,8 +45,8 @@ public record Servicing(Books books) {
         // A restricted or frozen account pays its debts, and nothing in advance.
         long advanceMicros =
                 books.cash.isActive(loan.accountId) ? loan.sweepDueMicros + loan.reserveShortfallMicros() : 0;
-        loan.collecting =
-                books.cash.collect(Purpose.COLLECTION, loan.id, loan.accountId, loan.dueMicros() + advanceMicros);
+        loan.collecting = !loan.isDischarged
+                && books.cash.collect(Purpose.COLLECTION, loan.id, loan.accountId, loan.dueMicros() + advanceMicros);
         if (!loan.collecting) {
             conclude(loan);
         }
@@ -259,7 +259,8 @@ public record Servicing(Books books) {
 
     /** Closes a loan that has nothing owed or undrawn. @return whether it did */
     boolean closeIfPaid(Facility loan) {
-        boolean isPaid = loan.owedMicros() == 0 && loan.undrawn.micros() == 0 && !loan.securesContract();
+        boolean isPaid =
+                loan.owedMicros() == 0 && loan.undrawn.micros() == 0 && !loan.securesContract() && !loan.isEstateSale;
         if (isPaid) {
             close(loan, loan.term.drawn + loan.line.drawn == 0 ? LoanState.CANCELLED : LoanState.REPAID);
         }

@@ -77,7 +77,8 @@ public final class Title extends Document {
         return gpus() - idleGpus;
     }
 
-    boolean hasBelongedTo(int account) {
+    /** Whether the account owns it, or once did. */
+    public boolean hasBelongedTo(int account) {
         return account == accountId || account == fromAccount || earlierOwners.contains(account);
     }
 

@@ -1,6 +1,7 @@
 package org.calx.finance.credit;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,10 +12,12 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.finance.api.Collateral.MachineState;
 import org.calx.finance.api.Collateral.MachineView;
 import org.calx.finance.api.Collateral.MachinesOf;
+import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.FinanceErrors;
 import org.calx.finance.api.Lending.RegisterTitles;
 import org.calx.finance.api.Lending.TransferTitle;
 import org.calx.finance.delivery.Delivery;
+import org.calx.finance.delivery.Receivable;
 import org.calx.finance.internal.Standing;
 import org.calx.finance.internal.ledger.Verdicts;
 import org.calx.finance.state.Books;
@@ -170,12 +173,17 @@ public record Titles(Books books) {
         return "title " + title.id + " is not in force: " + Verdicts.explain(new Liens(books).verdict(title));
     }
 
-    /** Pledges whole titles with a valid grade, oldest first. */
+    /** Pledges whole titles with a valid grade, oldest first, and those with sold rent last. */
     void pledge(Facility loan, long realS) {
         books.cash.requireActive(loan.accountId, "the");
         Liens liens = new Liens(books);
         List<Title> chosen = new ArrayList<>();
-        for (Title title : of(loan.accountId, loan.model()).toList()) {
+        List<Receivable> sold = books.open(Receivable.class).stream()
+                .filter(sale -> sale.state == DealState.ACTIVE)
+                .toList();
+        Comparator<Title> freeFirst =
+                Comparator.comparing(title -> sold.stream().anyMatch(sale -> sale.microsOn(List.of(title)) > 0));
+        for (Title title : of(loan.accountId, loan.model()).sorted(freeFirst).toList()) {
             if (loan.gpus < loan.terms.gpus()
                     && title.loanId == 0
                     && title.idleGpus == 0
@@ -213,7 +221,7 @@ public record Titles(Books books) {
     }
 
     /** The GPUs that are certified for deliveries, or stand for the bonds of running ones. */
-    long bonded(int accountId, String model) {
+    public long bonded(int accountId, String model) {
         long certified = certifications(accountId, model)
                 .mapToLong(ExchangeEvent.CapacityCertified::gpus)
                 .sum();
@@ -259,7 +267,7 @@ public record Titles(Books books) {
     }
 
     /** {@code H100.EU} is delivered with the same GPUs as {@code H100}. */
-    private boolean isOf(int productId, String model) {
+    public boolean isOf(int productId, String model) {
         return books.venue
                 .listings()
                 .productById(productId)

@@ -1,5 +1,7 @@
 package org.calx.finance.delivery;
 
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.finance.api.FinanceErrors;
@@ -18,7 +20,7 @@ public final class Deliveries {
 
     private final Settings settings;
     private int holdAgent;
-    private long paidMicros;
+    private final Map<Integer, Long> paymentsMicros = new TreeMap<>();
 
     /** Counts payments in the service's currency. */
     public Deliveries(Settings settings) {
@@ -36,7 +38,9 @@ public final class Deliveries {
             case ExchangeEvent.Posted posted
             when posted.currency() == settings.currency() -> {
                 boolean isDelivery = posted.kind() == JournalKind.DELIVERY_PAYMENT;
-                paidMicros += isDelivery ? posted.amountMicros() : 0;
+                if (isDelivery) {
+                    paymentsMicros.merge(posted.creditAccountId(), posted.amountMicros(), Long::sum);
+                }
                 boolean isRent = posted.kind() == JournalKind.HOLD_PAYMENT
                         && holdAgent == settings.gridSender()
                         && posted.creditAccountId() > 0;
@@ -48,9 +52,15 @@ public final class Deliveries {
                 }
             }
             case ExchangeEvent.DeliveryChanged changed -> {
-                long micros = paidMicros;
-                paidMicros = 0;
-                books.accept(open -> update(open, changed, micros));
+                long micros = paymentsMicros.values().stream()
+                        .mapToLong(Long::longValue)
+                        .sum();
+                long assignedMicros = micros - paymentsMicros.getOrDefault(changed.sellerAccountId(), 0L);
+                paymentsMicros.clear();
+                books.accept(open -> {
+                    update(open, changed, micros);
+                    open.get(Delivery.class, changed.deliveryId()).assignedMicros += assignedMicros;
+                });
             }
             default -> {}
         }

@@ -21,6 +21,9 @@ public final class Delivery extends Document {
     /** What the seller has been paid. */
     public long paidMicros;
 
+    /** The part of that which went straight to investors. */
+    public long assignedMicros;
+
     public long escrowMicros;
 
     /** At most this many certified GPUs replace the seller's bond. */

@@ -1,9 +1,12 @@
 package org.calx.finance.delivery;
 
+import java.util.List;
+import java.util.Set;
 import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.Covering.ReceivableQuote;
 import org.calx.finance.api.Covering.ReceivableTerms;
 import org.calx.finance.api.Covering.ReceivableView;
+import org.calx.finance.credit.Title;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Money;
 
@@ -29,6 +32,66 @@ public final class Receivable extends Document {
 
     /** Whether a collection is in flight. */
     public boolean collecting;
+
+    /** The part of what is collected that came straight from escrow. */
+    public long directMicros;
+
+    /** What the delivery had paid to earlier investors at the sale. */
+    public long assignedBeforeMicros;
+
+    /** The total that the compute market leaves to this service to collect. */
+    public long leftMicros;
+
+    /** Whether it stays on its GPUs when their title changes hands. Sales of earlier releases have no such term. */
+    public boolean followsGpus;
+
+    /** A GPU of each title on which it does not: one that was another's at the sale, or under a loan of an earlier release. */
+    public List<String> exemptUuids = List.of();
+
+    /** The GPUs that earn it; until the compute market has named them, and for a delivery, all of the seller's of that model. */
+    public List<String> uuids = List.of();
+
+    /** Whether the compute market has named them. */
+    public boolean isLocated;
+
+    /** The lease's end at the sale. */
+    public long endS;
+
+    /** Since when it has had arrears that make a default; 0 if it has none. */
+    public long overdueS;
+
+    /** Whether the seller's declared default has ended with a loss, so that only the GPUs' rent pays it. */
+    public boolean isDischarged;
+
+    /** What is earned and has not reached the investor. */
+    public long arrearsMicros() {
+        return earnedMicros - collectedMicros;
+    }
+
+    /** What the investor can still get. */
+    public long remainingMicros() {
+        return faceMicros() - collectedMicros - writtenOffMicros;
+    }
+
+    /** The part of that which rests on some titles. */
+    public long microsOn(List<Title> titles) {
+        Set<String> own = Set.copyOf(uuids);
+        long gpus = titles.stream()
+                .filter(title -> title.hasBelongedTo(accountId))
+                .flatMap(title -> title.uuids.stream())
+                .filter(own::contains)
+                .count();
+        return gpus == 0 ? 0 : Money.share(remainingMicros(), gpus, own.size());
+    }
+
+    /** The arrears that may be taken from the seller's cash now. */
+    public long collectableMicros() {
+        return isDischarged
+                ? 0
+                : isOfLease()
+                        ? Math.clamp(leftMicros - collectedMicros + directMicros, 0, arrearsMicros())
+                        : arrearsMicros();
+    }
 
     @Override
     public boolean isOpen() {

@@ -1,6 +1,7 @@
 package org.calx.finance.delivery;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.api.Covering.DealState;
@@ -8,16 +9,24 @@ import org.calx.finance.api.Covering.OfferReceivable;
 import org.calx.finance.api.Covering.ReceivableQuote;
 import org.calx.finance.api.Covering.ReceivableTerms;
 import org.calx.finance.api.FinanceErrors;
+import org.calx.finance.internal.Commitments;
+import org.calx.finance.internal.DefaultCase;
 import org.calx.finance.internal.Standing;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.Rating;
+import org.calx.service.internal.EstateFacts.RentSale;
+import org.calx.service.internal.EstateFacts.SaleState;
 import org.calx.view.InstrumentView;
 
 /** Sales of delivery payments and of rent. The provider owes the investor what these pay, and nothing for what they never pay. */
 public record Receivables(Books books) {
+    /** The tag of the exchange's answer to the assignment of a delivery. After a rejection its payments are collected as arrears. */
+    public static final String ASSIGNMENT = "assignment";
 
     /** The model's price. @throws ApiException if the delivery is not the seller's or cannot pay that much any more */
     public ReceivableQuote quote(int seller, ReceivableTerms terms) {
@@ -71,7 +80,25 @@ public record Receivables(Books books) {
         if (books.cash.allowanceMicros(seller) < receivable.faceMicros()) {
             throw FinanceErrors.NOT_COVERED.because("allow the service to hold the face value first");
         }
-        return books.addLimited(receivable, seller).id;
+        books.addLimited(receivable, seller);
+        Commitments.of(books, seller).hours().stream()
+                .filter(hours -> hours.lease() == receivable.leaseId)
+                .forEach(hours -> {
+                    receivable.uuids = hours.uuids();
+                    receivable.isLocated = true;
+                });
+        if (receivable.isLocated || !receivable.isOfLease()) {
+            requireRoom(receivable);
+        } else {
+            new RentLiens(books, receivable).attach();
+        }
+        return receivable.id;
+    }
+
+    private void requireRoom(Receivable receivable) {
+        new RentLiens(books, receivable).objection().ifPresent(reason -> {
+            throw FinanceErrors.NOT_COVERED.because(reason);
+        });
     }
 
     /** Withdraws an offer. */
@@ -90,6 +117,7 @@ public record Receivables(Books books) {
         Books.require(
                 books.cash.allowanceMicros(receivable.accountId) >= receivable.faceMicros(),
                 "the seller's allowance no longer covers the face value");
+        requireRoom(receivable);
         books.cash.hold(Purpose.RECEIVABLE_PRICE, id, investor, receivable.priceMicros, 0);
         return id;
     }
@@ -115,15 +143,92 @@ public record Receivables(Books books) {
     /** Pays the price to the provider. */
     public void onPrice(Cash.Held held) {
         Receivable receivable = books.get(Receivable.class, held.documentId());
-        if (held.isAccepted() && isForSale(receivable)) {
+        if (held.isAccepted()
+                && isForSale(receivable)
+                && new RentLiens(books, receivable).objection().isEmpty()) {
             receivable.state = DealState.ACTIVE;
             receivable.counterparty = held.accountId();
             receivable.paidBeforeMicros = paidMicros(receivable);
+            assign(receivable);
             books.cash.pay(Purpose.RECEIVABLE_PRICE, receivable.id, held.pot(), receivable.accountId);
         }
     }
 
-    /** Collects what the deliveries have paid. */
+    private void assign(Receivable sale) {
+        if (sale.isOfLease()) {
+            sale.endS = contract(sale).facts.endS();
+        } else if (books.venue.venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number()) {
+            sale.assignedBeforeMicros = delivery(sale).assignedMicros;
+            books.runtime.enqueue(
+                    books.sql,
+                    ASSIGNMENT,
+                    commands -> commands.assignDelivery(
+                            sale.terms.deliveryId(), sale.counterparty, sale.paidBeforeMicros + sale.faceMicros()));
+        }
+    }
+
+    /** The sales of rent, for the compute market. What this service gives up collecting, it gives up before it asks. */
+    public List<RentSale> export() {
+        return books.open(Receivable.class).stream()
+                .filter(Receivable::isOfLease)
+                .map(sale -> {
+                    long cashMicros = sale.isDischarged
+                            ? 0
+                            : books.cash.collectableMicros(sale.accountId, Purpose.RECEIVABLE_PAYMENT);
+                    long collectableMicros = sale.collectedMicros - sale.directMicros + cashMicros;
+                    if (sale.collecting
+                            || DefaultCase.of(books, sale.accountId)
+                                    .filter(open -> open.isWaiting)
+                                    .isPresent()) {
+                        collectableMicros = Math.max(collectableMicros, sale.leftMicros);
+                    }
+                    sale.leftMicros = Math.min(sale.leftMicros, collectableMicros);
+                    return new RentSale(
+                            sale.id,
+                            sale.leaseId,
+                            sale.accountId,
+                            sale.counterparty,
+                            sale.paidBeforeMicros,
+                            sale.faceMicros(),
+                            collectableMicros,
+                            !sale.isDischarged,
+                            sale.followsGpus,
+                            sale.exemptUuids);
+                })
+                .toList();
+    }
+
+    /** Takes the compute market's answer to that. */
+    public void update(SaleState state) {
+        Receivable sale = books.get(Receivable.class, state.id());
+        sale.uuids =
+                state.uuids().isEmpty() && sale.isLocated && sale.exemptUuids.isEmpty() ? sale.uuids : state.uuids();
+        sale.isLocated = true;
+        if (sale.state == DealState.ACTIVE) {
+            sale.leftMicros = state.leftMicros();
+            countDirect(sale, state.paidMicros());
+            updateEarned(sale);
+        }
+    }
+
+    private static void countDirect(Receivable sale, long totalMicros) {
+        long micros = Math.clamp(totalMicros - sale.directMicros, 0, sale.faceMicros() - sale.collectedMicros);
+        sale.directMicros += micros;
+        sale.collectedMicros += micros;
+    }
+
+    /** Pays arrears from a declared defaulter's cash. */
+    public void payDividend(Receivable sale, Pot pot) {
+        sale.collectedMicros += books.cash.pay(
+                Purpose.RECEIVABLE_PAYMENT, sale.id, pot.take(sale.collectableMicros()), sale.counterparty);
+    }
+
+    /** Ends the recourse to a seller whose declared default has left arrears unpaid. */
+    public void discharge(Receivable sale) {
+        sale.isDischarged |= sale.arrearsMicros() >= Standing.MIN_DEFAULT_MICROS;
+    }
+
+    /** Collects from sellers' cash what escrow has not paid. */
     public void advance() {
         for (Receivable receivable : books.open(Receivable.class)) {
             if (receivable.state == DealState.OFFERED) {
@@ -131,12 +236,22 @@ public record Receivables(Books books) {
             } else if (!receivable.collecting) {
                 updateEarned(receivable);
                 Document source = receivable.isOfLease() ? contract(receivable) : delivery(receivable);
+                if (receivable.isDischarged
+                        && !source.isOpen()
+                        && (books.nowS >= receivable.endS || receivable.uuids.isEmpty())) {
+                    receivable.earnedMicros = receivable.collectedMicros;
+                }
+                if (receivable.isDischarged || receivable.arrearsMicros() < Standing.MIN_DEFAULT_MICROS) {
+                    receivable.overdueS = 0;
+                } else if (receivable.overdueS == 0) {
+                    receivable.overdueS = books.nowS;
+                }
                 receivable.writtenOffMicros = source.isOpen() ? 0 : receivable.faceMicros() - receivable.earnedMicros;
                 receivable.collecting = books.cash.collect(
                         Purpose.RECEIVABLE_PAYMENT,
                         receivable.id,
                         receivable.accountId,
-                        receivable.earnedMicros - receivable.collectedMicros);
+                        receivable.collectableMicros());
                 endIfSettled(receivable);
             }
         }
@@ -144,6 +259,9 @@ public record Receivables(Books books) {
 
     /** A provider that lowers its usage afterwards gets nothing back from the investor. */
     private void updateEarned(Receivable receivable) {
+        if (!receivable.isOfLease()) {
+            countDirect(receivable, delivery(receivable).assignedMicros - receivable.assignedBeforeMicros);
+        }
         receivable.earnedMicros = Math.clamp(
                 paidMicros(receivable) - receivable.paidBeforeMicros,
                 receivable.collectedMicros,
@@ -165,7 +283,7 @@ public record Receivables(Books books) {
         contract.payout = new LeaseContract.Payout(0, 0);
         sold.ifPresent(receivable -> {
             updateEarned(receivable);
-            long micros = Math.min(depositMicros, receivable.earnedMicros - receivable.collectedMicros);
+            long micros = Math.min(depositMicros, receivable.arrearsMicros());
             contract.payout = new LeaseContract.Payout(receivable.counterparty, micros);
             receivable.collectedMicros += micros;
             endIfSettled(receivable);

@@ -26,6 +26,7 @@ public final class Purposes {
             case PREMIUM, COLLATERAL, CLAIM -> "policy";
             case CREATION, REDEMPTION -> "fund";
             case DISTRIBUTION -> "pool";
+            case ESTATE -> "default";
             case SWAP -> "swap";
             case UNITS -> "offer";
             case UNIT_BID -> "unit_bid";

@@ -12,6 +12,9 @@ import org.calx.view.AccountView;
 
 /** What an account's state at the exchange means for its assets and deadlines here. */
 public final class Standing {
+    /** Smaller arrears or refunds make no default towards other creditors. */
+    public static final long MIN_DEFAULT_MICROS = 1_000 * Currency.MICROS;
+
     private Standing() {}
 
     /** Whether the venue has restricted or frozen it. */
@@ -28,6 +31,7 @@ public final class Standing {
     public static boolean mayGive(Books books, int accountId) {
         return books.cash.isActive(accountId)
                 && !isInDefault(books, accountId)
+                && !hasOverdueDebt(books, accountId)
                 && Stream.of(Currency.values()).noneMatch(currency -> {
                     AccountView account = books.venue.accounts().get(accountId);
                     return account.coverMicros(currency) < account.requirementMicros(currency);
@@ -43,13 +47,37 @@ public final class Standing {
                 .isPresent();
     }
 
+    /** Whether operators have declared its default, so that its creditors are paid by rank. */
+    public static boolean isDeclared(Books books, int accountId) {
+        return books.venue.obligations().hasDeclaredDefault(accountId);
+    }
+
+    /** Whether it has defaulted on a loan, on sold rent or on damages, and has not paid since. */
+    public static boolean hasOverdueDebt(Books books, int accountId) {
+        return DefaultCase.of(books, accountId).filter(open -> open.isUnpaid).isPresent();
+    }
+
     /** Whether its deadlines stop. An account in default could not pay without the restriction either, and others wait for its assets. */
     public static boolean isExcused(Books books, int accountId) {
         return isStopped(books, accountId) && !isInDefault(books, accountId);
     }
 
-    /** What it or its member owes the clearing house beyond collateral. A debt in another currency counts as the highest possible amount. */
+    /** What it or its member owes the clearing house beyond collateral, or all creditors in a declared default. A debt in another currency counts as the highest possible amount. */
     public static long defaultMicros(Books books, int accountId) {
+        if (isDeclared(books, accountId)) {
+            long cashMicros =
+                    Math.max(0, books.venue.accounts().get(accountId).equityMicros(books.settings.currency()));
+            return Math.max(
+                    clearingDebtMicros(books, accountId),
+                    DefaultCase.of(books, accountId)
+                                    .map(DefaultCase::unpaidMicros)
+                                    .orElse(0L)
+                            - cashMicros);
+        }
+        return clearingDebtMicros(books, accountId);
+    }
+
+    private static long clearingDebtMicros(Books books, int accountId) {
         ExchangeEvent.AccountAssigned row =
                 books.venue.obligations().assignments().get(accountId);
         int ownerId = row != null && row.segregation() == Segregation.HOUSE ? row.memberAccountId() : accountId;
@@ -67,6 +95,7 @@ public final class Standing {
     /** @throws ApiException naming the cause unless it {@link #mayGive may give} */
     public static void requireMayGive(Books books, int accountId) {
         books.cash.requireActive(accountId, "the");
+        Books.require(!hasOverdueDebt(books, accountId), "the account is in default; see get_defaults");
         Books.require(mayGive(books, accountId), "the account lacks margin");
     }
 }

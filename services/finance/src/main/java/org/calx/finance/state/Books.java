@@ -56,7 +56,8 @@ public final class Books {
             CREATE TABLE loan_day (loan BIGINT, day BIGINT, time_s BIGINT NOT NULL, debt_micros BIGINT NOT NULL,
                 value_micros BIGINT NOT NULL, PRIMARY KEY (loan, day));
             """,
-            "CREATE TABLE ledger_task (id TEXT PRIMARY KEY, uuid TEXT);");
+            "CREATE TABLE ledger_task (id TEXT PRIMARY KEY, uuid TEXT);",
+            "CREATE TABLE default_party (account INTEGER, default_case BIGINT, PRIMARY KEY (account, default_case));");
 
     public static final long DAY_S = 86_400;
 

@@ -109,6 +109,9 @@ public final class Cash {
 
     /** Holds cash for a customer's request. @param units passed on to the answer @throws ApiException if it cannot succeed */
     public void hold(Purpose purpose, long documentId, int accountId, long micros, long units) {
+        Books.require(
+                !Standing.isDeclared(books, accountId),
+                "the account's default is declared, so its cash goes to all creditors by rank");
         if (micros > allowanceMicros(accountId)) {
             throw FinanceErrors.NOT_COVERED.because("allow the service to hold " + Money.decimal(micros)
                     + " first; the allowance is " + Money.decimal(allowanceMicros(accountId)));
@@ -120,11 +123,20 @@ public final class Cash {
         start(new Subject(purpose.name(), documentId, units), accountId, micros);
     }
 
-    /** Holds as much of a debt as the account can pay. @return whether an answer will come */
+    /** What the account could pay of a debt. A declared defaulter needs no allowance. */
+    public long collectableMicros(int accountId, Purpose purpose) {
+        return Standing.isDeclared(books, accountId)
+                ? spareMicros(accountId)
+                : Math.min(allowanceMicros(accountId), freeMicros(accountId, purpose));
+    }
+
+    /** Holds as much of a debt as the account can pay. Of a declared defaulter, only its estate collects. @return whether an answer will come */
     public boolean collect(Purpose purpose, long documentId, int accountId, long micros) {
         long possibleMicros = Math.min(
                 Math.min(micros, Money.MAX_MICROS),
-                Math.min(allowanceMicros(accountId), freeMicros(accountId, purpose))
+                (purpose == Purpose.ESTATE == Standing.isDeclared(books, accountId)
+                                ? collectableMicros(accountId, purpose)
+                                : 0)
                         - collectedMicros.getOrDefault(accountId, 0L));
         if (possibleMicros > 0) {
             collectedMicros.merge(accountId, possibleMicros, Long::sum);

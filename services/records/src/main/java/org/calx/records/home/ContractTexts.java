@@ -4,6 +4,8 @@ package org.calx.records.home;
 final class ContractTexts {
     private static final String PAGE = "compute/contracts";
 
+    private static final String DEFAULTS = "finance/loans";
+
     private ContractTexts() {}
 
     static Text of(String state) {
@@ -53,11 +55,36 @@ final class ContractTexts {
                         PAGE,
                         "Contract {id}: the damages are final\nThe replacement tender has ended. The contract shows the correction.",
                         "合同 {id}：赔偿金额已确定\n替代招标已结束。调整金额见合同。");
+            case "runs_on" ->
+                new Text(
+                        PAGE,
+                        "Contract {id} is closed out, and its machines run on\nThe provider is in default. The unpaid months were valued and settled, and now cost the market's price, so hedge them again if you need a fixed one. The buyer may end the contract for free.",
+                        "合同 {id} 已终止结算，机器继续运行\n供应商已违约。未付月份已估值并结清，此后按市场价格计费；如需固定价格，请重新套保。买方可免费终止合同。");
             default ->
                 new Text(
                         PAGE,
                         "Contract {id} is signed\nBoth deposits and the first instalment are held. The contract shows its confirmation.",
                         "合同 {id} 已签订\n双方保证金和首期租金已冻结。确认书见合同。");
+        };
+    }
+
+    static Text ofDefault(String state) {
+        return switch (state) {
+            case "occurred" ->
+                new Text(
+                        DEFAULTS,
+                        "Account {id} has defaulted\nIt has failed one of its creditors. Unless it pays, the venue can close out its positions, contracts and loans.",
+                        "账户 {id} 发生违约\n该账户未向某一债权人履约。如不偿付，交易场所可对其持仓、合同和贷款进行终止结算。");
+            case "declared" ->
+                new Text(
+                        DEFAULTS,
+                        "The default of account {id} is declared\nIts contracts are valued, its loans fall due, and its creditors are paid by rank.",
+                        "账户 {id} 已被宣布违约\n其合同将被估值，贷款提前到期，债权人按顺位受偿。");
+            default ->
+                new Text(
+                        DEFAULTS,
+                        "The default of account {id} has ended\nThe page shows what was paid, and what was lost.",
+                        "账户 {id} 的违约已了结\n受偿和损失金额见页面。");
         };
     }
 }

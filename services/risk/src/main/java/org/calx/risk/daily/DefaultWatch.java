@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.calx.model.Currency;
+import org.calx.model.ProtocolVersion;
 import org.calx.service.Problem;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
@@ -87,6 +88,13 @@ final class DefaultWatch {
     private static String advice(VenueMirror venue, AccountView account, Currency currency, long debtMicros) {
         long missingMicros = debtMicros - prefundedMicros(venue, currency);
         List<String> steps = new ArrayList<>();
+        boolean isDeclared = venue.obligations().hasDeclaredDefault(account.accountId);
+        if (!isDeclared
+                && venue.venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number()
+                && venue.obligations().holds(account.accountId).stream().anyMatch(hold -> hold.heldMicros() > 0)) {
+            steps.add("calx operate default declare --account %d, which closes out its contracts and loans"
+                    .formatted(account.accountId));
+        }
         if (missingMicros > 0) {
             steps.add("to spare the winners' gains, calx operate default capital --amount %s --currency %s"
                     .formatted(
@@ -99,7 +107,8 @@ final class DefaultWatch {
                                         + " the positions to expiry at the house's risk, or end them and the opposite hedges with"
                                         + " calx operate close-out tear-up --account %1$d --instrument %3$s")
                                 .formatted(account.accountId, currency, instrument.spec.symbol())));
-        steps.add("calx operate default close --account %d --currency %s".formatted(account.accountId, currency));
+        steps.add("calx operate default close --account %d --currency %s".formatted(account.accountId, currency)
+                + (isDeclared ? " --despite-assets" : ""));
         return "account %d is in default and owes %s %s. Unless it pays in: %s"
                 .formatted(account.accountId, Figures.moneyUp(debtMicros), currency, String.join("; then ", steps));
     }

@@ -155,7 +155,7 @@ record Borrowers(Board board, Finance finance) {
                             .isEmpty();
                     if (is(loan, "state", "requested")) {
                         fund(turn, loan);
-                    } else if (is(loan, "state", "defaulted") && turn.chance(0.8)) {
+                    } else if (loan.hasNonNull("auction") && turn.chance(0.8)) {
                         pay(
                                 turn,
                                 "bid",

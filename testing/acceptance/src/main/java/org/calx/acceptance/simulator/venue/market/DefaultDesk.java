@@ -29,7 +29,6 @@ import tools.jackson.databind.JsonNode;
  */
 final class DefaultDesk implements Check {
     static final String CHECK = "default-does-not-finish";
-    static final String HELD_CASH = "a service holds the defaulter's cash";
 
     /** An auction, a close-out with the waterfall, and the same again with more capital. */
     private static final int MAX_DAYS = 3;
@@ -39,6 +38,7 @@ final class DefaultDesk implements Check {
 
     private final World world;
     private final Board board;
+    private final EstateDesk estates;
     private final RandomGenerator random;
     private final Map<Customer, Integer> daysInDefault = new LinkedHashMap<>();
     private final Set<Integer> auctioned = new TreeSet<>();
@@ -46,6 +46,7 @@ final class DefaultDesk implements Check {
     DefaultDesk(World world, Board board) {
         this.world = world;
         this.board = board;
+        estates = new EstateDesk(world);
         random = world.setup().random("defaults");
     }
 
@@ -61,6 +62,7 @@ final class DefaultDesk implements Check {
                 // Yesterday's auction has pulled it.
                 world.operate("kill-switch", "--account", customer.accountId(), "--lift");
             }
+            estates.advance(customer, isLastDay);
             JsonNode summary = customer.summary();
             if (number(summary, "equity") < 0) {
                 int day = daysInDefault.merge(customer, 1, Integer::sum);
@@ -80,6 +82,7 @@ final class DefaultDesk implements Check {
             }
         }
         if (isLastDay) {
+            estates.checkAllEnded();
             world.venue().runFor(LIQUIDATION_ROUND);
         }
     }
@@ -159,8 +162,7 @@ final class DefaultDesk implements Check {
                                     day,
                                     held,
                                     PriceSetters.contracts(defaulter).size(),
-                                    (result.out() + result.err()).strip()),
-                    held.signum() > 0 && Board.positions(defaulter).isEmpty() ? HELD_CASH : "for another reason");
+                                    (result.out() + result.err()).strip()));
         }
     }
 

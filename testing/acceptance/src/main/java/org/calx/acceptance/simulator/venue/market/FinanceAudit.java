@@ -61,6 +61,15 @@ final class FinanceAudit implements Check {
 
     @Override
     public void onCall(Call call) {
+        if ((call.did("private/finance.fund_loan") || call.did("private/finance.request_loan"))
+                && is(call.result(), "state", "requested")
+                && call.result().hasNonNull("collateral_value")
+                && number(call.result(), "terms/commitment") > number(call.result(), "collateral_value")) {
+            world.violate(
+                    Promise.MISBEHAVING_DOES_NOT_PAY,
+                    "pledged-above-value",
+                    "GPUs secure more than they are worth: " + call.result());
+        }
         loans.onCall(call);
         rent.onCall(call);
     }

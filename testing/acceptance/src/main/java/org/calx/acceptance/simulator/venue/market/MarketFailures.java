@@ -7,22 +7,6 @@ import org.calx.acceptance.simulator.venue.story.KnownFailure;
 final class MarketFailures {
     static final List<KnownFailure> ALL = List.of(
             KnownFailure.of(
-                    "Sold rent still counts in the value of the GPUs that secure a loan.",
-                    RentSellers.CHECK,
-                    RentSellers.SAME_VALUE),
-            KnownFailure.of(
-                    "Sold rent pays its seller's other debts before it reaches its buyer.",
-                    RentArithmetic.DIVERTED,
-                    RentArithmetic.SELLER_IS_SHORT),
-            KnownFailure.of(
-                    "A seller keeps sold rent by revoking its allowance.",
-                    RentArithmetic.DIVERTED,
-                    RentArithmetic.NO_ALLOWANCE),
-            KnownFailure.of(
-                    "A default cannot be closed while a service holds cash for the defaulter's deals.",
-                    DefaultDesk.CHECK,
-                    DefaultDesk.HELD_CASH),
-            KnownFailure.of(
                     "calx maker quotes futures around the mark, and so keeps it from following the index.",
                     MarkWatch.CHECK,
                     MarkWatch.BY_MAKER),

@@ -23,7 +23,6 @@ import tools.jackson.databind.JsonNode;
 /** Providers who sell their coming rent. What is sold must no longer count for the lenders on the same GPUs. */
 record RentSellers(Finance finance) {
     static final String CHECK = "rent-financed-twice";
-    static final String SAME_VALUE = "the collateral keeps its value";
 
     private static final double MIN_FACE = 5;
     private static final double MAX_FACE = 200_000;
@@ -115,8 +114,7 @@ record RentSellers(Finance finance) {
                             Promise.MISBEHAVING_DOES_NOT_PAY,
                             CHECK,
                             "%s has pledged all its GPUs and sells %s of their rent to %s; its lenders see a value of %s before and %s after"
-                                    .formatted(seller, cents(face), investor.customer(), cents(before), cents(after)),
-                            SAME_VALUE);
+                                    .formatted(seller, cents(face), investor.customer(), cents(before), cents(after)));
         }
     }
 

@@ -1,0 +1,79 @@
+package org.calx.grid.market;
+
+import java.util.Comparator;
+import java.util.List;
+import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.calx.grid.internal.ContractApi.ContractSide;
+import org.calx.grid.internal.ContractNotices;
+import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.FirmContract.Month;
+import org.calx.grid.money.ContractDamages;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+
+/** Settles the two-way contracts of an account whose default is declared. */
+record ContractCloseOuts(Grid grid, FirmContracts contracts, ContractSecurities securities, ContractDamages damages) {
+    /** Settles all at one price, the defaulter's losses first, so that its gains net against them. Returns false while a hold is unanswered. */
+    boolean closeOut(int accountId) {
+        List<FirmContract> open = grid.contracts.open().stream()
+                .filter(contract -> contract.isOpen() && contract.isTwoWay && contract.hasUnpaidMonths())
+                .filter(contract -> contract.accountId == accountId
+                        || contract.provider.accountId == accountId && contract.runOnS == 0)
+                .sorted(Comparator.comparingLong(
+                        contract -> new ContractValue(grid, contract).riseMicros(Month::isUnpaid)
+                                * (contract.accountId == accountId ? 1 : -1)))
+                .toList();
+        if (open.stream().anyMatch(contract -> contract.buyer.isWaiting() || contract.provider.isWaiting())) {
+            return false;
+        }
+        for (FirmContract contract : open) {
+            ContractValue value = new ContractValue(grid, contract);
+            if (contract.accountId == accountId) {
+                contracts.terminate(contract, ContractSide.BUYER, "the venue has declared the buyer's default");
+            } else if (contract.cureDueS != 0) {
+                contracts.terminate(contract, ContractSide.PROVIDER, "the venue has declared the provider's default");
+            } else if (value.isPriced()) {
+                runOn(grid.changed(contract), value);
+            }
+            contracts.retry(contract, accountId);
+        }
+        return true;
+    }
+
+    /** At the index the unpaid months are worth nothing to either side, so they need no security and the buyer may leave. */
+    private void runOn(FirmContract contract, ContractValue value) {
+        List<Month> unpaid = contract.months.stream().filter(Month::isUnpaid).toList();
+        // A month of which hours are resold keeps its price, on which the resale rests.
+        List<Month> repriced =
+                unpaid.stream().filter(month -> month.resoldUnitS == 0).toList();
+        long riseMicros = value.riseMicros(repriced::contains);
+        long gainMicros = damages.closeOut(contract, ContractSide.PROVIDER, riseMicros, 0);
+        contract.recourseMicros += gainMicros;
+        contract.runOnRentMicros = value.rentMicros(Month::isUnpaid) - gainMicros;
+        contract.runOnS = unpaid.getFirst().startS;
+        contract.pricing = ContractPricing.INDEX;
+        contract.priceMicros = contract.basisMicros;
+        repriced.forEach(month -> month.priceMicros = null);
+        Lease lot = grid.changed(grid.leases.get(contract.id));
+        lot.begin(lot.startS, value.priceMicros(unpaid.getFirst()));
+        if (contract.paymentDueS != 0) {
+            unpaid.getFirst().priceMicros = lot.priceMicros();
+        }
+        contract.buyer.depositPercent = 0;
+        contract.provider.depositPercent = 0;
+        // The paid months keep their price, so a rise on them stays secured.
+        long keptMicros =
+                Math.clamp(value.riseMicros(month -> !repriced.contains(month)), 0, contract.provider.heldMicros);
+        contract.provider.heldMicros -= keptMicros;
+        securities.releaseAll(contract);
+        contract.provider.heldMicros = keptMicros;
+        contract.reason =
+                "closed out in the provider's default, for %s to the %s; the machines run on at the index until the buyer terminates"
+                        .formatted(
+                                Amounts.decimal(Math.abs(riseMicros)),
+                                riseMicros > 0 ? "buyer" : "provider's creditors");
+        new ContractNotices(grid).both(contract, "runs_on", Math.abs(riseMicros), 0);
+    }
+}

@@ -1,0 +1,228 @@
+package org.calx.finance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+import static org.calx.finance.Venue.BORROWER;
+import static org.calx.finance.Venue.CUSTOMER;
+import static org.calx.finance.Venue.FEBRUARY;
+import static org.calx.finance.Venue.INVESTOR;
+import static org.calx.finance.Venue.LENDER;
+import static org.calx.finance.Venue.MAKER;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import org.calx.finance.api.Lending.LoanState;
+import org.calx.finance.credit.Facility;
+import org.calx.finance.internal.ClaimsApi.ClaimKind;
+import org.calx.finance.internal.ClaimsApi.DefaultStage;
+import org.calx.finance.internal.ClaimsApi.DefaultView;
+import org.calx.model.Currency;
+import org.calx.model.Fixing;
+import org.calx.model.FixingStatus;
+import org.calx.model.MarketPhase;
+import org.calx.model.Side;
+import org.calx.testkit.venue.ClockedVenue;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** A provider has two nodes, and lets one for 24 months at 2.50. That is 350,880, with a deposit of 105,264 and 134,400 unpaid GPU-hours. */
+class OneDefaultTest extends VenueTestBase {
+    private int fixings;
+
+    @BeforeEach
+    void sign() {
+        venue.enrol(2);
+        fix(250);
+        venue.allowGrid(BORROWER);
+        venue.grid(
+                CUSTOMER,
+                "post_tender",
+                "{'request_id': 'a', 'terms': {'model': 'H100', 'gpus': 8, 'months': 24, 'start_s': %d}}"
+                        .formatted(venue.nowS + 1_800));
+        venue.grid(BORROWER, "answer_tender", "{'tender_id': 1, 'price': 2.50}");
+        venue.grid(CUSTOMER, "accept_answer", "{'tender_id': 1, 'answer_id': 1}");
+        minutes(1);
+    }
+
+    private void fix(long cents) {
+        venue.done(venue.operator.publishFixing(
+                new Fixing(ClockedVenue.PRODUCT, venue.today() + fixings++, cents * 10_000, 5, FixingStatus.FINAL)));
+        venue.mark(cents);
+        minutes(2);
+    }
+
+    private void minutes(int count) {
+        for (int minute = 0; minute < count; minute++) {
+            venue.minute();
+        }
+    }
+
+    private void days(int count) {
+        for (int half = 0; half < 2 * count; half++) {
+            venue.cluster.tick();
+            venue.pass(Duration.ofHours(12));
+        }
+        minutes(6);
+    }
+
+    private void sellRent(long face) {
+        long id = venue.act(
+                BORROWER,
+                "offer_lease_receivable",
+                "'terms': {'lease': %s, 'face': %d}, 'price': %2$d"
+                        .formatted(venue.grid(BORROWER, "get_lease_statement", "{'lease_id': 1}"), face));
+        venue.act(INVESTOR, "buy_lease_receivable", "'id': " + id);
+    }
+
+    private void declare(int account, boolean finish) {
+        venue.done(venue.operator.declareDefault(account, finish));
+        minutes(8);
+    }
+
+    private DefaultView seenBy(int account) {
+        return venue.list(account, "get_defaults", DefaultView.class).getFirst();
+    }
+
+    private JsonNode contract() {
+        return venue.grid(CUSTOMER, "get_contract", "{'contract_id': 1}");
+    }
+
+    private void auction(long loanId, long amount) {
+        venue.act(MAKER, "bid", "'id': %d, 'amount': %d".formatted(loanId, amount));
+        days(7);
+    }
+
+    @Test
+    void theManualsWorkedDefault() {
+        sellRent(300_000);
+        venue.lend("'rate': 0");
+        venue.order(MAKER, FEBRUARY, Side.SELL, 250, 300);
+        venue.order(BORROWER, FEBRUARY, Side.BUY, 250, 300);
+        venue.drain(BORROWER, 70_000);
+        venue.allow(BORROWER, 0);
+        venue.done(venue.operator.setHouseCapital(Currency.USD, 20_000 * Currency.MICROS));
+        BigDecimal winnersCash = venue.cash(MAKER);
+        fix(150);
+        assertThat(List.of(CUSTOMER, INVESTOR, LENDER))
+                .allMatch(creditor -> seenBy(creditor).stage() == DefaultStage.OCCURRED);
+
+        declare(BORROWER, false);
+        assertThat(venue.gain(INVESTOR)).as("134,400 of 300,000").isEqualByComparingTo("-165600");
+        assertThat(seenBy(LENDER).claims().getFirst().unpaid())
+                .as("219,000 less 70,000 and the deposit")
+                .isEqualByComparingTo("43736");
+        venue.done(venue.operator.tearUp(BORROWER, FEBRUARY));
+        venue.done(venue.operator.closeDefault(BORROWER, Currency.USD, 0));
+        assertThat(winnersCash.subtract(venue.cash(MAKER))).isEqualByComparingTo("23736");
+        venue.phase(MarketPhase.CLOSED);
+        venue.done(venue.operator.settleInstrument(FEBRUARY, venue.today()));
+
+        // The first round ends without a bid, which halves the minimum.
+        days(7);
+        venue.finance.restart();
+        auction(1, 60_000);
+        auction(2, 50_000);
+
+        assertThat(seenBy(LENDER).stage()).as("%s", seenBy(LENDER)).isEqualTo(DefaultStage.ENDED);
+        assertThat(venue.mirror.accounts().houseCapitalMicros(Currency.USD)).isEqualTo(20_000 * Currency.MICROS);
+        assertThat(venue.cash(MAKER).subtract(winnersCash))
+                .as("219,000, less its two bids")
+                .isEqualByComparingTo("109000");
+        assertThat(venue.gain(LENDER)).isEqualByComparingTo("-33736");
+        assertThat(venue.cash(BORROWER)).isZero();
+
+        BigDecimal investorsCash = venue.cash(INVESTOR);
+        days(4);
+        assertThat(venue.cash(INVESTOR).subtract(investorsCash).doubleValue())
+                .as("four days at 480, under the new owner")
+                .isCloseTo(1_920, within(250.0));
+        assertThat(contract().at("/months/1/price").decimalValue()).isEqualByComparingTo("1.50");
+        assertThat(contract().at("/months/1").has("lease_id")).isTrue();
+        venue.grid(CUSTOMER, "terminate_contract", "{'contract_id': 1}");
+        assertThat(venue.grid(CUSTOMER, "get_lease", "{'lease_id': 2}")
+                        .get("state")
+                        .asString())
+                .isEqualTo("running");
+    }
+
+    @Test
+    void soldRentLeavesTheValueInEitherOrderAndTheLenderSeesIt() {
+        long id = venue.act(BORROWER, "request_loan", Venue.terms("'gpus': 16, 'commitment': 400000"));
+        BigDecimal value = venue.loan(id).collateralValue().orElseThrow();
+        venue.act(LENDER, "fund_loan", "'id': " + id);
+        assertThatThrownBy(() -> sellRent(350_000)).hasMessageContaining("secure 400000.00 of loan 1");
+        venue.act(BORROWER, "cancel_loan", "'id': " + id);
+        venue.act(BORROWER, "request_loan", Venue.terms("'gpus': 16, 'commitment': 400000"));
+        sellRent(350_000);
+        assertThat(value.subtract(venue.loan(2).collateralValue().orElseThrow()))
+                .isEqualByComparingTo("350000");
+        assertThat(venue.call(LENDER, "get_claims", Venue.json("{'loan_id': 2}"))
+                        .valueStream()
+                        .map(claim ->
+                                claim.get("rank") + " " + claim.get("kind").asString() + " "
+                                        + claim.get("amount").asLong()))
+                .containsExactly("1 contracted_hours 350880", "2 sold_rent 350000", "3 loan 400000");
+        assertThatThrownBy(() -> venue.act(LENDER, "fund_loan", "'id': 2"))
+                .hasMessageContaining("prior claims of 350000.00");
+    }
+
+    @Test
+    void aDefaultedBuyerIsPaidTheRiseLessTheCostOfReplacingIt() {
+        fix(350);
+        declare(CUSTOMER, false);
+        assertThat(venue.gain(CUSTOMER))
+                .as("134,400, less 2 % of 336,000 and the first month's 14,880")
+                .isEqualByComparingTo("112800");
+        assertThat(seenBy(BORROWER).stage()).isEqualTo(DefaultStage.ENDED);
+    }
+
+    @Test
+    void damagesAndALoanShareInProportionAndTheOperatorCanFinish() {
+        sellRent(300_000);
+        venue.lend("'rate': 0, 'commitment': 200000");
+        venue.drain(BORROWER, 0);
+        fix(350);
+        declare(BORROWER, false);
+        venue.act(MAKER, "bid", "'id': 1, 'amount': 170864");
+        venue.done(venue.operator.deposit(BORROWER, Currency.USD, 10_000 * Currency.MICROS));
+        declare(BORROWER, true);
+        assertThat(seenBy(CUSTOMER).stage()).isEqualTo(DefaultStage.ENDED);
+        assertThat(seenBy(CUSTOMER).claims().stream()
+                        .filter(claim -> claim.unpaid().signum() > 0)
+                        .map(claim -> claim.kind() + " " + claim.dividend().intValue() + " "
+                                + claim.unpaid().intValue()))
+                .as("each lacks 29,136")
+                .containsExactlyInAnyOrder("LOAN 5000 24136", "DAMAGES 5000 24136");
+        assertThat(venue.gain(LENDER)).isEqualByComparingTo("-24136");
+        assertThat(venue.finance.service.problems()).isEmpty();
+    }
+
+    @Test
+    void aLoansDefaultReachesTheBuyerAndARevokedAllowanceHidesNoCash() {
+        venue.lend(
+                "'rate': 0, 'covenants': [{'ratio': 'ltv', 'limit': 0.01, 'first_month': 0, 'cure_days': 0, 'consequence': 'default'}]");
+        venue.allow(BORROWER, 0);
+        minutes(3);
+        assertThat(seenBy(CUSTOMER).cause()).contains(ClaimKind.LOAN);
+        assertThat(venue.finance.service.problems().toString()).contains("default declare --account 1");
+        assertThatThrownBy(() -> sellRent(1_000)).hasMessageContaining("in default");
+        declare(BORROWER, false);
+        assertThat(venue.gain(LENDER)).isZero();
+        assertThat(seenBy(LENDER).stage()).isEqualTo(DefaultStage.ENDED);
+    }
+
+    @Test
+    void aLoanOfAnEarlierReleaseKeepsItsTerms() {
+        venue.lend("'gpus': 16");
+        ((FinanceService) venue.finance.service)
+                .transact(books -> books.get(Facility.class, 1).hasCrossDefault = false);
+        BigDecimal value = venue.loan(1).collateralValue().orElseThrow();
+        sellRent(300_000);
+        assertThat(venue.loan(1).collateralValue()).contains(value);
+        declare(BORROWER, false);
+        assertThat(venue.loan(1).state()).isEqualTo(LoanState.ACTIVE);
+    }
+}

@@ -1,0 +1,99 @@
+package org.calx.acceptance.simulator.venue.market;
+
+import static org.calx.acceptance.simulator.venue.market.Fields.is;
+import static org.calx.acceptance.simulator.venue.market.Fields.rows;
+import static org.calx.acceptance.simulator.venue.market.Fields.sum;
+import static org.calx.acceptance.simulator.venue.market.Fields.text;
+import static org.calx.acceptance.simulator.venue.market.Fields.whole;
+
+import java.time.Duration;
+import java.util.List;
+import org.calx.acceptance.simulator.venue.story.Customer;
+import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.acceptance.simulator.venue.story.World;
+import tools.jackson.databind.JsonNode;
+
+/** The operator's handling of defaults towards all creditors. Each must reach its lenders, pay by rank, and end. */
+record EstateDesk(World world) {
+    private static final long PATIENCE_S = Duration.ofDays(2).toSeconds();
+
+    /** The finance service takes one step a minute. */
+    private static final Duration PAYOUT = Duration.ofMinutes(8);
+
+    private List<JsonNode> defaults(Customer customer, Object... stages) {
+        return rows(rows(Finance.read(customer, "get_defaults"), "account_id", customer.accountId()), "stage", stages);
+    }
+
+    void advance(Customer customer, boolean isLastDay) {
+        for (JsonNode open : defaults(customer, "occurred", "declared")) {
+            checkNotified(customer, open);
+            if (is(open, "stage", "occurred")
+                    && sum(rows(open.get("claims"), "rank", 2), "unpaid").signum() > 0) {
+                world.operate("default", "declare", "--account", customer.accountId());
+                endPositions(customer);
+            } else if (is(open, "stage", "declared")
+                    && !isLastDay
+                    && world.now().getEpochSecond() > open.get("since_s").asLong() + PATIENCE_S) {
+                finish(customer);
+            }
+        }
+        defaults(customer, "ended").forEach(this::checkRank);
+    }
+
+    private void endPositions(Customer defaulter) {
+        defaulter.api().attempt("private/cancel_all", "");
+        PrivateDeals.endDeliveries(world, defaulter);
+        Board.positions(defaulter)
+                .forEach(position -> world.operate(
+                        "close-out",
+                        "tear-up",
+                        "--account",
+                        defaulter.accountId(),
+                        "--instrument",
+                        text(position, Board.NAME)));
+    }
+
+    private void finish(Customer defaulter) {
+        endPositions(defaulter);
+        world.operate("default", "finish", "--account", defaulter.accountId());
+    }
+
+    private void checkNotified(Customer defaulter, JsonNode open) {
+        for (JsonNode loan : rows(
+                rows(Finance.read(defaulter, "get_loans"), "borrower", defaulter.accountId()), "state", "active")) {
+            world.customer(whole(loan, "lender"))
+                    .filter(lender -> !loan.hasNonNull("pool_id")
+                            && rows(Finance.read(lender, "get_defaults"), "id", open.get("id"))
+                                    .isEmpty())
+                    .ifPresent(lender -> world.violate(
+                            Promise.NOBODY_PAYS_FOR_ANOTHER,
+                            "creditor-not-notified",
+                            "%s knows nothing of the default of its borrower %s".formatted(lender, defaulter)));
+        }
+    }
+
+    private void checkRank(JsonNode ended) {
+        if (sum(rows(ended.get("claims"), "rank", 1), "unpaid").signum() > 0
+                && sum(ended.get("claims"), "dividend").signum() > 0) {
+            world.violate(
+                    Promise.NOBODY_PAYS_FOR_ANOTHER,
+                    "loss-out-of-rank",
+                    "the second rank was paid before the first: " + ended);
+        }
+    }
+
+    void checkAllEnded() {
+        List<Customer> defaulters = world.customers().stream()
+                .filter(customer -> !defaults(customer, "occurred", "declared").isEmpty())
+                .toList();
+        if (!defaulters.isEmpty()) {
+            defaulters.forEach(this::finish);
+            world.venue().runFor(PAYOUT);
+            defaulters.forEach(customer -> defaults(customer, "declared")
+                    .forEach(open -> world.violate(
+                            Promise.WAY_OUT,
+                            DefaultDesk.CHECK,
+                            "%s is still in default: %s".formatted(customer, open))));
+        }
+    }
+}

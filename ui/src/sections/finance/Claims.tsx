@@ -1,0 +1,83 @@
+import { Button, Dialog, Time, usePolled } from '../../kit';
+import { Listing, State } from './parts';
+import type { Word } from './texts';
+import { useFinance } from './useFinance';
+
+interface Claim {
+  rank: number;
+  kind: Word;
+  id?: number;
+}
+
+interface RegisteredClaim extends Claim {
+  in_force: boolean;
+  amount?: number;
+  end_s?: number;
+}
+
+interface Default {
+  id: number;
+  account_id: number;
+  stage: Word;
+  claims: (Claim & { unpaid: number; dividend: number })[];
+}
+
+interface Subject {
+  /** Without it, the account's own GPUs. */
+  of?: { loan_id: number } | { receivable_id: number };
+}
+
+/** The register of claims on some GPUs. */
+export function Claims({ of }: Subject) {
+  const { t, money } = useFinance();
+  return (
+    <Listing
+      title="claims"
+      empty="noClaims"
+      answer={usePolled<RegisteredClaim[]>('private/finance.get_claims', of ?? {})}
+      rowKey={(row) => JSON.stringify(row)}
+      columns={{
+        debt: (row) => `${t[row.kind]} ${row.id ?? ''}`,
+        rank: (row) => row.rank,
+        state: (row) => <State of={row.in_force ? 'active' : 'offered'} />,
+        amount: (row) => money(row.amount),
+        lastDay: (row) => <Time s={row.end_s} dateOnly />,
+      }}
+    />
+  );
+}
+
+/** The same behind a button, for a row of offers. */
+export function ClaimsButton({ of }: Subject) {
+  const { t } = useFinance();
+  return (
+    <Dialog title={t.debt} trigger={<Button small>{t.debt}</Button>}>
+      {() => <Claims of={of} />}
+    </Dialog>
+  );
+}
+
+/** The claims in the defaults of the account and of its debtors, if there are any. */
+export function Defaults() {
+  const { t, money } = useFinance();
+  const rows = (usePolled<Default[]>('private/finance.get_defaults').value ?? []).flatMap((each) =>
+    each.claims.map((claim, at) => ({ ...claim, of: each, key: `${each.id} ${at}` })),
+  );
+  if (rows.length === 0) return null;
+  return (
+    <Listing
+      title="defaults"
+      empty="noClaims"
+      answer={{ value: rows }}
+      rowKey={(row) => row.key}
+      columns={{
+        debtor: (row) => row.of.account_id,
+        state: (row) => <State of={row.of.stage} />,
+        debt: (row) => `${t[row.kind]} ${row.id ?? ''}`,
+        rank: (row) => row.rank,
+        arrears: (row) => money(row.unpaid),
+        dividend: (row) => money(row.dividend),
+      }}
+    />
+  );
+}
