@@ -9,7 +9,8 @@ export type AuctionView = { auction_id: number; provider: string; model: string;
 export type Availability = { simulated: boolean; slots: Array<FreeSlot> };
 export type BarCountries = { countries: Array<string> };
 export type BasisView = { quote_id: number; instrument_name: string; side: "buy" | "sell"; lots: number; basis: Decimal; grade: "a" | "b" | "c"; region?: string };
-export type BatchPlan = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote; uploads: Array<LocalMount>; jobs: number; max_total?: Decimal; budget?: Decimal; is_queued: boolean; notes: Array<string>; commission_percent?: Decimal };
+export type BatchPlan = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote; uploads: Array<LocalMount>; jobs: number; max_total?: Decimal; budget?: Decimal; is_queued: boolean; notes: Array<string> };
+export type BatchPlan2 = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote; uploads: Array<LocalMount>; jobs: number; max_total?: Decimal; budget?: Decimal; is_queued: boolean; notes: Array<string>; commission_percent?: Decimal; own_hours?: OwnHours };
 export type Bill = { rows: Array<Record<string, string>>; continuation?: string };
 export type BookDepth = { model: string; node_gpus: number; start_s: number; end_s: number; bids: Array<BookLevel>; offers: Array<BookLevel> };
 export type BookLevel = { price: Decimal; gpus: number; grade: "a" | "b" | "c"; region?: string; all_or_nothing: boolean; automatic: boolean; simulated: boolean };
@@ -22,6 +23,7 @@ export type CardPaymentPage = { payments: Array<CardPaymentView>; continuation?:
 export type CardPaymentView = { payment_id: number; created_s: number; state: "preparing" | "open" | "paid" | "failed" | "expired"; amount: Decimal; automatic: boolean; url?: string; card?: string; refunded: Decimal; charged_back: Decimal; reason?: string };
 export type Certificate = { issuer: string; serial: string; region: string; hour_s: number; wh: number; technology: string };
 export type Chunk = { data: string };
+export type ClusterDraws = { draws: Array<DrawnSlot> };
 export type ClusterOffer = { cluster_id: number; listed: boolean; end_s?: number; features: Array<string>; maintenance: Array<MaintenanceView>; storage_price: Decimal; storage_due: Decimal; nodes: Array<NodeOffer> };
 export type ClusterStamps = { leases: Array<Stamped>; jobs: Array<Stamped> };
 export type ClusterView = { cluster_id: number; name: string; region: string; engine: string; simulated: boolean; nodes: number; healthy_nodes: number; units: number; leased_units: number; prices: Array<GridPrice> };
@@ -46,6 +48,7 @@ export type Demand = { model: string; gpus: number; hours: Decimal; max_price?: 
 export type Details = { job_id: number; image?: string; folder?: string; outputs: Array<string>; checkpoint?: string; inputs: Record<string, string>; outputs_to?: string; volumes: Array<Mount>; units: number };
 export type DiskPlan = { kept: Array<KeptDisk>; deleted: Array<DeletedDisk> };
 export type Downtime = { node?: string; start_s: number; end_s: number };
+export type DrawnSlot = { lease_id: number; workload_lease_id: number; node: string; units: number; from_s: number; to_s: number };
 export type EndpointView = { kind: string; name: string; job_id?: number; port_name: string; port: number; url: string; api_url: string; token: string; link?: string };
 export type Fault = { lease_id: number; reason: string };
 export type Features = { provider: string; features: Array<string> };
@@ -60,7 +63,7 @@ export type HedgeRequestView = { hedge_request_id: number; state: "open" | "fill
 export type Holding = { region: string; active_wh: number; offered_wh: number; retired_wh: number };
 export type IdleFloor = { lease_id: number; price?: Decimal; hours_ahead?: number };
 export type Info = { agent_id: number; currency: string; release_fee_percent: number; dispute_window_s: number; now_s: number };
-export type InstanceQuote = { provider: string; region: string; simulated: boolean; has_network: boolean; image: string; model: string; gpus: number; price: Decimal; renewal_price: Decimal; budget: Decimal; hours: Decimal; disk_gb: number; disk_per_day: Decimal; keep_days: number; offer_end_s?: number; max_kept_until_s?: number; held: Decimal; allowance: Decimal; obstacle?: string; commission_percent?: Decimal };
+export type InstanceQuote = { provider: string; region: string; simulated: boolean; has_network: boolean; image: string; model: string; gpus: number; price: Decimal; renewal_price: Decimal; budget: Decimal; hours: Decimal; disk_gb: number; disk_per_day: Decimal; keep_days: number; offer_end_s?: number; max_kept_until_s?: number; held: Decimal; allowance: Decimal; obstacle?: string; commission_percent?: Decimal; own_hours?: OwnHours };
 export type InstanceView = { name: string; state: "waiting" | "starting" | "running" | "stopped" | "failed" | "expired" | "deleted"; message?: string; image: string; model: string; gpus: number; files_only: boolean; provider: string; region: string; simulated: boolean; lease_id?: number; job_id?: number; ports: Array<number>; price: Decimal; budget: Decimal; idle_minutes: number; disk_lease_id: number; disk_gb: number; disk_per_day: Decimal; keep_days: number; kept_until_s: number; cost: Decimal };
 export type Interval = { lease_id: number; node: string; from_s: number; to_s: number; units: number; energy_j?: number };
 export type Invoice = { reference: string; month: string; complete: boolean; seller: Party; buyer: Party; currency: string; rate: Decimal; lines: Array<Line>; net: Decimal; tax: Decimal; gross: Decimal };
@@ -103,6 +106,7 @@ export type Offset = { emissions_g: number; retired_g: number; buying_g: number;
 export type OrphansDecided = { count: number };
 export type Outcome = { accepted: number; rejected: Array<Rejection> };
 export type Outputs = { archive: string; bytes: number; ticket: string };
+export type OwnHours = { lease_ids: Array<number>; gpus: number; until_s: number; held: Decimal; falls_back: boolean };
 export type Paper = { number: string; title: "Invoice" | "Credit note" | "Payout statement"; issued: string; total: Decimal; html: string };
 export type Party = { name: string; tax_id?: string; address?: string; phone?: string; bank?: string; bank_account?: string };
 export type Plan = { leases: Array<Assignment>; jobs: Array<JobOrder> };
@@ -126,7 +130,7 @@ export type ReplicaView = { job_id: number; version: number; state: "waiting" | 
 export type Report = { sequence: number; intervals: Array<Interval>; complete: Array<Complete> };
 export type ReportPage = { reports: Array<SignedReport>; continuation?: string };
 export type RequestedMonth = { instrument_name: string; lots: number; remaining_lots: number; offered_lots: number; offered_price?: Decimal; mark_price?: Decimal };
-export type ServicePlan = { name: string; is_update: boolean; replica: BatchPlan; min_replicas: number; max_replicas: number; max_price: Decimal; budget: Decimal; allowance: Decimal; commission_percent?: Decimal };
+export type ServicePlan = { name: string; is_update: boolean; replica: BatchPlan; min_replicas: number; max_replicas: number; max_price: Decimal; budget: Decimal; allowance: Decimal; commission_percent?: Decimal; own_hours?: OwnHours };
 export type ServiceView = { name: string; version: number; state: "starting" | "ready" | "idle" | "halted" | "deleted"; wanted: number; replicas: Array<ReplicaView>; last_job_id?: number; message?: string; cost: Decimal; budget: Decimal };
 export type Session = { lease_id: number; public_key: string; ticket: string };
 export type SharingView = { user_id?: number; shared: boolean; may_share: boolean };
@@ -142,7 +146,7 @@ export type StorageView = { level: string; limit_bytes: number; upload_bytes: nu
 export type StoredOutputs = { job_id: number; bytes: number };
 export type Synced = { update: Update; unreported: Array<number>; details: Array<Details>; sessions: Array<Session>; voided: Array<string> };
 export type TakenAttempt = { job_id: number; attempt: number };
-export type TaskPlan = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote; commission_percent?: Decimal };
+export type TaskPlan = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote; commission_percent?: Decimal; own_hours?: OwnHours };
 export type Template = { name: string; title: string; description: string; description_zh?: string; image: string; command?: string; ports?: Array<number>; env?: Record<string, string>; disk_gb?: number };
 export type TenderAnswer = { answer_id: number; provider: string; simulated: boolean; price: Decimal; rent: Decimal; first_instalment: Decimal; buyer_deposit: Decimal; provider_deposit: Decimal; confirmation: string };
 export type TenderList = { tenders: Array<TenderView> };
@@ -174,6 +178,7 @@ export type Methods = {
   /** Reports allocated, healthy time with the cluster's signature. */ 'public/grid.agent_report_usage': { params: { secret: string; report: Report; signature: string }; result: Outcome };
   /** Reports the leases that the cluster cannot deliver, and returns its work. */ 'public/grid.agent_sync': { params: { secret: string; revision: number; faults: Array<Fault>; features: Array<string> }; result: Synced };
   /** Returns the stamps that distinguish the cluster's leases and jobs from lost ones with the same numbers. */ 'public/grid.agent_sync_stamps': { params: { secret: string; taken: Array<TakenAttempt> }; result: ClusterStamps };
+  /** Returns the GPUs that workloads take from other leases of their accounts. */ 'public/grid.agent_sync_draws': { params: { secret: string; used_by_logins: Array<number> }; result: ClusterDraws };
   /** Returns the terms of the compute market. */ 'public/grid.get_info': { params: Record<string, never>; result: Info };
   /** Lists the machines on offer. */ 'public/grid.get_prices': { params: { model?: string }; result: Array<Offer> };
   /** Rents the best match. */ 'private/grid.rent': { params: { request_id: string; model: string; gpus: number; hours: Decimal | number; max_price?: Decimal | number; tier?: "spot" | "standard" | "guaranteed"; start_s?: number; grade?: "a" | "b" | "c"; region?: string; flexible_hours?: number; cpus?: number; memory_gib?: Decimal | number; disk_gib?: Decimal | number; provider_id?: number }; result: LeaseView };
@@ -224,7 +229,7 @@ export type Methods = {
   /** Lists the account's services with their replicas. */ 'private/grid.get_services': { params: Record<string, never>; result: Array<ServiceView> };
   /** Changes the most that a service may cost in all. */ 'private/grid.set_service_budget': { params: { name: string; budget: Decimal | number }; result: ServiceView };
   /** Ends a service and its replicas. */ 'private/grid.delete_service': { params: { name: string }; result: ServiceView };
-  /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. */ 'private/grid.plan_batch': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number; budget?: Decimal | number }; result: BatchPlan };
+  /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. */ 'private/grid.plan_batch': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number; budget?: Decimal | number }; result: BatchPlan2 };
   /** Runs such a file, and returns its first job. */ 'private/grid.run_batch': { params: { request_id: string; file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number; budget?: Decimal | number; max_total?: Decimal | number; archive?: string; folder_sha256?: string }; result: JobView };
   /** Lists the account's jobs, or those of an array, with their times and costs. */ 'private/grid.get_job_runs': { params: { array_id?: number; count?: number; continuation?: string }; result: JobRunPage };
   /** Cancels the jobs of an array that are not over. */ 'private/grid.cancel_array': { params: { array_id: number }; result: JobRunPage };

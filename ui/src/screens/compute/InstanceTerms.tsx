@@ -8,12 +8,15 @@ export function InstanceTerms({ quote, currency }: { quote: InstanceQuote; curre
   const { t, i, amount, provider, format } = useInstances(currency);
   const later = quote.renewal_price === quote.price ? '' : i.renewedCost(amount(quote.renewal_price * quote.gpus));
   const hasMachines = quote.gpus > 0;
+  const own = quote.own_hours;
   return (
     <>
       <Facts
         items={[
           [t.provider, inRegion(provider(quote), quote.region)],
           [`${quote.gpus} × ${quote.model}`, hasMachines && i.machinesCost(amount(quote.price * quote.gpus)) + later],
+          [i.ownHours, own !== undefined && i.ownHoursAre(own.gpus, own.lease_ids.join(', '))],
+          [i.ownHoursEnd, own !== undefined && <Time key="own" s={own.until_s} />],
           [i.limit, hasMachines && i.limitIs(amount(quote.budget), format.decimal(Math.floor(quote.hours), 0))],
           [i.disk, i.diskCost(quote.disk_gb, amount(quote.disk_per_day))],
           [i.afterStop, i.kept(quote.keep_days)],

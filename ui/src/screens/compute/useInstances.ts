@@ -32,6 +32,7 @@ export interface InstanceQuote extends Terms {
   offer_end_s?: number;
   max_kept_until_s?: number;
   held: number;
+  own_hours?: { lease_ids: number[]; gpus: number; until_s: number };
   allowance: number;
   obstacle?: string;
 }

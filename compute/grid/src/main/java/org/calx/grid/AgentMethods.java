@@ -46,9 +46,11 @@ import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.Plan;
 import org.calx.grid.protocol.Work.ReportJob;
 import org.calx.grid.protocol.Work.Update;
+import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.service.ServiceMethods;
 
@@ -192,7 +194,10 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
                     Update update = plans.update(cluster, request.revision());
                     return new Syncing.Synced(
                             update,
-                            cluster.unreported.stream().map(lease -> lease.id).toList(),
+                            cluster.unreported.stream()
+                                    .map(Lease::place)
+                                    .distinct()
+                                    .toList(),
                             update.plan().map(plans::details).orElse(List.of()),
                             service.tunnels.sessions(
                                     cluster, service.endpoints.relay().isConnected(cluster.id)),
@@ -215,6 +220,16 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
                                         List.of(new Stamping.Stamped(5, 902_114))))
                         .errors(NOT_AUTHORISED),
                 (_, request) -> service.plans.syncStamps(cluster(request.secret()), request.taken()));
+        methods.inMemory(
+                command(
+                                "agent_sync_draws",
+                                PUBLIC,
+                                "Returns the GPUs that workloads take from other leases of their accounts.",
+                                new Drawing.SyncDraws(HEX, List.of(16L)),
+                                new Drawing.ClusterDraws(
+                                        List.of(new Drawing.DrawnSlot(17, 18, "gpu-07", 2, NOW_S, END_S))))
+                        .errors(NOT_AUTHORISED),
+                (_, request) -> service.plans.syncDraws(cluster(request.secret()), request.usedByLogins()));
     }
 
     private Cluster cluster(String secret) {

@@ -86,10 +86,13 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
                                                 Optional.empty(),
                                                 true,
                                                 List.of()),
-                                        Quoted.EXAMPLE_PERCENT))
+                                        Quoted.EXAMPLE_PERCENT,
+                                        Optional.empty()))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, request) -> new Quoted.BatchPlan(
-                        batches.plan(caller.accountId(), request), service.grid.commission.quoted()));
+                        batches.plan(caller.accountId(), request),
+                        service.grid.commission.quoted(),
+                        new Batches(service.tasks).ownHours(caller.accountId(), request)));
         methods.stored(
                 command(
                                 "run_batch",

@@ -170,10 +170,13 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                                 new BigDecimal("3.02882"),
                                                 new BigDecimal("420.98914"),
                                                 Optional.empty()),
-                                        Quoted.EXAMPLE_PERCENT))
+                                        Quoted.EXAMPLE_PERCENT,
+                                        Optional.empty()))
                         .errors(WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, spec) -> new Quoted.InstanceQuote(
-                        service.instances.quote(caller.accountId(), spec), service.grid.commission.quoted()));
+                        service.instances.quote(caller.accountId(), spec),
+                        service.grid.commission.quoted(),
+                        service.instances.ownHours(caller.accountId(), spec)));
         methods.stored(
                 command(
                                 "start_instance",

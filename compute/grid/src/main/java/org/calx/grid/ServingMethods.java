@@ -73,10 +73,13 @@ record ServingMethods(Services services, ServiceMethods<Grid> methods) {
                                 FILE,
                                 new Quoted.ServicePlan(
                                         new ServicePlan("llm", false, REPLICA, 1, 1, PRICE, TOTAL, TOTAL),
-                                        Quoted.EXAMPLE_PERCENT))
+                                        Quoted.EXAMPLE_PERCENT,
+                                        Optional.empty()))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (grid, caller, file) ->
-                        new Quoted.ServicePlan(services.plan(caller.accountId(), file), grid.commission.quoted()));
+                (grid, caller, file) -> new Quoted.ServicePlan(
+                        services.plan(caller.accountId(), file),
+                        grid.commission.quoted(),
+                        services.ownHours(caller.accountId(), file)));
         methods.stored(
                 command(
                                 "start_service",

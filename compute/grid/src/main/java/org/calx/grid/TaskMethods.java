@@ -29,7 +29,9 @@ import org.calx.grid.api.Tasks.RunTask;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.Tasks.Ticket;
+import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.job.Batches;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
@@ -65,10 +67,21 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                                 new Quoted.TaskPlan(
                                         new TaskPlan(
                                                 Optional.empty(), true, true, Optional.of(DEMAND), Optional.empty()),
-                                        Quoted.EXAMPLE_PERCENT))
+                                        Quoted.EXAMPLE_PERCENT,
+                                        Optional.empty()))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, request) -> new Quoted.TaskPlan(
-                        service.tasks.plan(caller.accountId(), request), service.grid.commission.quoted()));
+                        service.tasks.plan(caller.accountId(), request),
+                        service.grid.commission.quoted(),
+                        new Batches(service.tasks)
+                                .ownHours(
+                                        caller.accountId(),
+                                        new Batch(
+                                                request,
+                                                Optional.empty(),
+                                                false,
+                                                Optional.empty(),
+                                                Optional.empty()))));
         methods.stored(
                 command(
                                 "run_job",

@@ -38,6 +38,9 @@ final class InstanceHost {
     /** Whether it fails every job before its start, and still reports its disks. */
     boolean failsStarts;
 
+    /** At first those of a released agent. */
+    final List<String> features = new ArrayList<>(List.of(Syncing.IMAGE, Syncing.DISKS, Syncing.SSH));
+
     Plan plan = new Plan(List.of(), List.of());
 
     private final Market market;
@@ -84,7 +87,7 @@ final class InstanceHost {
         heartbeat();
         meter();
         plan = market.agents
-                .sync(new Syncing.Sync(secret, 0, List.of(), List.of(Syncing.IMAGE, Syncing.DISKS, Syncing.SSH)))
+                .sync(new Syncing.Sync(secret, 0, List.of(), features))
                 .update()
                 .plan()
                 .orElseThrow();

@@ -52,7 +52,7 @@ public final class Instancing {
             @Field(value = "GPUs, or cores of the model `CPU`, on one node.", min = 1, max = 65_536)
             Optional<Integer> gpus,
 
-            @Field("`standard`, or `spot`, which stops it when it is preempted.")
+            @Field("`standard`, or `spot`, which can be preempted, and then waits for its node.")
             Optional<Tier> tier,
 
             @Field(value = "Only this region. It cannot change.", max = 30)

@@ -31,6 +31,7 @@ import org.calx.grid.api.Renewing.RenewalTerms;
 import org.calx.grid.api.Renewing.SetRenewal;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
 import org.calx.model.RejectReason;
@@ -62,7 +63,8 @@ public final class InstanceCommands {
      * @param isDetached whether to return before it runs
      */
     public void start(InstanceSpec spec, Optional<BigDecimal> maxPrice, boolean isWaiting, boolean isDetached) {
-        InstanceQuote quote = client.call("get_instance_quote", spec, InstanceQuote.class);
+        Quoted.InstanceQuote quoted = client.call("get_instance_quote", spec, Quoted.InstanceQuote.class);
+        InstanceQuote quote = quoted.quote();
         if (quote.obstacle().isPresent() && !isWaiting) {
             throw new UserError(
                     ExitCode.UNAVAILABLE,
@@ -70,7 +72,13 @@ public final class InstanceCommands {
                             + ". Pass --wait to start it as soon as it can"
                             + (spec.filesOnly() ? "" : "; --files-only gets at the files of one that has run"));
         }
-        terminal.confirm(describe(spec.name(), quote, client.info().currency()) + CommissionNote.of(rpc), "Start?");
+        terminal.confirm(
+                describe(spec.name(), quote, client.info().currency())
+                        + quoted.ownHours()
+                                .map(own -> System.lineSeparator() + "Hours: " + own.describe())
+                                .orElse("")
+                        + CommissionNote.of(rpc),
+                "Start?");
         InstanceView view;
         int round = 0;
         do {

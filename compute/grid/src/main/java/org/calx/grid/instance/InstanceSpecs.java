@@ -12,8 +12,8 @@ import org.calx.grid.api.Instancing;
 import org.calx.grid.api.Instancing.InstanceSpec;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Hours;
 import org.calx.grid.job.Jobs;
-import org.calx.grid.market.Matcher;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -22,7 +22,7 @@ import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;
 
 /** Checks what a buyer asks of an instance. It works on drafts, so that a quote or a rejected start changes nothing. */
-record InstanceSpecs(Grid grid, Matcher matcher) {
+record InstanceSpecs(Grid grid, Hours hours) {
     private static final int DEFAULT_DISK_GB = 20;
     private static final int DEFAULT_KEEP_DAYS = 7;
     private static final int MAX_PORT = 65_535;
@@ -42,6 +42,8 @@ record InstanceSpecs(Grid grid, Matcher matcher) {
         draft.ports = spec.ports().map(InstanceSpecs::ports).orElse(draft.ports);
         draft.idleMinutes = spec.idleMinutes().orElse(draft.idleMinutes);
         draft.isFilesOnly = spec.filesOnly();
+        draft.userId = grid.actor.userOf(accountId);
+        draft.leftBudgetMicros = null;
         spec.budget().ifPresent(budget -> draft.budgetMicros = Amounts.micros("budget", budget));
         Map<String, String> env = new TreeMap<>(draft.env);
         env.keySet().removeAll(Jobs.environment(spec.secrets().orElse(Map.of())).keySet());
@@ -70,7 +72,7 @@ record InstanceSpecs(Grid grid, Matcher matcher) {
                 .or(() -> template.map(Template::image))
                 .orElseThrow(() -> ApiException.invalid(
                         "image", "or template is needed, since you have no disk named " + spec.name())));
-        draft.model = matcher.offeredName(spec.model()
+        draft.model = hours.offeredName(spec.model()
                 .orElseThrow(() -> ApiException.invalid(
                         "model", "is needed for a new instance: pass --gpus H100:1 or --cores 2")));
         if (spec.filesOnly()) {
@@ -90,7 +92,7 @@ record InstanceSpecs(Grid grid, Matcher matcher) {
     private Instance again(Instance old, InstanceSpec spec) {
         Optional<Template> template = spec.template().map(this::template);
         requireSame("image", old.image, spec.image().or(() -> template.map(Template::image)));
-        requireSame("model", old.model, spec.model().map(matcher::offeredName));
+        requireSame("model", old.model, spec.model().map(hours::offeredName));
         requireSame("disk_gb", old.diskGb, spec.diskGb());
         requireSame(
                 "region", grid.cluster(old.clusterId).region, spec.region().map(name -> name.toUpperCase(Locale.ROOT)));

@@ -12,7 +12,9 @@ import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.DiskGrace;
 import org.calx.grid.internal.DiskRent;
+import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.internal.UnclaimedItem;
+import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Escrow;
@@ -62,7 +64,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         Lease lease = grid.leases.find(hold.reference()).orElseThrow();
         Instance instance = grid.instances.get(lease.instanceId);
         if (lease.origin == Lease.Origin.DISK && lease.isLive() && (instance == null || !instance.isKept())) {
-            rentals.leases().end(lease, "the disk is deleted");
+            rentals.hours().end(lease, "the disk is deleted");
         } else if (instance != null) {
             instance.diskRetryS = reason == RejectReason.NONE ? 0 : instance.diskRetryS;
             step(instance).ifPresent(Runnable::run);
@@ -112,8 +114,15 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                 && grid.isActive(instance.accountId)
                 && disk.endS
                         < Math.min(
-                                lease.endS + 2 * Renewals.STEP_S + instance.keepS(),
+                                nearEndS(lease) + 2 * Renewals.STEP_S + instance.keepS(),
                                 InstanceRentals.maxDiskEndS(grid, instance));
+    }
+
+    /** Its account's own hours may reach months ahead, and the disk's rent is still held by the day. */
+    private long nearEndS(Lease lease) {
+        return LeaseUse.hasDrawsAfter(lease, grid.nowS())
+                ? Math.min(lease.endS, grid.nowS() + Renewals.STEP_S)
+                : lease.endS;
     }
 
     /** If this fails, the machines do not renew, and their buyer is warned of that. */
@@ -121,7 +130,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         instance.diskRetryS = grid.nowS() + RETRY_S;
         grid.actor.set(instance.accountId, instance.userId);
         try {
-            rentals.keepDisk(disk, rentals.diskEndS(instance, lease.endS));
+            rentals.keepDisk(disk, rentals.diskEndS(instance, nearEndS(lease)));
         } catch (ApiException e) {
             grid.note(disk, "not extended: " + e.reason());
         }
@@ -159,7 +168,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         }
         return rentals.findFree(
                         instance, needs, cluster -> rentals.diskPriceMicros(cluster) <= instance.diskPriceMicros)
-                .filter(place -> place.priceMicros() <= instance.priceMicros);
+                .filter(place -> place.priceMicros() <= instance.priceMicros || place.isPaid());
     }
 
     private Optional<Runnable> waited(Instance instance) {
@@ -179,7 +188,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             InstanceRentals.Place place = rentals.home(instance, InstanceSpecs.needs(instance));
             obstacle = place.obstacle()
                     .orElse(
-                            place.priceMicros() <= instance.priceMicros
+                            place.priceMicros() <= instance.priceMicros || place.isPaid()
                                     ? null
                                     : "the price is above the " + Amounts.decimal(instance.priceMicros)
                                             + " that you accepted");
@@ -218,10 +227,12 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                 && (job.state == JobState.FAILED || lease.endS - lease.startS >= Renewals.STEP_S);
         if (!instance.hasRun && !instance.hasDisk && !job.hasRun && job.exitCode == null) {
             instances.discard(instance, InstanceState.FAILED, reason);
-        } else if (grid.nodes.get(instance.nodeId).isDown() && job.isCutShort && !instance.isFilesOnly) {
-            instances.halt(instance, "its node was down when its lease ended");
-            instance.state = InstanceState.WAITING;
-            notify(instance, "instance_stopped", instances.disk(instance).orElseThrow().endS);
+        } else if (job.isCutShort && lease.use.isInterrupted) {
+            instances.halt(instance, reason);
+            instance.leftBudgetMicros = lease.renewal.budgetMicros - lease.valueMicros(lease.startS, lease.endS);
+            instance.priceMicros = lease.renewal.priceMicros;
+            new WorkloadStates(grid).move(instance, InstanceState.WAITING, reason);
+            notify(instance, "instance_waiting", instances.disk(instance).orElseThrow().endS);
         } else {
             stop(instance, reason);
         }

@@ -14,8 +14,10 @@ import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Instancing.StartInstance;
 import org.calx.grid.api.Renewing.RenewalTerms;
 import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.DiskRent;
 import org.calx.grid.internal.FileVisits;
+import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.job.Jobs;
 import org.calx.grid.market.InstanceRentals;
@@ -55,7 +57,7 @@ public final class Instances {
         this.renewals = renewals;
         this.jobs = jobs;
         this.secrets = secrets;
-        specs = new InstanceSpecs(grid, rentals.matcher());
+        specs = new InstanceSpecs(grid, rentals.hours());
     }
 
     /** An account's instances, oldest first. */
@@ -81,6 +83,11 @@ public final class Instances {
     public InstanceQuote quote(int accountId, InstanceSpec spec) {
         Instance draft = draft(accountId, spec);
         return quote(draft, place(draft));
+    }
+
+    /** The account's idle hours on which it would start. */
+    public Optional<Quoted.OwnHours> ownHours(int accountId, InstanceSpec spec) {
+        return place(draft(accountId, spec)).ownHours();
     }
 
     private Instance draft(int accountId, InstanceSpec spec) {
@@ -141,7 +148,10 @@ public final class Instances {
                 Optional.of(InstanceRentals.offerEndS(grid, draft)).filter(endS -> endS != Long.MAX_VALUE),
                 Optional.of(Math.max(paidS, InstanceRentals.maxDiskEndS(grid, draft)))
                         .filter(endS -> endS != Long.MAX_VALUE),
-                first.total().add(Amounts.decimal(diskMicros(draft, rentals.diskEndS(draft, first.endS()) - paidS))),
+                place.ownHours()
+                        .map(Quoted.OwnHours::held)
+                        .orElse(first.total())
+                        .add(Amounts.decimal(diskMicros(draft, rentals.diskEndS(draft, first.endS()) - paidS))),
                 terms.budget().add(Amounts.decimal(diskMicros(draft, rentals.diskEndS(draft, lastS) - paidS))),
                 place.obstacle());
     }
@@ -166,7 +176,7 @@ public final class Instances {
                     .map(max -> Amounts.micros("max_price", max))
                     .orElse(place.priceMicros());
         }
-        draft.userId = grid.actor.userOf(accountId);
+
         Map<String, String> secret = new TreeMap<>(secrets.open(draft).orElse(Map.of()));
         secret.keySet().removeAll(request.spec().env().orElse(Map.of()).keySet());
         secret.putAll(request.spec().secrets().orElse(Map.of()));
@@ -175,8 +185,8 @@ public final class Instances {
         secrets.seal(instance, Jobs.environment(secret));
         Requests.remember(grid.sql(), accountId, key, START_REQUEST, instance.id);
         instance.leaseId = 0;
-        instance.state = InstanceState.WAITING;
-        instance.message = place.obstacle().orElse(null);
+        new WorkloadStates(grid)
+                .move(instance, InstanceState.WAITING, place.obstacle().orElse(null));
         if (place.obstacle().isEmpty()) {
             launch(instance);
         }
@@ -188,6 +198,7 @@ public final class Instances {
             throw GridErrors.NO_CAPACITY.because(quote.obstacle().get());
         }
         if (quote.obstacle().isEmpty()
+                && !place(draft).isPaid()
                 && request.maxPrice()
                         .filter(max -> max.compareTo(quote.price()) < 0)
                         .isPresent()) {
@@ -210,7 +221,7 @@ public final class Instances {
         }
         disk(draft).ifPresent(new UserBudgets(grid)::requireOwn);
         if (!draft.isFilesOnly) {
-            rentals.leases().checkBudget(draft.accountId, Amounts.micros("held", quote.held()));
+            rentals.hours().checkBudget(draft.accountId, Amounts.micros("held", quote.held()));
         }
     }
 
@@ -265,11 +276,13 @@ public final class Instances {
         secrets.seal(job, secrets.open(instance).orElse(Map.of()));
         lease.idleLimitS = Duration.ofMinutes(instance.idleMinutes).toSeconds();
         if (!instance.isFilesOnly) {
-            renewals.enable(lease, Optional.ofNullable(instance.budgetMicros));
+            renewals.enable(
+                    lease,
+                    Optional.ofNullable(instance.leftBudgetMicros)
+                            .or(() -> Optional.ofNullable(instance.budgetMicros)));
             instance.priceMicros = lease.priceMicros();
         }
-        grid.changed(instance).state = InstanceState.STARTING;
-        instance.message = null;
+        new WorkloadStates(grid).move(instance, InstanceState.STARTING, null);
         instance.leaseId = lease.id;
         instance.jobId = job.id;
         instance.diskRetryS = 0;
@@ -324,8 +337,7 @@ public final class Instances {
             jobs.cancel(job);
             FileVisits.giveBack(grid, grid.leases.find(instance.leaseId).orElseThrow());
         }
-        grid.changed(instance).state = InstanceState.STOPPED;
-        instance.message = reason;
+        new WorkloadStates(grid).move(instance, InstanceState.STOPPED, reason);
         instance.leaseId = 0;
     }
 
@@ -359,7 +371,7 @@ public final class Instances {
         halt(instance, reason);
         disk(instance).ifPresent(disk -> rentals.endDisk(instance, disk, "the disk is deleted"));
         new DiskRent(grid).close(instance, state == InstanceState.EXPIRED);
-        instance.state = state;
+        new WorkloadStates(grid).move(instance, state, reason);
         instance.goneS = grid.nowS();
     }
 

@@ -4,11 +4,17 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.Drawing;
+import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
 
 /** How workloads use a lease, as opposed to what it costs. It is stored with its lease. */
 public final class LeaseUse {
+    /** A login keeps its lease's GPUs for this long after it has ended. */
+    public static final long LOGIN_S = 300;
+
     /** The earlier lease whose processes and working folder it continues, and by whose number its agent knows it; 0 for none. */
     public long placeId;
 
@@ -17,6 +23,9 @@ public final class LeaseUse {
 
     /** Whether its workload has accepted no price at which its node is on offer, and so ends with its account's own hours. */
     public boolean isOwnHoursOnly;
+
+    /** Whether it has ended for want of machines, so that its workload starts again. */
+    public boolean isInterrupted;
 
     /** From when on its workload has lost its own hours, until the rent of that time is held; otherwise 0. */
     public long unpaidS;
@@ -49,6 +58,33 @@ public final class LeaseUse {
                 .filter(draw -> draw.leaseId() == lease.id)
                 .mapToLong(draw -> draw.unitS(fromS, toS))
                 .sum();
+    }
+
+    /** When the first lease of a lease's place began. */
+    public static long placeStartS(Lease lease) {
+        return lease.use.placeId == 0 ? lease.startS : lease.use.placeStartS;
+    }
+
+    /** Whether other leases pay for any of a lease's time after a moment. */
+    public static boolean hasDrawsAfter(Lease lease, long atS) {
+        return lease.placements.stream().anyMatch(placement -> placement.drawEdgeAfterS(atS) != Long.MAX_VALUE);
+    }
+
+    /** The first second from a time on for which a lease itself must pay. */
+    public static long drawnUntilS(Lease lease, long fromS) {
+        return lease.current(fromS).stream()
+                .mapToLong(placement -> placement.drawnUntilS(fromS))
+                .min()
+                .orElse(fromS);
+    }
+
+    /** Whether a job that names a lease cannot start because other workloads have its GPUs. */
+    public static boolean isCrowdedOut(Job job, Lease lease, long nowS) {
+        long drawn = job.state == JobState.RUNNING ? 0 : drawnUnitS(lease, nowS, nowS + 1);
+        return drawn > 0
+                && (job.units == 0
+                        || job.units > lease.units - drawn
+                        || !lease.current(nowS).getFirst().node.cluster.features.contains(Drawing.RESIZE));
     }
 
     /** The bookings of all nodes that a lease has or has had. */

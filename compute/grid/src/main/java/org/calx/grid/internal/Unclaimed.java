@@ -125,7 +125,7 @@ public final class Unclaimed {
         job.command = "";
         job.env = Map.of();
         job.attempt = attempt;
-        job.state = JobState.CANCELLED;
+        new WorkloadStates(grid).setResult(job, JobState.CANCELLED, null);
         job.endedS = grid.nowS();
         job.message = "it holds " + description;
         return job;

@@ -51,6 +51,7 @@ public record WorkloadStates(Grid grid) {
     public void restart(Job job, String message) {
         interrupt(job, message);
         job.interruptedS = 0;
+        job.awaitsOutputs = false;
         job.carriedUnits = 0;
         job.attempt++;
         job.attemptBytes = 0;

@@ -14,6 +14,7 @@ import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Batching.BatchPlan;
 import org.calx.grid.api.internal.Batching.RunBatch;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.job.TaskFile.Member;
 import org.calx.grid.market.JobRentals;
@@ -68,6 +69,7 @@ public record Batches(TaskRunner runner) {
             }
             notes.add("it waits, at no cost: " + e.reason());
         }
+        picked.flatMap(JobRentals.Picked::ownHours).ifPresent(own -> notes.add(own.describe()));
         boolean hasPrice = request.wish().choices().stream()
                 .allMatch(choice -> choice.demand().maxPrice().isPresent());
         BigDecimal maxTotal = picked.filter(_ -> !isQueued || !hasPrice)
@@ -89,6 +91,24 @@ public record Batches(TaskRunner runner) {
                 budget(batch, maxTotal).filter(_ -> isQueued),
                 isQueued,
                 notes);
+    }
+
+    /** The account's idle hours on which the first job of a batch would start now. */
+    public Optional<Quoted.OwnHours> ownHours(int accountId, Batch batch) {
+        JobRequest request = JobRequest.read(grid(), accountId, batch);
+        try {
+            return request.wish().leaseId() != 0
+                    ? Optional.empty()
+                    : runner.rentals()
+                            .pick(
+                                    accountId,
+                                    request.wish(),
+                                    request.needs(),
+                                    request.members().getFirst().spec().nodes())
+                            .ownHours();
+        } catch (ApiException mustWait) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<BigDecimal> budget(Batch batch, BigDecimal firstTotal) {

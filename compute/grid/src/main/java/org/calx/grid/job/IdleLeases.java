@@ -3,6 +3,8 @@ package org.calx.grid.job;
 import java.time.Duration;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.internal.Hours;
+import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.market.Leases;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Work.JobState;
@@ -39,11 +41,13 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
 
     /** Call it every second. A restart of the service starts the idle time again. */
     public void doWork() {
+        Hours hours = leases;
         long nowS = grid.nowS();
         for (Lease lease :
                 grid.leases.open().stream().filter(each -> each.idleLimitS > 0).toList()) {
             if (lease.usedS == 0
                     || (lease.instanceId == 0 ? !isReleasable(lease) || !lease.jobs.isEmpty() : !isRunning(lease))
+                    || LeaseUse.drawnUnitS(lease, nowS, nowS + 1) > 0
                     || lease.resale != null
                     || !lease.offers.isEmpty()
                     || tunnels.isConnected(lease)) {
@@ -54,9 +58,9 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
                             "idle for " + Duration.ofSeconds(lease.idleLimitS).toMinutes() + " minutes";
                     if (lease.instanceId == 0) {
                         grid.note(lease, reason);
-                        leases.release(lease);
+                        hours.release(lease);
                     } else {
-                        leases.end(lease, reason);
+                        hours.end(lease, reason);
                     }
                     return null;
                 });

@@ -15,8 +15,6 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.market.JobRentals;
-import org.calx.grid.market.Pricing;
-import org.calx.grid.market.Renewals;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
@@ -71,7 +69,8 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
         // An account costs nothing, and waiting jobs take the service's memory.
         if (wish.leaseId() == 0
                 && grid.cardCredit.cashMicros(accountId) <= 0
-                && grid.cardCredit.usableMicros(accountId) == 0) {
+                && grid.cardCredit.usableMicros(accountId) == 0
+                && grid.account(accountId).heldMicros() == 0) {
             throw GridErrors.OVER_BUDGET.because("a job waits only for an account that has cash or card credit");
         }
         for (Job job : added) {
@@ -143,10 +142,10 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
             return Optional.ofNullable(job.message);
         }
         try {
-            if (job.wish.leaseId() == 0) {
-                requireMoney(job, rentals.pick(job).quote().total());
-            }
             grid.actor.set(job.accountId, job.userId);
+            if (job.wish.leaseId() == 0) {
+                requireMoney(job, rentals.pick(job).held());
+            }
             // The id is longer than any of a caller's, and new after a rejected hold.
             Lease lease = lease(job, job.wish, Digests.hex("job " + job.id) + "." + job.retryS);
             jobs.place(grid.changed(job), lease);
@@ -164,14 +163,14 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
     /** The lease that a job gets now, which is rented unless it is the buyer's. @throws ApiException if there is none */
     Lease lease(Job job, Wish wish, String requestId) {
         if (wish.leaseId() != 0) {
-            return Jobs.usable(rentals.leases().held(job.accountId, wish.leaseId()));
+            return Jobs.usable(rentals.hours().held(job.accountId, wish.leaseId()));
         }
         Lease lease = rentals.rent(job, wish, requestId);
         lease.maxPriceMicros =
                 wish.maxPrice().map(max -> Amounts.micros("max_price", max)).orElse(null);
         job.isRequeued = lease.tier == Tier.SPOT;
         if (job.budgetMicros > 0) {
-            new Renewals(grid, rentals.leases(), new Pricing(grid)).enable(lease, Optional.of(job.budgetMicros));
+            rentals.hours().renewWithin(lease, job.budgetMicros);
         }
         return lease;
     }

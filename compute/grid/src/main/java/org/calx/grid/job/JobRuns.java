@@ -62,6 +62,6 @@ public record JobRuns(Grid grid) {
                 job.variables,
                 Optional.of(job.startedS).filter(startedS -> hasRun && startedS > 0),
                 runS,
-                Amounts.decimal(micros));
+                Amounts.decimal(micros + job.earlierMicros));
     }
 }

@@ -14,6 +14,9 @@ import java.util.function.Consumer;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Running.Logs;
 import org.calx.grid.api.Running.Submit;
+import org.calx.grid.internal.Hours;
+import org.calx.grid.internal.LeaseUse;
+import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.market.Leases;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
@@ -50,7 +53,7 @@ public final class Jobs {
             "\n[the middle of output beyond 16 MiB is not kept]\n".getBytes(StandardCharsets.UTF_8);
 
     private final Grid grid;
-    private final Leases leases;
+    private final Hours leases;
     private final Folders folders;
     private final JobSecrets secrets;
 
@@ -109,8 +112,13 @@ public final class Jobs {
     void place(Job job, Lease lease) {
         grid.bars.require(lease, job.accountId);
         job.leaseId = lease.id;
-        job.explain(lease, null);
+        job.explain(
+                lease,
+                LeaseUse.isCrowdedOut(job, lease, grid.nowS())
+                        ? "it waits for your other workloads, which run on the hours of lease " + lease.id
+                        : null);
         lease.jobs.add(job);
+        lease.wakeS = 0;
     }
 
     static Lease usable(Lease lease) {
@@ -158,6 +166,7 @@ public final class Jobs {
 
     /** Fails the jobs that have run for their time limit, or have waited too long for a faulty lease. Their agents then stop them. */
     public void endOverdue() {
+        new Restarts(grid).doWork();
         List<Job> overdue = grid.jobs.open().stream().filter(this::isOverdue).toList();
         if (!overdue.isEmpty()) {
             grid.transact(() -> {
@@ -189,7 +198,7 @@ public final class Jobs {
     private void finish(Job job, JobState state, String message) {
         grid.finish(job, state, message);
         Lease lease = grid.leases.get(job.leaseId);
-        if (lease != null && lease.origin == Lease.Origin.JOB && lease.isLive()) {
+        if (lease != null && lease.origin == Lease.Origin.JOB && lease.isLive() && lease.jobs.isEmpty()) {
             leases.end(lease, "its job has ended");
         }
     }
@@ -219,13 +228,9 @@ public final class Jobs {
             job.startedAttempt = job.attempt;
         }
         job.loggedAttempt = report.state().isFinal() ? job.attempt : job.loggedAttempt;
-        if (job.isOpen()
-                && grid.leases.get(job.leaseId).preemptedS > 0
-                && report.exitCode().isEmpty()) {
-            return new JobAck(job.attemptBytes);
-        }
+
         job.hasRun |= report.state() == JobState.RUNNING;
-        if (Restarts.restart(grid, job, report)) {
+        if (new Restarts(grid).onReport(job, report)) {
             return new JobAck(report.logOffset() + data.length);
         }
         job.sealedSecrets = report.state().isFinal() ? null : job.sealedSecrets;
@@ -241,15 +246,10 @@ public final class Jobs {
                 && report.state().isFinal()) {
             // It had ended by itself before its lease did, while its agent was away.
             job.isCutShort = false;
-            job.state = report.state();
             job.exitCode = report.exitCode().get();
-            job.message = message;
+            new WorkloadStates(grid).setResult(job, report.state(), message);
         } else if (job.isOpen()) {
-            if (job.state != JobState.RUNNING) {
-                job.startedS = grid.nowS();
-            }
-            job.state = report.state();
-            job.explain(grid.leases.get(job.leaseId), message);
+            new WorkloadStates(grid).observe(job, report.state(), message);
         }
         return new JobAck(job.attemptBytes);
     }
@@ -267,6 +267,11 @@ public final class Jobs {
                 throw GridErrors.WRONG_STATE.because("restart the agent, so that it sends this log from its start");
             }
             return found;
+        }
+        if (found.filter(job -> job.wish != null && report.attempt() < job.attempt)
+                .isPresent()) {
+            // It may have been queued again, and have a lease that this cluster never had.
+            return Optional.empty();
         }
         return Optional.of(placed(cluster, found, report.jobId()))
                 .filter(job -> report.attempt() == job.attempt

@@ -55,7 +55,7 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
     }
 
     Cluster requireFit(int accountId, long leaseId, Set<String> needs, int nodes) {
-        Lease lease = Jobs.usable(rentals.leases().held(accountId, leaseId));
+        Lease lease = Jobs.usable(rentals.hours().held(accountId, leaseId));
         Cluster cluster = grid.cluster(lease.clusterId);
         if (!cluster.features.containsAll(needs)) {
             throw GridErrors.WRONG_STATE.because("the job needs a cluster that " + JobRentals.lacking(cluster, needs)

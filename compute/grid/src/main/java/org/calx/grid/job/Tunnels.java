@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +27,7 @@ import org.calx.api.internal.env.Environment;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.client.Tunnel;
+import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.internal.relay.SshClaims;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
@@ -86,7 +87,7 @@ public final class Tunnels implements DataHandler {
     }
 
     private record Open(
-            long leaseId,
+            long placeId,
             int accountId,
             String keyId,
             long clusterId,
@@ -94,7 +95,7 @@ public final class Tunnels implements DataHandler {
             End buyer,
             End agent,
             Slots.Slot slot,
-            BooleanSupplier mayEnter) {}
+            Predicate<Lease> mayEnter) {}
 
     /** Joins those of this grid. */
     public Tunnels(Grid grid) {
@@ -121,7 +122,25 @@ public final class Tunnels implements DataHandler {
         // The provider chooses among the running jobs.
         lease.jobs.stream().filter(job -> job.state == Work.JobState.RUNNING).forEach(grid.ownership::requireEntry);
         int userId = grid.actor.userOf(lease.accountId);
-        return open(lease, publicKey, "", keyId, () -> grid.ownership.mayEnter(grid.leases.get(lease.id), userId));
+        claimForLogin(lease);
+        return open(lease, publicKey, "", keyId, current -> {
+            current.use.loginS = current.jobs.isEmpty() ? grid.realS() : current.use.loginS;
+            return grid.ownership.mayEnter(current, userId);
+        });
+    }
+
+    /** A login gets the GPUs that its lease has at that moment, so workloads that can give them back do so first. */
+    private void claimForLogin(Lease lease) {
+        if (lease.jobs.isEmpty()) {
+            boolean isFirst = grid.realS() - lease.use.loginS >= LeaseUse.LOGIN_S;
+            lease.use.loginS = grid.realS();
+            lease.wakeS = 0;
+            if (isFirst && LeaseUse.drawnUnitS(lease, grid.nowS(), grid.nowS() + 1) > 0) {
+                throw GridErrors.WRONG_STATE.because(
+                        "your workloads run on the hours of lease " + lease.id
+                                + ", and now change to on-demand hours if their node has room; log in again in a few seconds to get what they leave");
+            }
+        }
     }
 
     /**
@@ -143,12 +162,12 @@ public final class Tunnels implements DataHandler {
         return open(
                 lease,
                 publicKey,
-                " calx-" + lease.id + "-" + job.id + "-" + job.attempt,
+                " calx-" + lease.place() + "-" + job.id + "-" + job.attempt,
                 keyId,
-                () -> grid.ownership.mayEnter(Objects.requireNonNullElse(grid.jobs.get(job.id), job), userId));
+                _ -> grid.ownership.mayEnter(Objects.requireNonNullElse(grid.jobs.get(job.id), job), userId));
     }
 
-    private String open(Lease lease, String publicKey, String comment, String keyId, BooleanSupplier mayEnter) {
+    private String open(Lease lease, String publicKey, String comment, String keyId, Predicate<Lease> mayEnter) {
         Matcher key = KEY.matcher(publicKey.strip());
         if (!key.matches()) {
             throw ApiException.invalid("public_key", "must be the line of an OpenSSH .pub file");
@@ -172,7 +191,15 @@ public final class Tunnels implements DataHandler {
         ends.put(buyer.ticket, buyer);
         ends.put(agent.ticket, agent);
         open.add(new Open(
-                lease.id, lease.holder(), keyId, cluster.id, key.group(1) + comment, buyer, agent, slot, mayEnter));
+                lease.place(),
+                lease.holder(),
+                keyId,
+                cluster.id,
+                key.group(1) + comment,
+                buyer,
+                agent,
+                slot,
+                mayEnter));
         return buyer.ticket;
     }
 
@@ -200,7 +227,7 @@ public final class Tunnels implements DataHandler {
     }
 
     boolean isConnected(Lease lease) {
-        return open.stream().anyMatch(each -> each.leaseId == lease.id);
+        return open.stream().anyMatch(each -> each.placeId == lease.place());
     }
 
     /** What a cluster's agent should serve. */
@@ -220,7 +247,7 @@ public final class Tunnels implements DataHandler {
     }
 
     private static Syncing.Session session(Open each) {
-        return new Syncing.Session(each.leaseId, each.publicKey, each.agent.ticket);
+        return new Syncing.Session(each.placeId, each.publicKey, each.agent.ticket);
     }
 
     /** Lets the relay carry the connection of a buyer's ticket. Thread-safe. */
@@ -245,12 +272,16 @@ public final class Tunnels implements DataHandler {
     public void doWork() {
         long nowNs = Environment.nanoTime();
         open.removeIf(each -> {
-            Lease lease = grid.leases.get(each.leaseId);
+            Lease lease = Stream.ofNullable(grid.clusters.get(each.clusterId))
+                    .flatMap(cluster -> cluster.leases.stream())
+                    .filter(found -> found.place() == each.placeId && isRunning(found))
+                    .findFirst()
+                    .orElse(null);
             boolean isAllowed = isRunning(lease)
                     && lease.holder() == each.accountId
                     && lease.clusterId == each.clusterId
                     && grid.isActive(each.accountId)
-                    && each.mayEnter.getAsBoolean()
+                    && each.mayEnter.test(lease)
                     && KeyAccess.isValid(
                             grid.runtime.venue().keys(),
                             each.keyId,

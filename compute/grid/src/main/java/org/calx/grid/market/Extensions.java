@@ -6,6 +6,7 @@ import java.util.List;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -23,8 +24,8 @@ record Extensions(Grid grid, Leases leases) {
         }
         Match added = match(lease, request, isRenewal);
         new UserBudgets(grid).requireOwn(lease);
-        leases.checkBudget(lease.accountId, added.totalMicros());
-        leases.hold(lease, added.totalMicros());
+        leases.checkBudget(lease.accountId, added.heldMicros());
+        leases.hold(lease, added.heldMicros());
         if (lease.origin != Lease.Origin.JOB) {
             new ContractRules(grid).noteCurve(lease, lease.endS, request.endS());
         } else if (!isRenewal) {
@@ -58,6 +59,10 @@ record Extensions(Grid grid, Leases leases) {
                 || placements.getFirst().costMicros != null) {
             throw GridErrors.WRONG_STATE.because(
                     "a lease that is delivered, resold, bought in or being extended cannot be extended");
+        }
+        if (!isRenewal && (lease.use.isOwnHoursOnly || LeaseUse.hasDrawsAfter(lease, grid.nowS()))) {
+            throw GridErrors.WRONG_STATE.because(
+                    "lease " + lease.id + " runs on other hours of yours; rent or extend those, and let it renew");
         }
         grid.bars.require(lease, lease.accountId);
         if (!leases.matcher.sells(cluster, lease.model)) {

@@ -18,11 +18,13 @@ public record Faults(Grid grid) {
         faults.forEach(fault -> reasons.put(fault.leaseId(), Texts.line(fault.reason())));
         List<Lease> changed = cluster.leases.stream()
                 .filter(lease -> lease.isLive() && lease.clusterId == cluster.id)
-                .filter(lease -> !Objects.equals(lease.fault, reasons.get(lease.id)))
+                // The fault of a place must not make its later hours free to release.
+                .filter(lease -> lease.use.placeId == 0 || lease.startS <= grid.nowS())
+                .filter(lease -> !Objects.equals(lease.fault, reasons.get(lease.place())))
                 .toList();
         if (!changed.isEmpty()) {
             grid.transact(() -> {
-                changed.forEach(lease -> change(lease, reasons.get(lease.id)));
+                changed.forEach(lease -> change(lease, reasons.get(lease.place())));
                 return null;
             });
         }

@@ -16,7 +16,9 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.FileVisits;
+import org.calx.grid.internal.Hours;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Storing;
@@ -46,7 +48,18 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
      *
      * @param obstacle why the node cannot start it now
      */
-    public record Place(Node node, Quote quote, long priceMicros, Optional<String> obstacle) {}
+    public record Place(
+            Node node, Quote quote, long priceMicros, Optional<String> obstacle, Optional<Quoted.OwnHours> ownHours) {
+        /** A place whose hours are all bought. */
+        public Place(Node node, Quote quote, long priceMicros, Optional<String> obstacle) {
+            this(node, quote, priceMicros, obstacle, Optional.empty());
+        }
+
+        /** Whether the account's own hours cover the first hour, so that its price does not matter. */
+        public boolean isPaid() {
+            return ownHours.filter(own -> own.held().signum() == 0).isPresent();
+        }
+    }
 
     /**
      * The cheapest node for a new instance, among those with internet access if there are any. If all are taken, the place has an obstacle.
@@ -61,13 +74,64 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
 
     /** The same among the nodes that can start it now, of the clusters that its buyer accepts. */
     public Optional<Place> findFree(Instance instance, Set<String> needs, Predicate<Cluster> isAccepted) {
-        Want want = Want.of(demand(instance), grid.nowS());
+        Want want = Want.of(demand(instance), grid.nowS()).with(new Purpose(instance.accountId, instance.userId, true));
         Stream<Node> free = clusters(instance, needs, want)
                 .filter(isAccepted)
                 .flatMap(cluster -> matcher.rooms(cluster, want).stream())
                 .filter(room -> room.units() >= want.units())
+                .sorted(Comparator.comparing(Packing.Room::effect))
                 .map(Packing.Room::node);
-        return best(instance, free, Optional.empty());
+        Optional<Place> bought = best(instance, free, Optional.empty());
+        return own(instance)
+                .best(
+                        want,
+                        1,
+                        node -> isAccepted.test(node.cluster)
+                                && node.cluster.features.containsAll(needs)
+                                && freeGb(node) >= instance.diskGb
+                                && disksAt(node.cluster) < Storing.MAX_DISKS)
+                .filter(match ->
+                        bought.isEmpty() || match.heldMicros() <= bought.get().priceMicros() * want.units())
+                .map(match -> place(instance, match, Optional.empty()))
+                .or(() -> bought);
+    }
+
+    /** What workloads may do with leases. */
+    public Hours hours() {
+        return leases;
+    }
+
+    private OwnMatcher own(Instance instance) {
+        return new OwnMatcher(grid, matcher, instance.accountId, instance.userId);
+    }
+
+    /** Its first hour on a node, as far as possible from its account's idle hours. */
+    private Match ownFirst(Instance instance, Node node, long maxPriceMicros) {
+        Match bought = match(instance, node);
+        Want hour = bought.want();
+        return own(instance)
+                .on(
+                        List.of(node),
+                        new Want(
+                                hour.model(),
+                                hour.units(),
+                                hour.fromS(),
+                                hour.toS(),
+                                hour.tier(),
+                                hour.grade(),
+                                null,
+                                maxPriceMicros),
+                        1)
+                .orElse(bought);
+    }
+
+    private Place place(Instance instance, Match match, Optional<String> obstacle) {
+        return new Place(
+                match.placements().getFirst().node,
+                match.quote(),
+                match.priceMicros(),
+                obstacle,
+                own(instance).describe(match));
     }
 
     private Optional<Place> findTaken(Instance instance, Set<String> needs) {
@@ -115,8 +179,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 .filter(match -> freeGb(match.placements().getFirst().node) >= instance.diskGb
                         && disksAt(match.cluster()) < Storing.MAX_DISKS)
                 .findFirst()
-                .map(match ->
-                        new Place(match.placements().getFirst().node, match.quote(), match.priceMicros(), obstacle));
+                .map(match -> place(instance, match, obstacle));
     }
 
     /** @throws ApiException with the market's own reason, if it has no such machines for a lease either */
@@ -162,12 +225,8 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
             throw ApiException.invalid(
                     "gpus", "must be at most " + node.spec.units() + ", which the node with its disk has");
         }
-        Match match = match(instance, node);
-        return new Place(
-                node,
-                match.quote(),
-                match.priceMicros(),
-                Optional.ofNullable(obstacle(instance, node, match.want(), needs)));
+        Match match = ownFirst(instance, node, Long.MAX_VALUE);
+        return place(instance, match, Optional.ofNullable(obstacle(instance, node, match, needs)));
     }
 
     private Match match(Instance instance, Node node) {
@@ -185,7 +244,8 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 new Match(want, node.cluster, List.of(Placement.on(node, units, nowS, want.toS())), priceMicros, null));
     }
 
-    private String obstacle(Instance instance, Node node, Want want, Set<String> needs) {
+    private String obstacle(Instance instance, Node node, Match match, Set<String> needs) {
+        Want want = match.want();
         // Its files need none of the GPUs that may have failed.
         if (instance.isFilesOnly ? node.silent : node.isDown()) {
             return "the node that has its disk " + (node.silent ? "is offline" : "has failed");
@@ -198,6 +258,9 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         }
         if (instance.isFilesOnly) {
             return new FileVisits(grid, node).obstacle(instance.accountId).orElse(null);
+        }
+        if (!match.placements().getFirst().draws.isEmpty()) {
+            return null;
         }
         if (!node.isOffered(want.fromS(), want.toS())) {
             return "its provider has unlisted the node, or announced maintenance, for the next hour";
@@ -221,7 +284,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 instance.accountId,
                 requestId,
                 Lease.Origin.JOB,
-                () -> match(instance, grid.nodes.get(instance.nodeId)));
+                () -> ownFirst(instance, grid.nodes.get(instance.nodeId), instance.priceMicros));
         lease.instanceId = instance.id;
         if (instance.isFilesOnly) {
             new FileVisits(grid, grid.nodes.get(instance.nodeId)).count(instance.accountId, Renewals.STEP_S);

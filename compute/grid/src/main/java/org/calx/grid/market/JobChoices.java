@@ -48,7 +48,7 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, P
             }
         }
         return found.stream()
-                .min(Comparator.comparingLong(each -> each.match().totalMicros()))
+                .min(Comparator.comparingLong(each -> each.match().heldMicros()))
                 .orElseThrow(() -> GridErrors.NO_CAPACITY.because(summary(reasons)));
     }
 

@@ -11,8 +11,11 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Batching;
+import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.internal.Hours;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.internal.Wish;
+import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -29,16 +32,26 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     public record Found(Quote quote, Set<String> features) {}
 
     /** The best match among a job's choices, and the demand that it satisfies. @param features what its cluster supports */
-    public record Picked(Demand demand, Quote quote, Set<String> features) {}
+    public record Picked(Demand demand, Quote quote, Set<String> features, Optional<Quoted.OwnHours> ownHours) {
+        /** Machines that are all bought. */
+        public Picked(Demand demand, Quote quote, Set<String> features) {
+            this(demand, quote, features, Optional.empty());
+        }
+
+        /** What is held at the start. */
+        public BigDecimal held() {
+            return ownHours.map(Quoted.OwnHours::held).orElse(quote.total());
+        }
+    }
 
     /** @throws ApiException saying why none of the choices is free */
     public Picked pick(int buyer, Wish wish, Set<String> needs, int nodes) {
-        return picked(new JobChoices(this, buyer, needs, nodes, among(wish, List.of())).pick(wish));
+        return picked(buyer, new JobChoices(this, buyer, needs, nodes, among(wish, List.of())).pick(wish));
     }
 
     /** The same for a job that waits. */
     public Picked pick(Job job) {
-        return picked(choose(job, job.wish));
+        return picked(job.accountId, choose(job, job.wish));
     }
 
     private Predicate<Cluster> among(Wish wish, List<Long> avoidedClusters) {
@@ -46,9 +59,12 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 !avoidedClusters.contains(cluster.id) && wish.providers().allows(grid, cluster);
     }
 
-    private static Picked picked(JobChoices.Picked picked) {
+    private Picked picked(int buyer, JobChoices.Picked picked) {
         return new Picked(
-                picked.demand(), picked.match().quote(), picked.match().cluster().features);
+                picked.demand(),
+                picked.match().quote(),
+                picked.match().cluster().features,
+                own(buyer).describe(picked.match()));
     }
 
     /** Rents the best match among a job's choices for as long as it runs. */
@@ -113,6 +129,26 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     }
 
     Match match(int buyer, Demand demand, Shape minimum, Set<String> needs, int nodes, Predicate<Cluster> among) {
+        return own(buyer)
+                .orMarket(
+                        demand,
+                        minimum,
+                        nodes,
+                        among.and(cluster -> cluster.features.containsAll(needs)),
+                        () -> onMarket(buyer, demand, minimum, needs, nodes, among));
+    }
+
+    /** What workloads may do with leases. */
+    public Hours hours() {
+        return leases;
+    }
+
+    private OwnMatcher own(int buyer) {
+        return new OwnMatcher(grid, matcher, buyer, grid.actor.userOf(buyer));
+    }
+
+    private Match onMarket(
+            int buyer, Demand demand, Shape minimum, Set<String> needs, int nodes, Predicate<Cluster> among) {
         Match match = matcher.match(
                 demand,
                 minimum,
@@ -224,9 +260,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                         lease.placements.add(placement);
                         grid.book(lease, placement);
                     }
-                    grid.changed(job).attempt++;
-                    job.attemptBytes = 0;
-                    job.message = "starts again after a preemption";
+                    new WorkloadStates(grid).restart(job, "starts again after a preemption");
                 });
     }
 }

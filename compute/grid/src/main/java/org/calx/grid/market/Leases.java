@@ -4,14 +4,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.internal.Hours;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.LeaseStates;
+import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.internal.Rentals;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.money.Bills;
@@ -26,11 +29,12 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
 import org.calx.model.RejectReason;
 import org.calx.service.method.ApiException;
 
 /** Starts, extends and ends leases. */
-public final class Leases {
+public final class Leases implements Hours {
     private static final int MAX_OPEN_PER_ACCOUNT = 10_000;
 
     private final Grid grid;
@@ -55,15 +59,18 @@ public final class Leases {
     }
 
     /** Books the best match and asks the exchange to hold its total. A repeated request returns the first lease. */
+    @Override
     public Lease rent(int buyer, String requestId, Demand demand, Lease.Origin origin) {
         return rent(
                 buyer,
                 requestId,
                 origin,
-                () -> matcher.match(
-                        demand,
-                        origin == Lease.Origin.RENT ? matcher.sources(buyer) : Matcher.Sources.FREE_NODES,
-                        cluster -> grid.providers.serves(cluster, buyer)));
+                () -> origin == Lease.Origin.JOB
+                        ? new JobRentals(grid, matcher, this).match(buyer, demand, Shape.ANY, Set.of(), 0, _ -> true)
+                        : matcher.match(
+                                demand,
+                                origin == Lease.Origin.RENT ? matcher.sources(buyer) : Matcher.Sources.FREE_NODES,
+                                cluster -> grid.providers.serves(cluster, buyer)));
     }
 
     /** The same for machines that have at least so much in all, from one provider if the buyer names one. */
@@ -81,7 +88,7 @@ public final class Leases {
         String key = key(origin, requestId);
         return grid.leases.ofRequest(buyer, key).orElseGet(() -> {
             Match match = best.get();
-            checkLimits(buyer, match.totalMicros());
+            checkLimits(buyer, match.heldMicros());
             Lease lease = match.lease(buyer, origin, key);
             if (match.resold() != null) {
                 lease.origin = Lease.Origin.RESALE;
@@ -90,8 +97,10 @@ public final class Leases {
                 lease.contractId = match.resold().contract();
                 lease.placements.clear();
             }
+            lease.use.isOwnHoursOnly = LeaseUse.hasDrawsAfter(lease, 0)
+                    && !new OwnMatcher(grid, matcher, buyer, 0).mayBuy(match.cluster(), match.want());
             open(lease);
-            hold(lease, match.totalMicros());
+            hold(lease, match.heldMicros());
             matcher.running.use(match, lease);
             if (match.resold() != null) {
                 Lease.Resale offer = match.resold().resale;
@@ -102,6 +111,7 @@ public final class Leases {
     }
 
     /** A lease whose machines the account may use. @throws ApiException if it has none of this number */
+    @Override
     public Lease held(int accountId, long leaseId) {
         return grid.ownership.requireEntry(heldByAnyone(accountId, leaseId));
     }
@@ -133,8 +143,19 @@ public final class Leases {
     }
 
     /** @throws ApiException if holding this much more would exceed a monthly budget */
+    @Override
     public void checkBudget(int buyer, long micros) {
         bills.checkBudget(buyer, micros);
+    }
+
+    @Override
+    public void renewWithin(Lease lease, long budgetMicros) {
+        new Renewals(grid, this, new Pricing(grid)).enable(lease, Optional.of(budgetMicros));
+    }
+
+    @Override
+    public String offeredName(String model) {
+        return matcher.offeredName(model);
     }
 
     void checkLimits(int buyer, long micros) {
@@ -152,6 +173,7 @@ public final class Leases {
         new ContractRules(grid).bind(lease);
         fees.onOpened(lease);
         new Rentals(grid).record(lease);
+        lease.placements.forEach(placement -> placement.draws.forEach(draw -> new Draws(grid, this).note(lease, draw)));
         if (lease.contractId != 0) {
             grid.sql().update("INSERT INTO lease_part VALUES (?, ?)", lease.contractId, lease.id);
         }
@@ -175,7 +197,9 @@ public final class Leases {
         boolean accepted = reason == RejectReason.NONE;
         if (accepted) {
             money.confirmHold(lease, hold.micros());
+            lease.use.unpaidS = 0;
         } else {
+            lease.use.failedPurchaseS = lease.use.unpaidS == 0 ? lease.use.failedPurchaseS : grid.nowS();
             money.dropHold(lease);
         }
         if (lease.state == LeaseState.PENDING) {
@@ -220,6 +244,7 @@ public final class Leases {
     }
 
     /** Gives the machines back. */
+    @Override
     public void release(Lease lease) {
         if (lease.isOver()) {
             return;
@@ -272,6 +297,7 @@ public final class Leases {
     }
 
     /** Ends a live lease now. */
+    @Override
     public void end(Lease lease, String reason) {
         if (lease.committedToS > grid.nowS()) {
             fees.charge(lease);
@@ -279,6 +305,24 @@ public final class Leases {
         cut(lease, Math.clamp(grid.nowS(), lease.startS, lease.endS));
         stop(lease, LeaseState.ENDED, reason);
         settlement.releaseSurplus(lease);
+    }
+
+    /** Moves the end to a later time on the same nodes. The caller sees to its rent. */
+    void prolong(Lease lease, long endS) {
+        // The newest first, since a node that was replaced in this second ends then too.
+        List<Placement> last = lease.placements.reversed().stream()
+                .filter(placement -> placement.toS == lease.endS)
+                .toList();
+        int units = 0;
+        for (Placement placement : last) {
+            units += placement.units;
+            if (units <= lease.units) {
+                placement.toS = endS;
+                placement.node.bookings.remove(placement);
+                grid.book(lease, placement);
+            }
+        }
+        grid.changed(lease).endS = endS;
     }
 
     /** Moves the end to an earlier time, and drops an extension that waits for its money. */

@@ -2,6 +2,7 @@ package org.calx.grid.market;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
@@ -97,8 +98,10 @@ public final class Lifecycle {
         if (lease.isLive() && lease.origin == Lease.Origin.DISK) {
             new DiskGrace(grid).extend(lease);
         }
-        if (lease.isLive() && nowS >= lease.endS) {
-            leases.end(lease, "ended");
+        new Successions(grid, leases).review(lease);
+        new Draws(grid, leases).review(lease);
+        if (lease.isLive() && nowS >= lease.endS && !expire(lease)) {
+            return nowS + 1;
         }
         if (lease.isOver()) {
             return settlement.advance(lease);
@@ -116,7 +119,9 @@ public final class Lifecycle {
             repairs.resume(lease, leases);
             return Math.min(settlement.advance(lease), nowS + RETRY_RESUME_S);
         }
-        long wakeS = repairs.repair(lease) ? lease.endS : Math.min(lease.endS, nowS + RETRY_REPAIR_S);
+        long wakeS = repairs.repair(lease) && lease.use.unpaidS == 0
+                ? lease.endS
+                : Math.min(lease.endS, nowS + RETRY_REPAIR_S);
         new FailureNotices(grid).review(lease);
         if (nowS < lease.startS) {
             return Math.min(wakeS, lease.startS);
@@ -128,5 +133,38 @@ public final class Lifecycle {
         }
         new Preemptions(grid, leases).preemptFor(lease);
         return lease.isLive() ? Math.min(wakeS, settlement.advance(lease)) : nowS;
+    }
+
+    /**
+     * Takes a lease whose time is over. What runs on it goes on in other hours, starts again, or ends with it.
+     *
+     * @return false if it must wait
+     */
+    private boolean expire(Lease lease) {
+        Draws draws = new Draws(grid, leases);
+        if (Fallbacks.isResumable(lease, grid.nowS())) {
+            // A contract's month may have become due meanwhile, and be about to pay for it.
+            if (lease.pendingEndS > 0
+                    || lease.pendingMicros > 0
+                    || grid.contracts.open().stream()
+                            .anyMatch(contract ->
+                                    contract.accountId == lease.accountId && contract.buyer.pendingRentMicros > 0)) {
+                return false;
+            }
+            new Fallbacks(grid, leases).resume(lease);
+            draws.review(lease);
+            if (lease.endS > grid.nowS()) {
+                return true;
+            }
+        }
+        if (new Requeues(grid, leases).holdsBack(lease)) {
+            return false;
+        }
+        Optional<Lease> next = new Successions(grid, leases).handOver(lease);
+        leases.end(lease, "ended");
+        // In this transaction, so that no plan lacks its jobs.
+        next.ifPresent(found -> found.wakeS = advance(found));
+        draws.review(lease);
+        return true;
     }
 }

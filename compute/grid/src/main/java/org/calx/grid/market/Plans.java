@@ -1,5 +1,6 @@
 package org.calx.grid.market;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -9,25 +10,33 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Draw;
+import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.Plan;
 import org.calx.grid.protocol.Work.Update;
+import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Digests;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
 
 /** Derives what each agent's engine should hold from the leases and jobs. Nothing of it is stored. */
 public final class Plans {
     private static final int DIGITS = 12;
+
+    /** Covers the moment until the venue has acted on an end, and an agent whose clock is behind. */
+    private static final long LAG_S = 60;
 
     private final Grid grid;
     private final Function<Job, Optional<Map<String, String>>> secrets;
@@ -91,27 +100,73 @@ public final class Plans {
                 || lease.placements.stream()
                         .noneMatch(placement -> placement.clusterId == cluster.id
                                 && Math.max(placement.completeS, placement.fromS) < placement.toS));
-        List<Lease> leases = cluster.leases.stream()
+        Map<Long, List<Lease>> places = cluster.leases.stream()
                 .filter(lease -> lease.isLive()
                         && lease.origin != Lease.Origin.AUCTION
                         && lease.preemptedS == 0
-                        && lease.startS <= nowS + Lifecycle.LEAD_S
-                        && lease.endS > Math.max(nowS, lease.startS))
-                .sorted(Comparator.comparingLong(lease -> lease.id))
-                .toList();
+                        && LeaseUse.placeStartS(lease) <= nowS + Lifecycle.LEAD_S)
+                .sorted(Comparator.comparingLong(lease -> lease.startS))
+                .collect(Collectors.groupingBy(Lease::place, TreeMap::new, Collectors.toList()));
+        places.values().removeIf(place -> endS(place.getLast(), nowS) <= Math.max(nowS, place.getLast().startS));
+        List<Lease> leases = places.values().stream().flatMap(List::stream).toList();
         Plan plan = new Plan(
-                leases.stream().map(lease -> assignment(cluster, lease, nowS)).toList(),
+                places.values().stream()
+                        .map(place -> assignment(cluster, place, nowS))
+                        .toList(),
                 leases.stream()
                         .filter(lease -> lease.state == LeaseState.RUNNING)
                         .flatMap(lease -> lease.jobs.stream())
                         // A feature that fails its proof must not end the jobs that are using it.
                         .filter(job -> job.state == Work.JobState.RUNNING || cluster.features.containsAll(job.needs))
                         .filter(job -> job.state == Work.JobState.RUNNING || grid.isActive(job.accountId))
-                        .filter(job -> !grid.ownership.waitsOnLease(job))
+                        .filter(job -> job.interruptedS == 0 && !grid.ownership.waitsOnLease(job))
+                        .filter(job -> !LeaseUse.isCrowdedOut(job, grid.leases.get(job.leaseId), nowS))
                         .flatMap(job -> secrets.apply(job).map(open -> order(job, open)).stream())
                         .toList());
-        long revision = 1 + Long.parseLong(Digests.hex(plan + " " + stamps(leases)), 0, DIGITS, 16);
+        long revision = 1 + Long.parseLong(Digests.hex(plan + " " + stamps(leases) + draws(cluster)), 0, DIGITS, 16);
         return new Update(revision, nowS, Optional.of(plan).filter(_ -> revision != knownRevision));
+    }
+
+    /** Until when the agent must keep a place whose last lease this is. */
+    private long endS(Lease lease, long nowS) {
+        if (Fallbacks.isResumable(lease, nowS)) {
+            return nowS + LAG_S;
+        }
+        return Successions.idleHours(grid, lease).stream()
+                .mapToLong(placement -> placement.toS)
+                .findFirst()
+                .orElse(lease.endS);
+    }
+
+    /** Takes the places in which logins have left processes, and returns the units that workloads take from other leases. */
+    public Drawing.ClusterDraws syncDraws(Cluster cluster, List<Long> usedByLogins) {
+        Set<Long> used = Set.copyOf(usedByLogins);
+        for (Lease lease : List.copyOf(cluster.leases)) {
+            if (lease.state == LeaseState.RUNNING
+                    && lease.clusterId == cluster.id
+                    && lease.use.hasLoginProcesses != used.contains(lease.place())) {
+                grid.transact(() -> grid.changed(lease).use.hasLoginProcesses = used.contains(lease.place()));
+            }
+        }
+        return new Drawing.ClusterDraws(draws(cluster));
+    }
+
+    private List<Drawing.DrawnSlot> draws(Cluster cluster) {
+        long sinceS = grid.nowS() - LAG_S;
+        List<Drawing.DrawnSlot> slots = new ArrayList<>();
+        for (Lease lease : cluster.leases) {
+            for (Placement placement : lease.placements) {
+                for (Draw draw : placement.draws) {
+                    Lease source = grid.leases.get(draw.leaseId());
+                    long toS = Math.min(draw.toS(), placement.toS);
+                    if (source != null && placement.clusterId == cluster.id && toS > Math.max(sinceS, draw.fromS())) {
+                        slots.add(new Drawing.DrawnSlot(
+                                source.place(), lease.place(), placement.nodeName, draw.units(), draw.fromS(), toS));
+                    }
+                }
+            }
+        }
+        return slots;
     }
 
     /** Moves queued jobs past the attempts that the agent cannot use, and returns the stamps of all that it may hold or report. */
@@ -135,7 +190,8 @@ public final class Plans {
     private static Stamping.ClusterStamps stamps(List<Lease> leases) {
         return new Stamping.ClusterStamps(
                 leases.stream()
-                        .map(lease -> new Stamping.Stamped(lease.id, lease.stamp))
+                        .map(lease -> new Stamping.Stamped(lease.place(), lease.stamp))
+                        .distinct()
                         .toList(),
                 leases.stream()
                         .flatMap(lease -> lease.jobs.stream())
@@ -143,26 +199,31 @@ public final class Plans {
                         .toList());
     }
 
-    private static Assignment assignment(Cluster cluster, Lease lease, long nowS) {
+    /** @param place its leases, in the order of time */
+    private Assignment assignment(Cluster cluster, List<Lease> place, long nowS) {
+        Lease lease =
+                place.stream().filter(each -> each.endS > nowS).findFirst().orElse(place.getLast());
         String tenant = "t" + Digests.hex(cluster.id + " " + lease.accountId).substring(0, DIGITS);
         return new Assignment(
-                lease.id,
+                lease.place(),
                 tenant,
                 lease.model,
                 lease.slots(nowS),
-                lease.startS,
-                lease.endS,
+                LeaseUse.placeStartS(lease),
+                endS(place.getLast(), nowS),
                 lease.tier == Tier.SPOT,
-                lease.origin == Lease.Origin.JOB ? Work.Metering.JOB : Work.Metering.RESERVATION);
+                lease.origin == Lease.Origin.JOB && lease.use.placeId == 0
+                        ? Work.Metering.JOB
+                        : Work.Metering.RESERVATION);
     }
 
-    private static JobOrder order(Job job, Map<String, String> secrets) {
+    private JobOrder order(Job job, Map<String, String> secrets) {
         Map<String, String> env = new TreeMap<>(job.env);
         env.putAll(secrets);
         return new JobOrder(
                 job.id,
                 job.attempt,
-                job.leaseId,
+                grid.leases.get(job.leaseId).place(),
                 job.name,
                 job.setup,
                 job.command,

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
@@ -21,7 +21,8 @@ record Preemptions(Grid grid, Leases leases) {
         for (Placement placement : lease.current(nowS)) {
             Node node = placement.node;
             List<Lease> spot = node.bookings.stream()
-                    .filter(booking -> booking.lease.tier == Tier.SPOT && booking.covers(nowS))
+                    .filter(booking ->
+                            booking.lease.tier == Tier.SPOT && booking.covers(nowS) && booking.boughtUnits(nowS) > 0)
                     .map(booking -> booking.lease)
                     .sorted(Comparator.comparingLong(other -> -other.id))
                     .toList();
@@ -39,6 +40,7 @@ record Preemptions(Grid grid, Leases leases) {
         Notice notice = Notice.of(Notice.Topic.PREEMPTION).about(lease.id);
         Notices.add(grid.runtime, grid.sql(), lease.holder(), "lease " + lease.id + " at " + grid.nowS(), notice);
         if (lease.jobs.stream().noneMatch(job -> job.isRequeued)) {
+            lease.use.isInterrupted = Renewals.leftS(lease) >= Renewals.STEP_S;
             leases.end(lease, "preempted");
             return;
         }
@@ -47,8 +49,8 @@ record Preemptions(Grid grid, Leases leases) {
         lease.fault = null;
         lease.placements.forEach(placement -> placement.cut(grid.nowS(), grid.nowS()));
         for (Job job : lease.jobs) {
-            grid.changed(job).state = JobState.QUEUED;
-            job.message = "preempted; it starts again when spot machines are free at its price";
+            new WorkloadStates(grid)
+                    .interrupt(job, "preempted; it starts again when spot machines are free at its price");
         }
     }
 }

@@ -175,6 +175,9 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
                         && lease.pendingEndS == 0
                         && lease.holder() == lease.accountId
                         && !lease.jobs.isEmpty()
+                        && lease.use.unpaidS == 0
+                        && !lease.use.isInterrupted
+                        && !Fallbacks.isResumable(lease, nowS)
                         && lease.endS - nowS <= LEAD_S
                         && nowS >= lease.renewal.retryS)
                 .toList();
@@ -224,24 +227,35 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
             throw GridErrors.OVER_BUDGET.because(
                     "its budget of " + Amounts.decimal(lease.renewal.budgetMicros) + " is used up");
         }
-        if (!grid.isActive(lease.accountId)) {
-            throw GridErrors.WRONG_STATE.because("the account is restricted");
-        }
-        if (grid.ownership.isOverdue(lease)) {
-            throw GridErrors.WRONG_STATE.because(Ownership.ORPHANED);
-        }
-        Cluster cluster = grid.cluster(lease.clusterId);
-        if (grid.nowS() - lease.startS > FIXED_PRICE_S
-                && cluster.prices.containsKey(lease.model)
-                && pricing.priceMicros(cluster, lease.model, lease.tier) > lease.renewal.priceMicros) {
-            throw GridErrors.NO_CAPACITY.because("its price was fixed for 30 days, and the provider now asks more");
-        }
+        refusal(lease).ifPresent(reason -> {
+            throw GridErrors.WRONG_STATE.because(reason);
+        });
         Instance instance = grid.instances.get(lease.instanceId);
         Lease disk = instance == null ? null : grid.leases.get(instance.diskLeaseId);
         if (disk != null
                 && disk.endS < Math.min(endS + instance.keepS(), InstanceRentals.maxDiskEndS(grid, instance))) {
             throw GridErrors.OVER_BUDGET.because("the rent of its disk for the days after a stop cannot be held");
         }
+    }
+
+    /** Why a lease buys no more hours, whatever its budget and its nodes allow. */
+    Optional<String> refusal(Lease lease) {
+        if (lease.use.isOwnHoursOnly) {
+            return Optional.of(
+                    "it runs only on your own hours, since you have not accepted its provider or its on-demand price");
+        }
+        if (!grid.isActive(lease.accountId)) {
+            return Optional.of("the account is restricted");
+        }
+        if (grid.ownership.isOverdue(lease)) {
+            return Optional.of(Ownership.ORPHANED);
+        }
+        Cluster cluster = grid.cluster(lease.clusterId);
+        long priceMicros = lease.renewal == null ? lease.priceMicros() : lease.renewal.priceMicros;
+        return Optional.of("its price was fixed for 30 days, and the provider now asks more")
+                .filter(_ -> grid.nowS() - lease.startS > FIXED_PRICE_S
+                        && cluster.prices.containsKey(lease.model)
+                        && pricing.priceMicros(cluster, lease.model, lease.tier) > priceMicros);
     }
 
     /** Takes the exchange's answer to a hold, after the lease has. */
@@ -258,9 +272,11 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         }
     }
 
-    private void warn(Lease lease, String problem) {
-        if (!problem.equals(lease.renewal.problem)) {
+    void warn(Lease lease, String problem) {
+        if (lease.renewal == null || !problem.equals(lease.renewal.problem)) {
             grid.note(lease, "it cannot renew: " + problem);
+        }
+        if (lease.renewal != null) {
             lease.renewal.problem = problem;
         }
         Notice notice = Notice.of(Notice.Topic.RENTAL_ENDING)

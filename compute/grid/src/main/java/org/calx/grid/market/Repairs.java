@@ -8,12 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.money.Settlement;
-import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
@@ -114,9 +115,26 @@ public final class Repairs {
                 lease.minShare);
         Set<Node> own =
                 lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
-        return Packing.rooms(old.node.cluster, want, 0, false, grid).stream()
-                .filter(room -> room.units() >= old.units)
-                .map(Packing.Room::node)
+        OwnHours hours = new OwnHours(grid, lease.accountId, lease.userId);
+        boolean isDrawing = old.boughtUnits(want.fromS()) < old.units;
+        // A workload follows its account's hours to their spare, and is given them by the next review.
+        Stream<Node> idle = lease.origin != Lease.Origin.JOB
+                ? Stream.empty()
+                : hours.nodes(lease.model, want.fromS())
+                        .filter(node -> node.clusterId == old.clusterId
+                                && lease.tier != Tier.GUARANTEED
+                                && lease.committedToS <= nowS)
+                        .filter(node -> hours.place(node, old.units, want.fromS(), old.toS)
+                                .filter(found ->
+                                        found.drawnUntilS(want.fromS()) >= (isDrawing ? want.fromS() + 1 : old.toS))
+                                .isPresent());
+        return Stream.concat(
+                        idle,
+                        isDrawing
+                                ? Stream.<Node>empty()
+                                : Packing.rooms(old.node.cluster, want, 0, false, grid).stream()
+                                        .filter(room -> room.units() >= old.units)
+                                        .map(Packing.Room::node))
                 .filter(node -> !own.contains(node) && !taken.contains(node))
                 .findFirst();
     }
@@ -164,10 +182,7 @@ public final class Repairs {
         to.forEach(placement -> grid.book(lease, placement));
         for (Job job : lease.jobs) {
             if (lease.state == LeaseState.RUNNING) {
-                grid.changed(job).attempt++;
-                job.attemptBytes = 0;
-                job.state = JobState.QUEUED;
-                job.message = "starts again on a replacement";
+                new WorkloadStates(grid).restart(job, "starts again on a replacement");
             }
         }
     }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.Billing.ReportPage;
 import org.calx.grid.api.Billing.SignedReport;
@@ -57,16 +59,32 @@ public final class Metering {
         grid.changed(cluster).reportSequence = report.sequence();
         grid.sql()
                 .update("INSERT INTO usage_report VALUES (?, ?, ?, ?)", cluster.id, report.sequence(), text, signature);
-        Map<Long, Optional<Lease>> leases = new LinkedHashMap<>();
+        Map<Long, List<Lease>> successors = grid.leases.open().stream()
+                .filter(lease -> lease.use.placeId != 0)
+                .collect(Collectors.groupingBy(Lease::place));
+        Map<Long, List<Lease>> places = new LinkedHashMap<>();
         List<Rejection> rejected = new ArrayList<>();
         for (Interval interval : report.intervals()) {
-            leases.computeIfAbsent(interval.leaseId(), grid.leases::find)
-                    .map(lease -> apply(cluster, lease, interval))
-                    .orElse(Optional.of("there is no such lease"))
-                    .ifPresent(reason -> rejected.add(new Rejection("lease " + interval.leaseId(), reason)));
+            List<Lease> leases = places.computeIfAbsent(interval.leaseId(), id -> Stream.concat(
+                            grid.leases.find(id).stream(), successors.getOrDefault(id, List.of()).stream())
+                    .toList());
+            List<String> reasons = leases.stream()
+                    .flatMap(lease -> apply(cluster, lease, interval).stream())
+                    .toList();
+            if (reasons.size() == leases.size()) {
+                rejected.add(new Rejection(
+                        "lease " + interval.leaseId(),
+                        leases.isEmpty() ? "there is no such lease" : reasons.getFirst()));
+            }
         }
-        leases.values().forEach(lease -> lease.ifPresent(settlement::correct));
-        report.complete().forEach(complete -> complete(cluster, complete));
+        places.values().forEach(leases -> leases.forEach(settlement::correct));
+        for (Complete complete : report.complete()) {
+            Stream.concat(
+                            Stream.ofNullable(grid.leases.get(complete.leaseId())),
+                            successors.getOrDefault(complete.leaseId(), List.of()).stream()
+                                    .filter(lease -> lease.startS < complete.untilS()))
+                    .forEach(lease -> complete(cluster, lease, complete));
+        }
         return new Outcome(report.intervals().size() - rejected.size(), rejected);
     }
 
@@ -83,7 +101,15 @@ public final class Metering {
                 if (placement.usage.steps.size() > MAX_STEPS) {
                     return Optional.of("the node's usage has changed more than " + MAX_STEPS + " times");
                 }
-                record(grid.changed(lease), placement, fromS, toS, Math.min(interval.units(), placement.units));
+                // Drawn units are metered on the lease that pays for them.
+                for (long atS = fromS; atS < toS; atS = placement.drawEdgeAfterS(atS)) {
+                    record(
+                            grid.changed(lease),
+                            placement,
+                            atS,
+                            Math.min(toS, placement.drawEdgeAfterS(atS)),
+                            Math.min(interval.units(), placement.boughtUnits(atS)));
+                }
                 interval.energyJ().ifPresent(joules -> addEnergy(lease, placement, cluster.region, interval, joules));
                 fault = Optional.empty();
             }
@@ -108,20 +134,17 @@ public final class Metering {
         long atS = Math.max(Math.max(interval.fromS(), placement.fromS), placement.energyS);
         while (atS < toS) {
             long hour = atS / Amounts.HOUR_S;
-            long untilS = Math.min(toS, (hour + 1) * Amounts.HOUR_S);
+            long untilS = Math.min(Math.min(toS, (hour + 1) * Amounts.HOUR_S), placement.drawEdgeAfterS(atS));
+            long boughtJ = placement.draws.isEmpty() ? joules : joules * placement.boughtUnits(atS) / placement.units;
             lease.energyJ
                     .computeIfAbsent(region, _ -> new TreeMap<>())
-                    .merge(hour, joules * (untilS - atS) / (interval.toS() - interval.fromS()), Long::sum);
+                    .merge(hour, boughtJ * (untilS - atS) / (interval.toS() - interval.fromS()), Long::sum);
             atS = untilS;
         }
         placement.energyS = Math.max(placement.energyS, toS);
     }
 
-    private void complete(Cluster cluster, Complete complete) {
-        Lease lease = grid.leases.get(complete.leaseId());
-        if (lease == null) {
-            return;
-        }
+    private void complete(Cluster cluster, Lease lease, Complete complete) {
         for (Placement placement : lease.placements) {
             long untilS = Math.min(complete.untilS(), grid.nowS());
             if (placement.clusterId == cluster.id && untilS > placement.completeS) {
@@ -144,7 +167,7 @@ public final class Metering {
                         row -> new SignedReport(row.getLong(1), row.getString(2), row.getString(3), key),
                         clusterId,
                         page.below(),
-                        "%\"lease_id\":" + lease.id + ",%",
+                        "%\"lease_id\":" + lease.place() + ",%",
                         page.count());
         return new ReportPage(reports, page.after(reports, SignedReport::sequence));
     }

@@ -78,7 +78,7 @@ public record UserBudgets(Grid grid) {
         }
         Account account = grid.account(accountId);
         int user = grid.actor.userOf(accountId);
-        long leftMicros = Math.max(0, budgetMicros - billedMicros(account, user) - heldMicros(account, user));
+        long leftMicros = leftMicros(account, user);
         if (micros > leftMicros) {
             throw GridErrors.OVER_BUDGET.because(
                     "this costs up to %s, and %s is left of the user's monthly budget of %s"
@@ -89,7 +89,14 @@ public record UserBudgets(Grid grid) {
         }
     }
 
-    void charge(Lease lease, long micros) {
+    /** What is left this month to a user who has a budget. */
+    public long leftMicros(Account account, int user) {
+        return Math.max(
+                0, account.userBudgetsMicros.get(user) - billedMicros(account, user) - heldMicros(account, user));
+    }
+
+    /** Counts an amount against the budget of a lease's user. */
+    public void charge(Lease lease, long micros) {
         if (lease.userId != 0) {
             grid.sql().update("""
                 INSERT INTO user_spending VALUES (?, ?, ?, ?)

@@ -173,6 +173,12 @@ public final class Job extends Document {
     /** The GPUs or cores that its attempt has brought from an earlier lease; 0 if it began on this one. */
     public int carriedUnits;
 
+    /** What the leases have cost that it had before it was queued again. */
+    public long earlierMicros;
+
+    /** Whether its next attempt waits for the outputs of the interrupted one, which was stopped in good order. */
+    public boolean awaitsOutputs;
+
     /** Whether it was cancelled only because its lease ended. */
     public boolean isCutShort;
 

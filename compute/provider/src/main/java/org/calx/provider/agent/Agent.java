@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.stream.Collectors;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Assignment;
-import org.calx.grid.protocol.Work.Metering;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -50,8 +48,7 @@ final class Agent implements AutoCloseable {
     private Set<String> unproven = Set.of();
     private final int heartbeatS;
     private final Steps steps = new Steps();
-    /** Since this process started; a restart of the machine may have undone the others. */
-    private final Map<Long, Assignment> confirmed = new HashMap<>();
+    private final Holdings holdings;
 
     private Work.Plan plan;
     private List<Syncing.Session> connections = List.of();
@@ -76,7 +73,8 @@ final class Agent implements AutoCloseable {
         nodes = new Nodes(engine, probe, journal, folder, heartbeatS);
         disks = new InstanceDisks(engine, link, journal.meter());
         jobs = new Jobs(engine, link, folder, disks);
-        deliveries = new Deliveries(engine, journal);
+        holdings = new Holdings(engine, journal, folder);
+        deliveries = new Deliveries(engine, journal, holdings);
         sessions = new Sessions(engine, link);
         outputs = new Outputs(engine, link, folder, clock);
         // The machine may have been restarted, and lost its GPUs.
@@ -98,7 +96,7 @@ final class Agent implements AutoCloseable {
 
     /** The leases that buyers may reach. */
     Set<Long> reachable() {
-        return confirmed.keySet().stream()
+        return holdings.confirmed().stream()
                 .filter(leaseId -> journal.leases().get(leaseId).endS() > nowS)
                 .filter(leaseId -> !stamps.replaced().contains(leaseId))
                 .collect(Collectors.toSet());
@@ -177,6 +175,7 @@ final class Agent implements AutoCloseable {
         if (features.contains(Syncing.DISKS)) {
             steps.attempt("sync disks", () -> disks.sync(update.plan().isPresent(), update.nowS()));
         }
+        holdings.sync(link, update.plan().isPresent(), update.nowS());
         Optional<Work.Plan> admitted = update.plan().map(this::admit);
         // What is withheld must be offered again.
         revision = admitted.equals(update.plan()) ? update.revision() : 0;
@@ -233,7 +232,8 @@ final class Agent implements AutoCloseable {
                 "save checkpoints", () -> outputs.checkpoint(plan == null ? List.of() : plan.jobs(), runs, details));
         busy.addAll(collect(runs, wanted));
         sessions.follow(connections.stream()
-                .filter(session -> wanted.containsKey(session.leaseId()) && confirmed.containsKey(session.leaseId()))
+                .filter(session -> wanted.containsKey(session.leaseId())
+                        && holdings.confirmed().contains(session.leaseId()))
                 .toList());
         Set<Long> held = new HashSet<>(engine.held());
         held.addAll(journal.leases().keySet());
@@ -245,7 +245,7 @@ final class Agent implements AutoCloseable {
                 .removeIf(leaseId ->
                         !wanted.containsKey(leaseId) && !journal.leases().containsKey(leaseId));
         Map<Long, String> gpuFaults = nodes.leaseFaults();
-        for (Assignment lease : wanted.values()) {
+        for (Assignment lease : holdings.inOrder(wanted.values(), nowS)) {
             if (!busy.contains(lease.leaseId())) {
                 List<Run> own = runs.stream()
                         .filter(run -> run.job().leaseId() == lease.leaseId())
@@ -327,10 +327,7 @@ final class Agent implements AutoCloseable {
                 .forEach(jobs::keep);
         // The engine forgets the lease's accounting, so what was metered from it must be safe first.
         save();
-        engine.release(leaseId);
-        confirmed.remove(leaseId);
-
-        journal.leases().remove(leaseId);
+        holdings.release(leaseId);
         journal.attempts()
                 .keySet()
                 .removeIf(name -> JobKey.parse(name).orElseThrow().leaseId() == leaseId);
@@ -341,7 +338,9 @@ final class Agent implements AutoCloseable {
     /** Holds a lease and starts its jobs. @return why it does not work, or null */
     private String serve(Assignment lease, List<Run> runs, String gpuFault) {
         try {
-            hold(lease);
+            if (!holdings.hold(lease, nowS, () -> deliveries.meter(lease, nodes, nowS))) {
+                return gpuFault;
+            }
         } catch (ToolException e) {
             return "the engine cannot hold it: " + e.getMessage();
         }
@@ -365,18 +364,6 @@ final class Agent implements AutoCloseable {
     private boolean hasFailed(List<Slot> slots) {
         return slots.stream()
                 .anyMatch(slot -> slot.units() > 0 && journal.meter().isFailed(slot.node()));
-    }
-
-    private void hold(Assignment lease) {
-        Assignment local = journal.clock().local(lease);
-        if (!local.equals(confirmed.get(lease.leaseId()))) {
-            engine.hold(local);
-            confirmed.put(lease.leaseId(), local);
-            journal.leases().put(lease.leaseId(), lease);
-            if (lease.metering() == Metering.RESERVATION) {
-                journal.meter().reservation(lease, deliveries.delivered(lease.leaseId(), lease.slots()), nowS, nodes);
-            }
-        }
     }
 
     private void reportUsage() {

@@ -14,7 +14,7 @@ import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
 
 /** Finds the leases that the engine does not deliver. Their time is metered as nothing, and their buyers get the reason. */
-record Deliveries(Engine engine, Journal journal) {
+record Deliveries(Engine engine, Journal journal, Holdings holdings) {
     private static final System.Logger LOG = System.getLogger(Deliveries.class.getName());
 
     /** Between a failure and the next trial. */
@@ -41,6 +41,11 @@ record Deliveries(Engine engine, Journal journal) {
         if (runs.stream().anyMatch(run -> !Trial.isTrial(run.job()) && run.state() == Run.State.RUNNING)) {
             pass(delivery, lease);
         }
+        if (!holdings.usable(lease, nowS).equals(lease.slots()) && delivery.failure == null) {
+            // The workloads that have its units prove them.
+            delivery.trialS = 0;
+            return true;
+        }
         if (lease.slots().equals(delivery.proven)) {
             return true;
         }
@@ -54,7 +59,7 @@ record Deliveries(Engine engine, Journal journal) {
             delivery.trial++;
             delivery.trialS = nowS;
         }
-        Job trial = Trial.job(lease, delivery.trial, "");
+        Job trial = Trial.job(Engine.withSlots(lease, holdings.usable(lease, nowS)), delivery.trial, "");
         Run run = runs.stream()
                 .filter(each -> each.job().equals(trial.key()))
                 .findFirst()
@@ -127,10 +132,13 @@ record Deliveries(Engine engine, Journal journal) {
 
     /** The slots as they are metered: without units while the lease has a fault. */
     List<Slot> delivered(long leaseId, List<Slot> slots) {
-        Delivery delivery = journal.deliveries().get(leaseId);
-        return delivery == null || delivery.fault == null
+        return !hasFault(leaseId)
                 ? slots
                 : slots.stream().map(slot -> new Slot(slot.node(), 0)).toList();
+    }
+
+    private boolean hasFault(long leaseId) {
+        return journal.deliveries().containsKey(leaseId) && of(leaseId).fault != null;
     }
 
     List<Syncing.Fault> faults() {
@@ -143,16 +151,25 @@ record Deliveries(Engine engine, Journal journal) {
 
     /** Meters what each lease and run has been delivered until now. */
     void meter(List<Run> runs, Nodes nodes, long nowS) {
-        journal.leases().values().stream()
-                .filter(lease -> lease.metering() == Metering.RESERVATION)
-                .forEach(lease ->
-                        journal.meter().reservation(lease, delivered(lease.leaseId(), lease.slots()), nowS, nodes));
+        journal.leases().values().forEach(lease -> meter(lease, nodes, nowS));
         for (Run run : runs) {
             Assignment lease = journal.leases().get(run.job().leaseId());
             Journal.Attempt attempt = journal.attempts().get(run.job().name());
             if (lease != null && attempt != null && lease.metering() == Metering.JOB) {
                 journal.meter().run(run, delivered(lease.leaseId(), attempt.slots()), nowS, nodes);
             }
+        }
+    }
+
+    /** Meters a lease that is billed while idle. Units are not delivered either while the workload that draws them has a fault. */
+    void meter(Assignment lease, Nodes nodes, long nowS) {
+        if (lease.metering() == Metering.RESERVATION) {
+            journal.meter()
+                    .reservation(
+                            lease,
+                            delivered(lease.leaseId(), holdings.without(lease, nowS, this::hasFault)),
+                            nowS,
+                            nodes);
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Assignment;
@@ -50,6 +51,7 @@ final class Jobs implements AutoCloseable {
     private final Leftovers leftovers;
     private final Background fetching = new Background();
     private final Map<JobKey, Reported> reported = new HashMap<>();
+    private Set<JobKey> wiped = Set.of();
 
     Jobs(Engine engine, Link link, Path folder, InstanceDisks disks) {
         this.disks = disks;
@@ -69,6 +71,11 @@ final class Jobs implements AutoCloseable {
     /** Whether the venue has all of an ended job's output, and its final state. */
     boolean isRelayed(JobKey job) {
         return reported.containsKey(job) && reported.get(job).state().isFinal();
+    }
+
+    /** Whether an attempt was among those {@link #kept} in this cycle, so that the plan may not know of its end. */
+    boolean hasEnded(JobKey job) {
+        return wiped.contains(job);
     }
 
     /** @param details null if it has none @return whether the engine has the job now */
@@ -204,7 +211,9 @@ final class Jobs implements AutoCloseable {
     /** The jobs of wiped leases that are still to be relayed. */
     List<Run> kept() {
         leftovers.runs().stream().map(Run::job).filter(this::isRelayed).forEach(leftovers::delete);
-        return leftovers.runs();
+        List<Run> runs = leftovers.runs();
+        wiped = runs.stream().map(Run::job).collect(Collectors.toSet());
+        return runs;
     }
 
     private static JobState state(Run run, boolean onFailedNode, long nowS) {

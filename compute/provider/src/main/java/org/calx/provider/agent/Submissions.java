@@ -24,6 +24,8 @@ record Submissions(
         Set<JobKey> submitted = runs.stream().map(Run::job).collect(Collectors.toSet());
         List<JobOrder> waiting = orders.stream()
                 .filter(order -> order.leaseId() == lease.leaseId() && !submitted.contains(JobKey.of(order)))
+                // An attempt that was wiped with its lease while the venue was away must not run twice.
+                .filter(order -> !jobs.hasEnded(JobKey.of(order)))
                 .sorted(Comparator.comparingLong((JobOrder order) -> -priority(lease, order))
                         .thenComparingLong(JobOrder::jobId))
                 .toList();

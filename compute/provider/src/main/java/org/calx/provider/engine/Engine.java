@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Check;
 import org.calx.provider.ToolException;
 
@@ -79,6 +80,33 @@ public interface Engine {
 
     /** Reserves the lease's slots and sets up its isolation, or follows a change of its slots or end. */
     void hold(Assignment lease);
+
+    /**
+     * With the feature {@code own-hours}: {@link #hold} with fewer units, since other leases have the rest for now. The lease keeps its files.
+     *
+     * @param usable a slot for each of its nodes, which may have no units
+     */
+    default void hold(Assignment lease, List<Slot> usable) {
+        hold(withSlots(lease, usable));
+    }
+
+    /** A lease with other slots. */
+    static Assignment withSlots(Assignment lease, List<Slot> slots) {
+        return new Assignment(
+                lease.leaseId(),
+                lease.tenant(),
+                lease.model(),
+                slots,
+                lease.startS(),
+                lease.endS(),
+                lease.preemptible(),
+                lease.metering());
+    }
+
+    /** The leases in which the tenant runs something that is no job of the venue's. */
+    default Set<Long> usedByLogins() {
+        return Set.of();
+    }
 
     /** The leases that are wholly or partly set up. */
     Set<Long> held();

@@ -63,7 +63,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The agent between the real grid service and the real sandbox, on one thread and a virtual clock. */
 abstract class AgentTestBase {
-    private static final int GRID = 20;
+    static final int GRID = 20;
     static final int GATEWAY = 21;
     static final int BUYER = 1;
     static final int SELLER = 2;

@@ -260,6 +260,16 @@ final class MailTexts {
                         "compute/instances",
                         "An instance has stopped\nIts disk (lease {id}) is kept until {due}. The page says why it stopped.",
                         "实例已停止\n其磁盘（租约 {id}）保留至 {due}。停止原因见页面。");
+            case "interrupted" ->
+                new Text(
+                        "compute/leases/{id}",
+                        "A workload on lease {id} was interrupted\nIt has lost its processes, and starts again by itself from its disk or its latest checkpoint. The lease's page says why.",
+                        "租约 {id} 上的工作负载已中断\n其进程已丢失，将从磁盘或最近的检查点自动重新启动。原因见租约页面。");
+            case "instance_waiting" ->
+                new Text(
+                        "compute/instances",
+                        "An instance was interrupted\nIt starts again by itself when its node is free. Its disk (lease {id}) is kept until {due}.",
+                        "实例已中断\n节点空闲后将自动重新启动。其磁盘（租约 {id}）保留至 {due}。");
             case "service_halted" ->
                 new Text(
                         null,

@@ -51,6 +51,22 @@ class GridDivisionsTest {
         assertThat(usersOf("cli.")).isEmpty();
     }
 
+    @Test
+    void workloadsAskTheMarketOnlyForHours() {
+        List<JavaClass> workloads = Stream.of("job.", "instance.", "internal.serve.")
+                .flatMap(GridDivisionsTest::classesOf)
+                .toList();
+        assertThat(workloads.stream()
+                        .flatMap(each -> each.getAccessesFromSelf().stream())
+                        .map(access -> access.getTargetOwner().getName().replace(ROOT, "") + "#" + access.getName()))
+                .as("they use the interface Hours, and the classes that find machines and renew them")
+                .filteredOn(name -> name.matches("(market\\.|money\\.|internal\\.Lease(States|Money)).*"))
+                .allMatch(
+                        name -> name.matches(
+                                "market\\.(\\w+Rentals|Renewals|Leases#require).*|money\\.(Accruals|UserBudgets#require|Escrow\\$Movement).*"));
+        assertThat(usedBy("market.")).noneMatch(name -> name.matches("(job|instance|internal\\.serve)\\..*"));
+    }
+
     private static List<String> usedBy(String division) {
         return outside(
                 division,

@@ -2,7 +2,10 @@ package org.calx.grid.api.internal;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.calx.grid.api.Hedging;
 import org.calx.grid.api.Instancing;
 import org.calx.grid.api.Renting;
@@ -20,7 +23,36 @@ public final class Quoted {
     private static final String COMMISSION =
             "The venue's share of the price, which the seller pays; absent if it takes none.";
 
+    private static final String OWN_HOURS = "The account's idle hours that it uses first; absent if none fit.";
+
     private Quoted() {}
+
+    /** Hours that the account has already, and that a workload would use first. The quote's prices apply only beyond them. */
+    public record OwnHours(
+            @Field("The leases that have them.") List<Long> leaseIds,
+
+            @Field("How many of the workload's GPUs or cores they cover at its start.")
+            int gpus,
+
+            @Field(value = "Until when they do.", unit = "seconds")
+            long untilS,
+
+            @Field("What is held at the start for the machines that they do not cover.")
+            BigDecimal held,
+
+            @Field("Whether the workload can go on with on-demand hours afterwards, at the quote's price.")
+            boolean fallsBack) {
+        /** A sentence for the buyer. */
+        public String describe() {
+            return "it first uses your idle hours, at no further cost: %d of lease %s until %s, so %s is held for its machines; %s"
+                    .formatted(
+                            gpus,
+                            leaseIds.stream().map(String::valueOf).collect(Collectors.joining(" and ")),
+                            Instant.ofEpochSecond(untilS),
+                            held.toPlainString(),
+                            fallsBack ? "the quoted price applies only beyond them" : "it ends with them");
+        }
+    }
 
     /** The best match for a demand. Nothing is reserved. */
     public record Quote(
@@ -30,22 +62,26 @@ public final class Quoted {
     /** What running a task takes. */
     public record TaskPlan(
             @JsonUnwrapped Tasks.TaskPlan plan,
-            @Field(COMMISSION) Optional<BigDecimal> commissionPercent) {}
+            @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
+            @Field(OWN_HOURS) Optional<OwnHours> ownHours) {}
 
     /** What running a batch takes. */
     public record BatchPlan(
             @JsonUnwrapped Batching.BatchPlan plan,
-            @Field(COMMISSION) Optional<BigDecimal> commissionPercent) {}
+            @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
+            @Field(OWN_HOURS) Optional<OwnHours> ownHours) {}
 
     /** What serving a file takes. */
     public record ServicePlan(
             @JsonUnwrapped Serving.ServicePlan plan,
-            @Field(COMMISSION) Optional<BigDecimal> commissionPercent) {}
+            @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
+            @Field(OWN_HOURS) Optional<OwnHours> ownHours) {}
 
     /** What starting an instance costs. */
     public record InstanceQuote(
             @JsonUnwrapped Instancing.InstanceQuote quote,
-            @Field(COMMISSION) Optional<BigDecimal> commissionPercent) {}
+            @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
+            @Field(OWN_HOURS) Optional<OwnHours> ownHours) {}
 
     /** What a conversion comes to. */
     public record ConversionSum(

@@ -143,7 +143,7 @@ public final class Endpoints {
                         && lease.preemptedS == 0
                         && lease.holder() == job.accountId
                         && grid.isActive(job.accountId))
-                .map(lease -> new Target(job.accountId, lease.clusterId, lease.id, job.id, job.attempt));
+                .map(lease -> new Target(job.accountId, lease.clusterId, lease.place(), job.id, job.attempt));
     }
 
     /** How many requests an endpoint has had since it was first published. */

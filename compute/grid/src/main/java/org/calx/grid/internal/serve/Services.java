@@ -12,6 +12,7 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Batching.BatchPlan;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Serving.ServiceBudget;
 import org.calx.grid.api.internal.Serving.ServiceFile;
 import org.calx.grid.api.internal.Serving.ServicePlan;
@@ -141,10 +142,18 @@ public final class Services {
                         budgetMicros - old.map(service -> service.budgetMicros).orElse(0L))));
     }
 
-    private BatchPlan planReplica(int accountId, ServiceFile given, Optional<BigDecimal> maxPrice) {
+    /** The account's idle hours on which the first replica would start now. */
+    public Optional<Quoted.OwnHours> ownHours(int accountId, ServiceFile given) {
+        return new Batches(tasks).ownHours(accountId, replica(given, given.maxPrice()));
+    }
+
+    private static Batch replica(ServiceFile given, Optional<BigDecimal> maxPrice) {
         Task task = new Task(given.file(), Optional.empty(), Optional.empty(), given.env(), given.secrets());
-        BatchPlan plan =
-                new Batches(tasks).plan(accountId, new Batch(task, Optional.empty(), true, maxPrice, Optional.empty()));
+        return new Batch(task, Optional.empty(), true, maxPrice, Optional.empty());
+    }
+
+    private BatchPlan planReplica(int accountId, ServiceFile given, Optional<BigDecimal> maxPrice) {
+        BatchPlan plan = new Batches(tasks).plan(accountId, replica(given, maxPrice));
         List<String> notes = plan.notes().stream()
                 .filter(note -> !ServiceSection.UNUSED.equals(note))
                 .toList();

@@ -17,6 +17,7 @@ import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.protocol.internal.Drawing;
 import org.calx.provider.Check;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -180,7 +181,7 @@ public final class KubernetesEngine implements Engine {
 
     @Override
     public Set<String> features() {
-        Set<String> features = new TreeSet<>(Set.of(Syncing.IMAGE, Syncing.PARTS));
+        Set<String> features = new TreeSet<>(Set.of(Syncing.IMAGE, Syncing.PARTS, Drawing.FEATURE, Drawing.RESIZE));
         if (blocked != null) {
             features.add(Syncing.NETWORK);
         }

@@ -2,6 +2,7 @@ package org.calx.provider.engine.local;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,12 +44,14 @@ record Holding(List<Integer> units, Integer uid, Cgroup cgroup) {
         // The folder keeps apart the users and cgroups of several agents on one machine.
         int agent = Math.floorMod(folder.hashCode(), 10_000);
         Cgroup cgroup = Cgroup.named("calx-" + Integer.toHexString(folder.hashCode()) + "-" + lease.leaseId());
-        int position = units.isEmpty() ? sparePosition(others, FIRST_UID + agent * UIDS_PER_AGENT) : units.getFirst();
+        int firstUid = FIRST_UID + agent * UIDS_PER_AGENT;
+        // A lease that has given units up keeps the user id of its first.
+        int position = units.isEmpty()
+                        || others.stream().anyMatch(other -> Objects.equals(other.uid(), firstUid + units.getFirst()))
+                ? sparePosition(others, firstUid)
+                : units.getFirst();
         boolean root = Machine.isRoot();
-        return new Holding(
-                units,
-                root ? FIRST_UID + agent * UIDS_PER_AGENT + position : null,
-                root && cgroup.isAvailable() ? cgroup : null);
+        return new Holding(units, root ? firstUid + position : null, root && cgroup.isAvailable() ? cgroup : null);
     }
 
     /** Leases without units take the agent's user ids from the top. */

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.protocol.Benchmark;
@@ -20,6 +19,7 @@ import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.protocol.internal.Drawing;
 import org.calx.provider.Check;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -49,6 +49,7 @@ public final class LocalEngine implements Engine {
     private final Containers containers;
     private final ImageCache images;
     private final GpuReset reset;
+    private final Allocations allocations;
     private final LastingDisks disks;
     private final Ports ports = new Ports();
     private final boolean root = Machine.isRoot();
@@ -71,6 +72,7 @@ public final class LocalEngine implements Engine {
         disks = new LastingDisks(tools, containers, this.folder);
         images = new ImageCache(tools, containers, diskBytes);
         reset = new GpuReset(tools, machine, this.folder);
+        allocations = new Allocations(machine, reset, this.folder);
     }
 
     /** Whether jobs can run at all. */
@@ -92,6 +94,7 @@ public final class LocalEngine implements Engine {
     public Set<String> features() {
         Set<String> features =
                 new HashSet<>(Set.of(Syncing.FILES, Syncing.RANKS, Syncing.S3, Syncing.VOLUMES, Syncing.PARTS));
+        features.addAll(Set.of(Drawing.FEATURE, Drawing.RESIZE));
         Map.of(
                         Syncing.IMAGE,
                         LocalChecks.images(tools, containers, machine).status() == Check.Status.PASS,
@@ -143,19 +146,26 @@ public final class LocalEngine implements Engine {
 
     @Override
     public void hold(Assignment lease) {
+        hold(lease, lease.slots());
+    }
+
+    @Override
+    public void hold(Assignment lease, List<Slot> usable) {
         if (machine.gpus().isEmpty() != lease.model().equals(Enrolment.CPU)) {
             throw new ToolException("the lease is of " + lease.model() + ", and the machine has "
                     + machine.gpus().size() + " GPU device files");
         }
-        Holding holding = holding(lease.leaseId()).orElseGet(() -> allocate(lease));
-        long memoryBytes = tenancy(lease.leaseId()).memoryBytes(holding.units());
+        long leaseId = lease.leaseId();
+        Holding holding = allocations.follow(Engine.withSlots(lease, usable), () -> live(leaseId), wasUsed(leaseId));
+        // Its files stay when it lends units, and they may be in memory.
+        int units = lease.slots().stream().mapToInt(Slot::units).sum();
+        long memoryBytes = tenancy(leaseId).memoryBytes(units);
         if (holding.cgroup() != null) {
             List<Integer> cores = machine.coresOf(holding.units());
             holding.cgroup().create(cores, memoryBytes, machine.maxProcesses() * cores.size());
         }
         Scratch scratch = scratch(lease.leaseId());
         if (root) {
-            int units = holding.units().size();
             long shareBytes = units == 0 ? Tenancy.ACCESS_BYTES : diskBytes / machine.units() * units;
             new LeaseDisk(tools, scratch.folder()).mountOnce(diskBytes > 0 ? shareBytes : 0, memoryBytes / 2);
         }
@@ -163,23 +173,19 @@ public final class LocalEngine implements Engine {
         new JobNetworks(tools, home(lease.leaseId())).allow(Optional.ofNullable(blocked));
     }
 
-    private Holding allocate(Assignment lease) {
-        List<Holding> others =
-                held().stream().flatMap(id -> holding(id).stream()).toList();
-        Holding holding =
-                Holding.allocate(lease, machine, others, reset.withheld().keySet(), folder);
-        Disk.folder(folder, "rwx------");
-        Disk.save(Disk.folder(home(lease.leaseId()), "rwx------").resolve("holding.json"), holding);
-        return holding;
+    private boolean wasUsed(long leaseId) {
+        return attempts(leaseId).anyMatch(job -> !Trial.isTrial(job))
+                || Tenancy.idleRun(home(leaseId)).hasStarted();
+    }
+
+    @Override
+    public Set<Long> usedByLogins() {
+        return allocations.usedByLogins();
     }
 
     @Override
     public Set<Long> held() {
-        return Disk.list(folder).stream()
-                .map(entry -> entry.getFileName().toString())
-                .filter(name -> name.matches("\\d+"))
-                .map(Long::valueOf)
-                .collect(Collectors.toCollection(TreeSet::new));
+        return allocations.held();
     }
 
     @Override
@@ -188,8 +194,7 @@ public final class LocalEngine implements Engine {
         holding(leaseId).ifPresent(_ -> attempts(leaseId).forEach(tenancy(leaseId)::clear));
         disks.release(leaseId);
         holding(leaseId).map(Holding::cgroup).ifPresent(Cgroup::remove);
-        if (attempts(leaseId).anyMatch(job -> !Trial.isTrial(job))
-                || Tenancy.idleRun(home(leaseId)).hasStarted()) {
+        if (wasUsed(leaseId)) {
             holding(leaseId).map(Holding::units).ifPresent(reset::clean);
         }
         new JobNetworks(tools, home(leaseId)).closeAll();
@@ -381,7 +386,7 @@ public final class LocalEngine implements Engine {
     }
 
     private Optional<Holding> holding(long leaseId) {
-        return Disk.load(home(leaseId).resolve("holding.json"), Holding.class);
+        return allocations.of(leaseId);
     }
 
     private LocalRun run(JobKey job) {

@@ -105,6 +105,11 @@ record LocalRun(JobKey job, Path folder) {
         return supervisor().isPresent() && !Files.exists(folder.resolve("end"));
     }
 
+    /** Whether its namespaces have more than their first process and the program that it started. */
+    boolean hasOtherProcesses() {
+        return first().filter(process -> process.descendants().count() > 1).isPresent();
+    }
+
     /** The same as {@link #first}, once that has a child. Before, a sandbox may still see the host's files. */
     Optional<ProcessHandle> started() {
         return first().filter(process -> process.children().findAny().isPresent());

@@ -31,8 +31,8 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
                 tools, home.resolve("scratch"), holding.uid() == null ? null : holding.uid() + ":" + holding.uid());
     }
 
-    long memoryBytes(List<Integer> units) {
-        return units.isEmpty() ? ACCESS_BYTES : machine.memoryMib() * MIB * units.size() / machine.units();
+    long memoryBytes(int units) {
+        return units == 0 ? ACCESS_BYTES : machine.memoryMib() * MIB * units / machine.units();
     }
 
     /** Starts a job on some of the lease's units. @param imageId null for the sandbox */
@@ -80,7 +80,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         Podman.Limits limits = new Podman.Limits(
                 space.ids(),
                 cores,
-                memoryBytes(units),
+                memoryBytes(units.size()),
                 machine.maxProcesses() * cores.size(),
                 gpus,
                 networks().open(run),

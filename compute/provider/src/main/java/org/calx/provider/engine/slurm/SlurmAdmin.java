@@ -2,8 +2,10 @@ package org.calx.provider.engine.slurm;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.JobKey;
@@ -61,5 +63,17 @@ record SlurmAdmin(Tools tools) {
                         "-o",
                         "JobIDRaw");
         return ids.lines().findFirst().orElse("").strip();
+    }
+
+    /** The leases that have jobs which the agent has not submitted: logins, and what their tenants have queued themselves. */
+    Set<Long> leasesWithOwnJobs() {
+        return tools.run("squeue", "-h", "-o", "%a %j")
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .filter(cells -> cells.length == 2
+                        && cells[0].matches("calx-\\d{1,18}")
+                        && JobKey.parse(cells[1]).isEmpty())
+                .map(cells -> Long.valueOf(cells[0].substring("calx-".length())))
+                .collect(Collectors.toSet());
     }
 }

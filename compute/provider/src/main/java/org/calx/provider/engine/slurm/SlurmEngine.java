@@ -19,6 +19,7 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.protocol.internal.Drawing;
 import org.calx.provider.Check;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -100,6 +101,11 @@ public final class SlurmEngine implements Engine {
             save(leaseId, holding);
         }
         String name = name(leaseId);
+        if (lease.slots().isEmpty()) {
+            admin.unreserve(name);
+            save(leaseId, new Holding(holding.user(), holding.sellsCores(), List.of(), holding.jobs()));
+            return;
+        }
         // A second over the lease, so that the agent and not Slurm ends its jobs.
         String end = "EndTime=" + TIME.format(LocalDateTime.ofEpochSecond(lease.endS() + 1, 0, ZoneOffset.UTC));
         partition.forgetHardware();
@@ -121,6 +127,17 @@ public final class SlurmEngine implements Engine {
             tools.run(layout.reservation(end), "");
         }
         save(leaseId, new Holding(holding.user(), holding.sellsCores(), lease.slots(), holding.jobs()));
+    }
+
+    @Override
+    public void hold(Assignment lease, List<Slot> usable) {
+        hold(Engine.withSlots(
+                lease, usable.stream().filter(slot -> slot.units() > 0).toList()));
+    }
+
+    @Override
+    public Set<Long> usedByLogins() {
+        return admin.leasesWithOwnJobs();
     }
 
     private TenantUser freeUser() {
@@ -203,8 +220,8 @@ public final class SlurmEngine implements Engine {
 
     @Override
     public Set<String> features() {
-        Set<String> features =
-                new TreeSet<>(Set.of(Syncing.FILES, Syncing.RANKS, Syncing.S3, Syncing.VOLUMES, Syncing.PARTS));
+        Set<String> features = new TreeSet<>(
+                Set.of(Syncing.FILES, Syncing.RANKS, Syncing.S3, Syncing.VOLUMES, Syncing.PARTS, Drawing.FEATURE));
         if (apptainer.isInstalled() || Enroot.isInstalled(tools)) {
             features.add(Syncing.IMAGE);
         }

@@ -74,6 +74,11 @@ public final class GridApi {
         return Request.of("public/grid.agent_sync_stamps", ClusterStamps.class).with("secret", secret).with("taken", taken);
     }
 
+    /** Returns the GPUs that workloads take from other leases of their accounts. */
+    public static Request<ClusterDraws> agentSyncDraws(String secret, List<Long> usedByLogins) {
+        return Request.of("public/grid.agent_sync_draws", ClusterDraws.class).with("secret", secret).with("used_by_logins", usedByLogins);
+    }
+
     /** Returns the terms of the compute market. */
     public static Request<Info> getInfo() {
         return Request.of("public/grid.get_info", Info.class);
@@ -225,8 +230,8 @@ public final class GridApi {
     }
 
     /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget. */
-    public static Request<BatchPlan> planBatch(String file) {
-        return Request.of("private/grid.plan_batch", BatchPlan.class).with("file", file);
+    public static Request<BatchPlan2> planBatch(String file) {
+        return Request.of("private/grid.plan_batch", BatchPlan2.class).with("file", file);
     }
 
     /** Runs such a file, and returns its first job. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget, max_total, archive, folder_sha256. */

@@ -1,4 +1,5 @@
 package org.calx.sdk.api.grid;
 
+
 /** Generated; the API reference describes its fields. */
-public record TaskPlan(String folder, boolean isBesideFile, boolean takesTar, Demand demand, Quote quote) {}
+public record TaskPlan(String folder, boolean isBesideFile, boolean takesTar, Demand demand, Quote quote, OwnHours ownHours) {}

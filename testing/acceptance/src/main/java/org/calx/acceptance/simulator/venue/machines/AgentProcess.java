@@ -1,5 +1,6 @@
 package org.calx.acceptance.simulator.venue.machines;
 
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
@@ -10,7 +11,9 @@ import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
 import org.calx.grid.client.HttpRpc;
+import org.calx.grid.protocol.internal.Drawing;
 import org.calx.provider.agent.internal.SteppedAgent;
+import org.calx.service.method.ApiJson;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -154,6 +157,13 @@ final class AgentProcess {
     private JsonNode observe(String method, JsonNode result) {
         world.journal().onSuccess(method);
         isDue |= PROGRESS.contains(method);
+        if (method.endsWith("agent_sync_draws")) {
+            List<Drawing.DrawnSlot> draws = ApiJson.MAPPER
+                    .treeToValue(result, Drawing.ClusterDraws.class)
+                    .draws();
+            draws.forEach(draw -> startsS.addAll(List.of(draw.fromS(), draw.toS())));
+            cluster.engine.onDraws(draws);
+        }
         result.at("/update/plan/leases")
                 .forEach(lease -> expect(lease.get("start_s").asLong()));
         return result;

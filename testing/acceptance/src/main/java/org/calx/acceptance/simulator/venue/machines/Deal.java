@@ -33,6 +33,19 @@ final class Deal {
 
     boolean isOfContract;
 
+    /** The earlier lease that it continues; 0 for none. */
+    long continuedId;
+
+    /** The number by which its provider's machines know it. */
+    long place() {
+        return continuedId == 0 ? id() : continuedId;
+    }
+
+    /** Whether it is a workload's, and other leases have paid for some of it. */
+    boolean usesOwnHours() {
+        return noted("which are not billed here");
+    }
+
     long id() {
         return view.leaseId();
     }

@@ -21,6 +21,9 @@ import tools.jackson.databind.JsonNode;
 final class Deals implements Check {
     private static final Pattern PART_OF = Pattern.compile("(?:a part|the rest) of lease (\\d+)");
 
+    private static final Pattern PLACE =
+            Pattern.compile("continues .* of lease (\\d+)|begins with an empty working folder");
+
     private final World world;
     private final Map<Long, Deal> deals = new TreeMap<>();
     private boolean hasJustLost;
@@ -49,6 +52,10 @@ final class Deals implements Check {
         deal.view = view;
         deal.prices.add(view.price());
         view.notes().forEach(note -> {
+            Matcher place = PLACE.matcher(note.text());
+            if (place.matches()) {
+                deal.continuedId = place.group(1) == null ? 0 : Long.parseLong(place.group(1));
+            }
             Matcher whole = PART_OF.matcher(note.text());
             if (deal.notes.add(note.text()) && whole.matches()) {
                 deal.prices.addAll(of(Long.parseLong(whole.group(1))).prices);

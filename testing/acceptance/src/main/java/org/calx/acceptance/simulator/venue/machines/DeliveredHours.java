@@ -95,7 +95,7 @@ record DeliveredHours(Scene scene) implements Check {
     private long deliveredUnitS(Deal deal, long fromS, long toS) {
         return scene.clusters
                 .truths()
-                .mapToLong(truth -> truth.deliveredUnitS(deal.id(), fromS, toS))
+                .mapToLong(truth -> truth.deliveredUnitS(deal.place(), fromS, toS))
                 .sum();
     }
 }

@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.World;
+import tools.jackson.databind.JsonNode;
 
 /** What customers have asked for and what the venue has suffered, by which checks tell a cause from a broken promise. */
 final class History implements Check {
@@ -122,14 +124,29 @@ final class History implements Check {
 
     /** Whether a customer has a notification of a kind about a subject, or one may have been lost by a fault. */
     boolean hasHeard(Customer customer, String kind, long subject, long sinceS) {
+        return hasHeard(
+                customer,
+                sinceS,
+                notice -> kind.equals(notice.get("kind").asString())
+                        && Long.toString(subject).equals(notice.path("subject").asString("")));
+    }
+
+    /** The same for any interruption of a job. */
+    boolean hasHeardOfInterruption(Customer customer, long sinceS) {
+        return hasHeard(
+                customer,
+                sinceS,
+                notice -> "preemption".equals(notice.get("kind").asString())
+                        || "interrupted".equals(notice.path("state").asString("")));
+    }
+
+    private boolean hasHeard(Customer customer, long sinceS, Predicate<JsonNode> isWanted) {
         return world.incidents().since(Instant.ofEpochSecond(sinceS)).stream().anyMatch(Incident::losesData)
                 || customer.api()
                         .read("private/home.get_notifications", "'count': 200")
                         .get("notifications")
                         .valueStream()
-                        .anyMatch(notice -> kind.equals(notice.get("kind").asString())
-                                && Long.toString(subject)
-                                        .equals(notice.path("subject").asString(""))
+                        .anyMatch(notice -> isWanted.test(notice)
                                 && notice.get("time_ms").asLong() >= TimeUnit.SECONDS.toMillis(sinceS));
     }
 }

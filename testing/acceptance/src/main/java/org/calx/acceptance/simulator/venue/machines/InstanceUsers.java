@@ -57,6 +57,9 @@ final class InstanceUsers {
         String spec = (NAME + ", 'command': '%s', 'gpus': %s, 'budget': %s, %s")
                 .formatted(program.name(), program.command(), gpus, budget(turn, gpus), terms);
         JsonNode quote = turn.call(GRID + "get_instance_quote", spec);
+        if (terms.contains(IMAGE)) {
+            scene.jobs.onQuoted(turn, program.name(), gpus, 1, quote);
+        }
         scene.allow(turn, quote.get("allowance").decimalValue());
         turn.call(
                 GRID + "start_instance",

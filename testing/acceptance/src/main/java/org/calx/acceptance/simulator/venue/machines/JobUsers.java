@@ -67,11 +67,13 @@ final class JobUsers {
                         .formatted(Draws.model(scene.world), gpus, hours, tier),
                 results(volume),
                 archive.isEmpty() ? "" : "folder: .");
-        JsonNode quote = turn.call(GRID + "plan_job", file).get("quote");
+        JsonNode plan = turn.call(GRID + "plan_job", file);
+        JsonNode quote = plan.get("quote");
         if (quote == null) {
             // The job would have to wait, which only a batch can.
             return;
         }
+        scene.jobs.onQuoted(turn, program.name(), gpus, hours, plan);
         scene.allow(turn, quote.get("total").decimalValue());
         long nowS = scene.nowS();
         JsonNode job = turn.call(
@@ -84,7 +86,6 @@ final class JobUsers {
                 .quoted(quote.get("price").decimalValue(), quote.get("total").decimalValue());
         scene.jobs.add(new Workload(
                 turn.customer(), job.get("job_id").asLong(), program, true, volume, nowS, hours * Draws.HOUR_S));
-        scene.jobs.onRented(turn, program.name(), gpus, hours);
     }
 
     private static String uploadArchive(Turn turn) {
@@ -105,7 +106,11 @@ final class JobUsers {
                 turn,
                 lease -> !scene.isOfJob(lease)
                         && scene.executions()
-                                        .filter(run -> run.key.leaseId() == lease.leaseId() && run.isRunning())
+                                        .filter(run -> run.key.leaseId()
+                                                        == scene.deals
+                                                                .of(lease.leaseId())
+                                                                .place()
+                                                && run.isRunning())
                                         .mapToInt(Execution::units)
                                         .sum()
                                 < lease.gpus(),

@@ -15,9 +15,9 @@ import tools.jackson.databind.JsonNode;
 
 /** A job runs until it is done, its hours end or its owner ends it, and the venue tells the truth about it. */
 final class JobWatch implements Check {
-    static final String NOT_RESTARTED = "job-not-restarted";
-    static final String CUT_BETWEEN_LEASES = "job-cut-between-leases";
-    static final String IDLE_HOURS = "own-hours-idle";
+    private static final String NOT_RESTARTED = "job-not-restarted";
+    private static final String CUT_BETWEEN_LEASES = "job-cut-between-leases";
+    private static final String IDLE_HOURS = "own-hours-idle";
 
     /** How long an agent takes to follow the venue, at most. */
     private static final long LAG_S = 120;
@@ -33,8 +33,12 @@ final class JobWatch implements Check {
         open.add(job);
     }
 
-    /** Checks that a customer who has just rented machines for a workload had none that could have run it. */
-    void onRented(Turn turn, Object workload, int gpus, long hours) {
+    /** Checks that a quote sells no machines to a customer who has idle ones that could run the workload. */
+    void onQuoted(Turn turn, Object workload, int gpus, long hours, JsonNode quoted) {
+        if (quoted.hasNonNull("own_hours")
+                && quoted.at("/own_hours/held").decimalValue().signum() == 0) {
+            return;
+        }
         long nowS = scene.nowS();
         scene.liveLeases(turn)
                 .filter(lease -> lease.tier() != Tier.SPOT
@@ -44,7 +48,7 @@ final class JobWatch implements Check {
                 .filter(lease -> lease.startS() < nowS - LAG_S && lease.endS() >= nowS + hours * Draws.HOUR_S)
                 .filter(lease -> !scene.wasDown(lease.provider(), lease.startS(), nowS)
                         && scene.history.wasCalm(lease.startS(), nowS)
-                        && isIdle(lease.leaseId()))
+                        && isIdle(lease))
                 .filter(lease -> scene.history
                         .callsOn(lease.leaseId(), "run_job", "submit_job")
                         .noneMatch(call -> call.time().getEpochSecond() > nowS - LAG_S))
@@ -57,8 +61,13 @@ final class JobWatch implements Check {
                         "no-lease-named"));
     }
 
-    private boolean isIdle(long leaseId) {
-        return scene.executions().noneMatch(run -> run.key.leaseId() == leaseId && run.isRunning());
+    private boolean isIdle(LeaseView lease) {
+        return scene.clusters
+                        .named(lease.provider())
+                        .orElseThrow()
+                        .engine
+                        .idleUnits(scene.deals.of(lease.leaseId()).place())
+                == lease.gpus();
     }
 
     @Override
@@ -81,6 +90,13 @@ final class JobWatch implements Check {
         JobState state = ApiJson.MAPPER.treeToValue(view.get("state"), JobState.class);
         List<Execution> runs = scene.runsOf(job.program());
         Deal deal = scene.deals.of(view.get("lease_id").asLong());
+        if (runs.size() > 1
+                && runs.getFirst().endS() - runs.getFirst().startS > LAG_S
+                && scene.history.wasCalm(runs.getFirst().startS, runs.getFirst().startS)
+                && !scene.history.hasHeardOfInterruption(job.owner(), job.submittedS())) {
+            scene.violate(
+                    Promise.WORK_KEEPS_RUNNING, "owner-not-notified", job, "started again without a notification");
+        }
         if (!state.isFinal() || status.get("is_delivering").asBoolean()) {
             scene.files.onProgress(job, status);
             checkOpen(job, state, view, runs, deal);
@@ -127,7 +143,8 @@ final class JobWatch implements Check {
                 || scene.wasDown(deal.view.provider(), sinceS, scene.nowS())) {
             return;
         }
-        boolean hasRested = scene.executions().noneMatch(run -> run.key.leaseId() == deal.id() && run.endS() > sinceS);
+        boolean hasRested =
+                scene.executions().noneMatch(run -> run.key.leaseId() == deal.place() && run.endS() > sinceS);
         boolean shouldRun = state == JobState.RUNNING
                 || state == JobState.QUEUED
                         && deal.view.startS() < sinceS
@@ -189,7 +206,7 @@ final class JobWatch implements Check {
                             .orElseThrow()
                             .engine
                             .truth()
-                            .had(next.id(), last.slots, endS + LAG_S))
+                            .had(next.place(), last.slots, endS + LAG_S))
                     .findFirst()
                     .ifPresent(next -> scene.violate(
                             Promise.WORK_KEEPS_RUNNING,

@@ -123,6 +123,7 @@ public final class MachinesArea implements Area {
                         "heartbeat",
                         "sync",
                         "sync_stamps",
+                        "sync_draws",
                         "sync_disks",
                         "report_shares",
                         "report_usage",

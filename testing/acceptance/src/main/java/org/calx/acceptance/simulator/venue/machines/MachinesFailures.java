@@ -7,22 +7,6 @@ import org.calx.acceptance.simulator.venue.story.KnownFailure;
 final class MachinesFailures {
     static final List<KnownFailure> ALL = List.of(
             KnownFailure.of(
-                    "A firm contract ends its buyer's jobs and deletes their working folder after each month",
-                    JobWatch.CUT_BETWEEN_LEASES,
-                    "contract"),
-            KnownFailure.of(
-                    "A job ends with its lease, although its owner has the next hours of the same node",
-                    JobWatch.CUT_BETWEEN_LEASES,
-                    "rentals"),
-            KnownFailure.of(
-                    "A job that names no lease rents new machines while its owner's paid ones are idle",
-                    JobWatch.IDLE_HOURS,
-                    "no-lease-named"),
-            KnownFailure.of(
-                    "A job fails when its node reboots or is repaired, instead of starting again from its checkpoint",
-                    JobWatch.NOT_RESTARTED,
-                    "same-node"),
-            KnownFailure.of(
                     "A provider is not paid for hours that it could not report during a long outage of the venue",
                     DeliveredHours.UNPAID,
                     History.LONG_OUTAGE),
@@ -41,11 +25,7 @@ final class MachinesFailures {
             KnownFailure.of(
                     "A contract's provider pays damages for hours whose reports the venue has lost",
                     ContractWatch.BLAMELESS,
-                    History.LOST_HISTORY),
-            KnownFailure.of(
-                    "An instance that could not renew while the venue was away stays stopped afterwards",
-                    InstanceWatch.STOPPED,
-                    InstanceWatch.VENUE_AWAY));
+                    History.LOST_HISTORY));
 
     private MachinesFailures() {}
 }

@@ -130,7 +130,8 @@ final class Scene {
 
     /** Whether a lease is paid only while its job or instance runs. */
     boolean isOfJob(LeaseView lease) {
-        return clusters.truths().anyMatch(truth -> truth.jobLeases.contains(lease.leaseId()));
+        return deals.of(lease.leaseId()).usesOwnHours()
+                || clusters.truths().anyMatch(truth -> truth.jobLeases.contains(lease.leaseId()));
     }
 
     /** The same step for each present customer, from its own on, for actions that few customers can take. */

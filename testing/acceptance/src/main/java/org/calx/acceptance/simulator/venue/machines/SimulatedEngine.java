@@ -17,6 +17,7 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Metering;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.state.Digests;
 import org.calx.provider.Check;
 import org.calx.provider.Disk;
@@ -41,11 +42,16 @@ final class SimulatedEngine implements Engine {
     private final World world;
     private final Truth truth = new Truth();
     private final Map<Long, Assignment> held = new TreeMap<>();
+
+    /** The same leases without the GPUs that they have lent to workloads. */
+    private final Map<Long, Assignment> usable = new TreeMap<>();
+
     private final Map<Long, Set<String>> workingFolders = new TreeMap<>();
     private final Map<JobKey, Execution> runs = new LinkedHashMap<>();
     private final Set<String> drained = new HashSet<>();
     private long nowS;
     private long changes;
+    private List<Drawing.DrawnSlot> draws = List.of();
 
     SimulatedEngine(World world, String name, List<String> nodes, Path folder) {
         this.world = world;
@@ -95,16 +101,47 @@ final class SimulatedEngine implements Engine {
                 run.end(Run.State.EXITED, run.dueS);
             }
             if (held.get(run.key.leaseId()).metering() == Metering.JOB) {
-                run.slots.forEach(slot -> truth.deliver(run.key.leaseId(), slot, fromS, Math.min(nowS, run.endS())));
+                run.slots.forEach(slot -> deliver(run.key.leaseId(), slot, fromS, Math.min(nowS, run.endS())));
             }
         }
         for (Assignment lease : held.values()) {
             for (Slot slot : lease.slots()) {
                 if (lease.metering() == Metering.RESERVATION && !truth.isDown(slot.node())) {
-                    truth.deliver(lease.leaseId(), slot, fromS, Math.min(nowS, lease.endS()));
+                    deliver(lease.leaseId(), slot, fromS, Math.min(nowS, lease.endS()));
                 }
             }
         }
+    }
+
+    /** GPUs that a held lease has lent count for that lease only. */
+    private void deliver(long leaseId, Slot slot, long fromS, long toS) {
+        truth.deliver(leaseId, slot, fromS, toS);
+        draws.stream()
+                .filter(draw -> draw.workloadLeaseId() == leaseId
+                        && draw.node().equals(slot.node())
+                        && held.containsKey(draw.leaseId()))
+                .forEach(draw -> truth.deliver(
+                        leaseId,
+                        new Slot(slot.node(), -draw.units()),
+                        Math.max(fromS, draw.fromS()),
+                        Math.min(toS, draw.toS())));
+    }
+
+    /** Takes what the venue has told the agent about who has the lent GPUs. */
+    void onDraws(List<Drawing.DrawnSlot> told) {
+        catchUp();
+        draws = told;
+    }
+
+    /** The GPUs of a held lease that are neither lent nor running anything. */
+    int idleUnits(long leaseId) {
+        return !usable.containsKey(leaseId)
+                ? 0
+                : units(usable.get(leaseId))
+                        - running()
+                                .filter(run -> run.key.leaseId() == leaseId)
+                                .mapToInt(Execution::units)
+                                .sum();
     }
 
     private void change() {
@@ -127,6 +164,8 @@ final class SimulatedEngine implements Engine {
                 Syncing.IMAGE,
                 Syncing.NETWORK,
                 Syncing.DISKS,
+                Drawing.FEATURE,
+                Drawing.RESIZE,
                 Syncing.PORTS));
     }
 
@@ -164,9 +203,21 @@ final class SimulatedEngine implements Engine {
 
     @Override
     public void hold(Assignment lease) {
-        catchUp();
-        for (Slot slot : lease.slots()) {
-            int taken = held.values().stream()
+        hold(lease, lease.slots());
+    }
+
+    @Override
+    public void hold(Assignment lease, List<Slot> slots) {
+        Assignment part = Engine.withSlots(lease, slots);
+        if (running()
+                        .filter(run -> run.key.leaseId() == lease.leaseId())
+                        .mapToInt(Execution::units)
+                        .sum()
+                > units(part)) {
+            throw new ToolException("its jobs still have the GPUs");
+        }
+        for (Slot slot : slots) {
+            int taken = usable.values().stream()
                     .filter(other -> other.leaseId() != lease.leaseId())
                     .flatMap(other -> other.slots().stream())
                     .filter(other -> other.node().equals(slot.node()))
@@ -176,8 +227,9 @@ final class SimulatedEngine implements Engine {
                 throw new ToolException("other leases have the GPUs of " + slot.node());
             }
         }
-        Assignment before = held.put(lease.leaseId(), lease);
-        if (before == null || !before.slots().equals(lease.slots())) {
+        held.put(lease.leaseId(), lease);
+        Assignment before = usable.put(lease.leaseId(), part);
+        if (before == null || !before.slots().equals(slots)) {
             change();
         }
         workingFolders.putIfAbsent(lease.leaseId(), new LinkedHashSet<>());
@@ -196,6 +248,7 @@ final class SimulatedEngine implements Engine {
         change();
         runs.keySet().removeIf(key -> key.leaseId() == leaseId);
         held.remove(leaseId);
+        usable.remove(leaseId);
         workingFolders.remove(leaseId);
     }
 
@@ -239,7 +292,7 @@ final class SimulatedEngine implements Engine {
                 .filter(run -> run.key.leaseId() == part.leaseId())
                 .mapToInt(Execution::units)
                 .sum();
-        if (!runs.containsKey(job.key()) && busy + units(part) <= units(held.get(part.leaseId()))) {
+        if (!runs.containsKey(job.key()) && busy + units(part) <= units(usable.get(part.leaseId()))) {
             change();
             Execution run = new Execution(
                     job, part.slots(), nowS, files, folder.resolve(job.key().name()));

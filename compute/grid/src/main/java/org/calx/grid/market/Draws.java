@@ -1,0 +1,177 @@
+package org.calx.grid.market;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Draw;
+import org.calx.grid.internal.LeaseUse;
+import org.calx.grid.money.UserBudgets;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+
+/**
+ * Lets each running workload draw on its account's idle hours on its nodes. Its own lease stays its place throughout, so neither
+ * processes nor files notice who pays. Only this class changes the draws of a stored lease.
+ */
+record Draws(Grid grid, Leases leases) {
+    /** How often the hours of colleagues are counted against a user's budget. */
+    private static final long COUNT_EVERY_S = 600;
+
+    /** Call it whenever a lease has changed. Older workloads choose first. */
+    void review(Lease lease) {
+        if (lease.origin == Lease.Origin.JOB) {
+            update(lease);
+        }
+        if (OwnHours.isCommitted(lease) || lease.isOver()) {
+            LeaseUse.neighbours(lease)
+                    .map(booking -> booking.lease)
+                    .filter(other -> other.origin == Lease.Origin.JOB)
+                    .distinct()
+                    .sorted(Comparator.comparingLong(other -> other.id))
+                    .toList()
+                    .forEach(this::update);
+        }
+    }
+
+    private void update(Lease lease) {
+        OwnHours hours = new OwnHours(grid, lease.accountId, lease.userId);
+        if (lease.use.unpaidS == 0
+                && !LeaseUse.hasDrawsAfter(lease, 0)
+                && LeaseUse.neighbours(lease).noneMatch(booking -> hours.mayUse(booking.lease))) {
+            return;
+        }
+        count(lease);
+        if (!lease.isLive()
+                || lease.units == 0
+                || lease.tier == Tier.GUARANTEED
+                || lease.preemptedS > 0
+                || lease.pendingMicros > 0
+                || lease.pendingEndS > 0) {
+            return;
+        }
+        long nowS = grid.nowS();
+        if (lease.endS <= nowS) {
+            extend(lease);
+            return;
+        }
+        if (LeaseUse.hasDrawsAfter(lease, nowS)) {
+            // Its hours may have left a failed node, and it follows them before it buys others.
+            new Repairs(grid, leases.matcher).repair(lease);
+        }
+        long lostS = lease.use.unpaidS == 0 ? Long.MAX_VALUE : Math.max(nowS, lease.use.unpaidS);
+        List<Placement> current = lease.current(nowS);
+        for (Placement placement : lease.placements) {
+            if (current.contains(placement)) {
+                lostS = Math.min(lostS, redraw(placement, hours));
+            } else if (placement.drawEdgeAfterS(placement.toS) != Long.MAX_VALUE) {
+                // The workload has left this node, and the hours that it had there.
+                placement.draws = before(placement, placement.toS);
+                grid.changed(lease);
+                lostS = nowS;
+            }
+        }
+        if (lostS < lease.endS) {
+            new Fallbacks(grid, leases).buy(lease, LeaseUse.drawnUntilS(lease, lostS));
+        }
+        if (lease.pendingMicros == 0) {
+            extend(lease);
+        }
+    }
+
+    /** @return the first second for which it has fewer units than before; {@link Long#MAX_VALUE} if there is none */
+    private long redraw(Placement placement, OwnHours hours) {
+        Lease lease = placement.lease;
+        long fromS = Math.max(grid.nowS(), placement.fromS);
+        List<Draw> draws = before(placement, fromS);
+        // Hours that its buyer has committed to are not given back for free.
+        boolean isFreed = lease.committedToS <= fromS || placement.drawnUnitS(fromS, lease.committedToS) > 0;
+        if (!grid.ownership.isOverdue(lease)) {
+            hours.idle(
+                            placement,
+                            isFreed ? fromS : lease.committedToS,
+                            goesOn(lease) ? Long.MAX_VALUE : lease.endS,
+                            booking -> hours.takenUnits(booking, canGiveWay(placement, booking)))
+                    .forEach(draw -> draw.addTo(draws));
+        }
+        if (Set.copyOf(draws).equals(Set.copyOf(placement.draws))) {
+            return Long.MAX_VALUE;
+        }
+        Placement old = Placement.on(placement.node, placement.units, placement.fromS, placement.toS);
+        old.draws = placement.draws;
+        grid.changed(lease);
+        placement.draws = draws;
+        draws.stream()
+                .filter(draw -> old.draws.stream().noneMatch(known -> known.leaseId() == draw.leaseId()))
+                .forEach(draw -> note(lease, draw));
+        leases.settlement.releaseSurplus(lease);
+        long atS = fromS;
+        while (atS < Long.MAX_VALUE && placement.boughtUnits(atS) <= old.boughtUnits(atS)) {
+            atS = Math.min(placement.drawEdgeAfterS(atS), old.drawEdgeAfterS(atS));
+        }
+        return atS;
+    }
+
+    /** Records in a lease's history that another pays for it. */
+    void note(Lease lease, Draw draw) {
+        grid.note(
+                lease,
+                "uses " + draw.units() + " " + lease.model + " of lease " + draw.leaseId() + " from "
+                        + Instant.ofEpochSecond(draw.fromS()) + ", which are not billed here");
+    }
+
+    private static List<Draw> before(Placement placement, long atS) {
+        return placement.draws.stream()
+                .filter(draw -> draw.fromS() < atS)
+                .map(draw -> draw.until(Math.min(atS, draw.toS())))
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /** A workload leaves hours to a job or login that names their lease, unless that would stop it. */
+    private boolean canGiveWay(Placement placement, Placement source) {
+        long atS = Math.max(grid.nowS(), source.fromS);
+        int booked = placement.covers(atS) ? placement.boughtUnits(atS) : 0;
+        int free = placement.node.spec.units() - placement.node.bookedUnits(atS, placement.lease.tier != Tier.SPOT);
+        return booked == placement.units
+                || free + booked >= placement.units
+                        && new Fallbacks(grid, leases).obstacle(placement.lease).isEmpty();
+    }
+
+    /** Whether it runs for as long as it has hours, and not for a stated time. */
+    private static boolean goesOn(Lease lease) {
+        return lease.renewal != null || lease.use.placeId != 0;
+    }
+
+    /** Paid hours need no renewal, so the workload also outlasts an outage of the venue. */
+    private void extend(Lease lease) {
+        long endS = LeaseUse.drawnUntilS(lease, lease.endS);
+        if (goesOn(lease) && endS > lease.endS) {
+            leases.prolong(lease, endS);
+            if (lease.renewal != null) {
+                lease.renewal.problem = null;
+            }
+        }
+    }
+
+    private void count(Lease lease) {
+        long toS = Math.min(grid.nowS(), lease.endS);
+        long fromS = lease.use.countedS;
+        if (toS - fromS >= (lease.isOver() ? 1 : COUNT_EVERY_S)) {
+            long priceSeconds = 0;
+            for (Placement placement : lease.placements) {
+                for (Draw draw : placement.draws) {
+                    priceSeconds += draw.budgetPriceMicros() * draw.unitS(fromS, Math.min(toS, placement.toS));
+                }
+            }
+            if (priceSeconds > 0) {
+                new UserBudgets(grid).charge(lease, Math.ceilDiv(priceSeconds, Amounts.HOUR_S));
+            }
+            grid.changed(lease).use.countedS = toS;
+        }
+    }
+}

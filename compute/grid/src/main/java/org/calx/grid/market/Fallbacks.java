@@ -1,0 +1,129 @@
+package org.calx.grid.market;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.internal.Drawing;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+import org.calx.grid.state.Renewal;
+import org.calx.service.method.ApiException;
+
+/** Buys on-demand hours at once for a workload that has none: its own were sold or given up, or the venue was not there to renew. */
+record Fallbacks(Grid grid, Leases leases) {
+    /** With this much time left, an ordinary renewal does it. */
+    private static final long RENEWAL_S = 300;
+
+    /** After a rejected hold, a workload keeps its own hours for this long, whoever else wants them. */
+    private static final long RETRY_S = Amounts.HOUR_S;
+
+    /** Why a workload cannot buy hours on its nodes, even if they are free. */
+    Optional<String> obstacle(Lease lease) {
+        Cluster cluster = grid.cluster(lease.clusterId);
+        if (grid.nowS() - lease.use.failedPurchaseS < RETRY_S) {
+            return Optional.of("its rent cannot be held");
+        }
+        if (!leases.matcher.sells(cluster, lease.model) || !grid.bars.admits(cluster, lease.accountId)) {
+            return Optional.of("its provider cannot sell at present");
+        }
+        if (lease.current(lease.endS).stream()
+                .anyMatch(placement -> !placement.node.isListed(grid.nowS() + Renewals.STEP_S))) {
+            return Optional.of("its provider has unlisted its nodes");
+        }
+        return new Renewals(grid, leases, new Pricing(grid)).refusal(lease);
+    }
+
+    /** Pays for a lease's time from a moment on, or else ends it then. */
+    void buy(Lease lease, long fromS) {
+        grid.changed(lease).use.unpaidS = 0;
+        if (fromS >= lease.endS) {
+            return;
+        }
+        long toS = lease.renewal == null ? lease.endS : Math.min(lease.endS, fromS + Renewals.STEP_S);
+        for (Placement placement : lease.current(fromS)) {
+            toS = placement.fitsUntilS(fromS, toS, lease.tier != Tier.SPOT);
+        }
+        Optional<String> obstacle = obstacle(lease);
+        long committedToS = lease.committedToS;
+        leases.cut(lease, fromS);
+        if (lease.renewal == null || fromS - grid.nowS() < RENEWAL_S) {
+            long endS = toS;
+            obstacle.or(() -> hold(lease, endS))
+                    .ifPresent(reason -> new Renewals(grid, leases, new Pricing(grid)).warn(lease, reason));
+        }
+        lease.committedToS = Math.min(committedToS, lease.endS);
+        leases.settlement.releaseSurplus(lease);
+    }
+
+    /** The lease runs on while the exchange answers, so that its processes are not touched. @return why it does not */
+    private Optional<String> hold(Lease lease, long roomS) {
+        long fromS = lease.endS;
+        Renewal renewal = lease.renewal;
+        if (roomS == fromS) {
+            return Optional.of("its nodes are not free for that time");
+        }
+        long toS = renewal == null ? roomS : Math.min(roomS, fromS + Renewals.leftS(lease));
+        if (toS == fromS) {
+            return Optional.of("its budget of " + Amounts.decimal(renewal.budgetMicros) + " is used up");
+        }
+        leases.prolong(lease, toS);
+        if (renewal != null && renewal.priceMicros != lease.priceMicros()) {
+            lease.pricesMicros.put(fromS, renewal.priceMicros);
+        }
+        long micros = lease.valueMicros(lease.settledS, toS) - lease.heldMicros;
+        if (micros > 0) {
+            grid.actor.set(lease.accountId, lease.userId);
+            try {
+                leases.checkBudget(lease.accountId, micros);
+            } catch (ApiException e) {
+                // The next review gives it back any hours that it has left to others, or ends it.
+                grid.note(lease, "not extended: " + e.reason());
+                lease.use.failedPurchaseS = grid.nowS();
+                lease.use.unpaidS = fromS;
+                return Optional.empty();
+            }
+            leases.hold(lease, micros);
+            lease.use.unpaidS = fromS;
+        }
+        grid.note(lease, "goes on with on-demand hours from " + Instant.ofEpochSecond(fromS));
+        return Optional.empty();
+    }
+
+    /** Whether a workload's lease has run out only because nobody was there to renew it. */
+    static boolean hasLapsed(Lease lease, long nowS) {
+        return lease.origin == Lease.Origin.JOB
+                && lease.isLive()
+                && lease.endS <= nowS
+                && lease.renewal != null
+                && lease.renewal.problem == null
+                && lease.preemptedS == 0
+                && !lease.use.isInterrupted
+                && !lease.jobs.isEmpty()
+                && Renewals.leftS(lease) > 0;
+    }
+
+    /** Whether such a lease can go on where it is. An older agent would run a job again that had ended meanwhile. */
+    static boolean isResumable(Lease lease, long nowS) {
+        return hasLapsed(lease, nowS)
+                && lease.tier != Tier.GUARANTEED
+                && lease.current(nowS).stream()
+                        .allMatch(placement -> placement.node != null
+                                && placement.costMicros == null
+                                && placement.node.cluster.features.contains(Drawing.FEATURE));
+    }
+
+    /** Continues a resumable lease from now, after which it needs a review of its draws. The time between is free. */
+    void resume(Lease lease) {
+        long nowS = grid.nowS();
+        grid.note(
+                lease,
+                "it could not renew at " + Instant.ofEpochSecond(lease.endS) + "; the time since then is not billed");
+        lease.pricesMicros.put(lease.endS, 0L);
+        lease.pricesMicros.put(nowS, lease.renewal.priceMicros);
+        lease.use.unpaidS = nowS;
+        leases.prolong(lease, nowS + Renewals.STEP_S);
+    }
+}

@@ -1,0 +1,101 @@
+package org.calx.grid.market;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Wish;
+import org.calx.grid.internal.WorkloadStates;
+import org.calx.grid.money.Accruals;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+
+/** Sends a renewing job back to its account's queue when it has lost its machines, with what is left of its budget. */
+record Requeues(Grid grid, Leases leases) {
+    /** How long its provider has to deliver its checkpoint. */
+    private static final long DELIVERY_S = Amounts.HOUR_S;
+
+    /** Whether a workload that could pay ends only for want of its nodes: they are sold, broken or in maintenance, or the venue was away. */
+    static boolean isInterrupted(Lease lease, long nowS) {
+        return lease.origin == Lease.Origin.JOB
+                && lease.renewal != null
+                && Renewals.leftS(lease) >= Renewals.STEP_S
+                && (lease.preemptedS > 0
+                        || lease.isDisplaced()
+                        || Fallbacks.hasLapsed(lease, nowS)
+                        || lease.current(lease.endS).stream()
+                                .anyMatch(placement -> placement.node != null
+                                        && (placement.node.isDown()
+                                                // One that was resumed or bought in cannot renew where it is.
+                                                || placement.costMicros != null
+                                                || placement.node.hasMaintenance(nowS, nowS + Renewals.STEP_S)
+                                                || placement.fitsUntilS(
+                                                                nowS, nowS + Renewals.STEP_S, lease.tier != Tier.SPOT)
+                                                        < nowS + Renewals.STEP_S)));
+    }
+
+    /**
+     * Takes a lease whose time is over. An instance waits for its own node, and a service replaces its replicas, so neither is queued.
+     *
+     * @return whether the lease waits for its job's checkpoint, and must not end yet
+     */
+    boolean holdsBack(Lease lease) {
+        long nowS = grid.nowS();
+        if (lease.jobs.isEmpty() || !lease.use.isInterrupted && !isInterrupted(lease, nowS)) {
+            return false;
+        }
+        Job job = lease.jobs.getFirst();
+        WorkloadStates states = new WorkloadStates(grid);
+        boolean isQueued = job.instanceId == 0 && job.serviceId == 0;
+        if (!lease.use.isInterrupted) {
+            grid.changed(lease).use.isInterrupted = true;
+            if (isQueued) {
+                states.interrupt(job, "it has lost its machines, and starts again on others");
+            }
+        }
+        if (!isQueued) {
+            return false;
+        }
+        if (job.isDelivering() && !grid.cluster(lease.clusterId).isSilent() && nowS - job.interruptedS < DELIVERY_S) {
+            return true;
+        }
+        states.restart(job, job.message);
+        lease.jobs.remove(job);
+        job.leaseId = 0;
+        job.wish = wish(lease, job);
+        job.budgetMicros = Renewals.leftMicros(lease);
+        job.earlierMicros += lease.billedMicros + Accruals.micros(lease);
+        job.submittedS = nowS;
+        job.retryS = nowS;
+        job.displacedS = 0;
+        return false;
+    }
+
+    /** The same machines for an hour, at no more than its price. */
+    private static Wish wish(Lease lease, Job job) {
+        BigDecimal price = Amounts.decimal(lease.renewal.priceMicros);
+        Demand demand = new Demand(
+                lease.model,
+                lease.units,
+                BigDecimal.ONE,
+                Optional.of(price),
+                lease.tier,
+                Optional.empty(),
+                lease.grade,
+                Optional.ofNullable(lease.region),
+                0);
+        return new Wish(
+                List.of(new Wish.Choice(
+                        demand,
+                        lease.minShare.times(lease.units),
+                        false,
+                        false,
+                        price.multiply(BigDecimal.valueOf(lease.units)))),
+                false,
+                0,
+                job.providers);
+    }
+}
