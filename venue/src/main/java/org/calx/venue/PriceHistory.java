@@ -48,7 +48,7 @@ final class PriceHistory {
     private final List<Path> computeFiles = new ArrayList<>();
     private final List<Path> catalogues = new ArrayList<>();
     private final List<Path> powerFiles = new ArrayList<>();
-    private Methodology methodology = Methodology.CALX_3;
+    private Methodology methodology = Methodology.CALX_4;
 
     private final PowerZone zone;
     private final boolean isRehearsal;
@@ -174,7 +174,7 @@ final class PriceHistory {
     private void computeIndex(Path scratch, Consumer<String> notices) throws IOException {
         List<IndexValue> values = compute(scratch);
         if (values.stream().noneMatch(value -> isModel(value.index()))) {
-            methodology = Methodology.CALX_3_FEW;
+            methodology = Methodology.CALX_4_FEW;
             values = compute(scratch);
             notices.accept("the prices come from fewer than " + Methodology.CALX_1.fewestContributors()
                     + " providers, so the index uses " + methodology.name() + ", which one provider can move");

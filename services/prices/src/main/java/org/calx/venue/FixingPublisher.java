@@ -1,5 +1,9 @@
 package org.calx.venue;
 
+import org.calx.view.ProductView;
+import org.calx.index.internal.FirmShares;
+import org.calx.venue.internal.fixing.IndexState;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +79,16 @@ public final class FixingPublisher implements Service {
     /** Null on a venue that publishes its fixings unchecked. */
     private FixingReview review;
 
-    private volatile SourceValues sources;
+    private FixingRules.Review reviewRules = FixingRules.Review.DEFAULT;
+
+/** Null until the index has run. */
+private volatile IndexState state;
+
+private Map<String, DayEvidence> doubts = Map.of();
+private Map<String, Double> firmShares;
+private final List<CompletableFuture<CommandOutcome>> statesInFlight = new ArrayList<>();
+private Long nextStateNs;
+private volatile SourceValues sources;
     private volatile List<String> unusedFiles = List.of();
     private volatile List<Problem> reviewProblems = List.of();
 
@@ -120,6 +133,7 @@ public final class FixingPublisher implements Service {
     /** Sets the zones' sources and the review of fixings, before the publisher runs. */
     public void useRules(FixingRules rules) {
         power.declare(rules.sources());
+reviewRules = rules.review().orElse(reviewRules);
         review = rules.review()
                 .map(chosen -> new FixingReview(chosen, index.outFolder().resolveSibling(OPEN_FIXINGS)))
                 .orElse(null);
@@ -135,6 +149,7 @@ public final class FixingPublisher implements Service {
         Instant now = venueTime;
         if (now != null && computeFiles.isSettled()) {
             print(now);
+writeFirmShares();
             Environment.announceDue(PrintState.nextHour(now, terms.benchmarks().printZone()), now);
             List<IndexValue> values = Stream.concat(
                             Stream.concat(prints.stream(), powerValues())
@@ -144,6 +159,7 @@ public final class FixingPublisher implements Service {
             due = new DueFixings(values, computedAt, this::isBusinessDate, terms.benchmarks());
             if (review != null && power.isSettled()) {
                 Map<String, DayEvidence> evidence = new HashMap<>(power.evidence());
+evidence.putAll(doubts);
                 outside.keySet().forEach(benchmark -> evidence.put(benchmark, new DayEvidence(ZoneOffset.UTC)));
                 sources = new SourceValues(due, terms.benchmarks(), evidence, now, computedAt);
                 unusedFiles = power.unusedFiles();
@@ -172,9 +188,11 @@ public final class FixingPublisher implements Service {
         try {
             if (index.publishIfDue(now)) {
                 prints = IndexValues.ofPrints(index.outFolder(), terms.takesGenerated());
-                prints = review == null ? prints : recomputed(now);
-                computeProblem = null;
-            }
+                prints = review == null ? prints : recomputed(now); computeProblem = null;
+readState(now);
+} else if (state != null && computeProblem == null && !state.today().equals(LocalDate.ofInstant(now, terms.benchmarks().printZone()))) {
+readState(now);
+}
         } catch (InputException e) {
             computeProblem = e.getMessage();
             log.accept("no compute fixings: " + computeProblem);
@@ -185,7 +203,21 @@ public final class FixingPublisher implements Service {
         }
     }
 
-    /** A late or held fixing stays open after its print is final, so it follows the latest run, which the log records as a difference. */
+    private void readState(Instant now) throws IOException {
+state = IndexState.read(index.outFolder(), now, terms.benchmarks(), terms.takesGenerated(), outside.keySet());
+doubts = state.doubts();
+}
+
+private void writeFirmShares() throws IOException {
+Map<String, Double> shares = new HashMap<>(state == null ? Map.of() : state.firmShares());
+outside.keySet().forEach(benchmark -> shares.put(benchmark, FirmShares.OUTSIDE));
+if (!shares.equals(firmShares)) {
+new FirmShares(index.outFolder().getParent()).write(shares);
+firmShares = shares;
+}
+}
+
+/** A late or held fixing stays open after its print is final, so it follows the latest run, which the log records as a difference. */
     private List<IndexValue> recomputed(Instant now) throws IOException {
         Stream<IndexValue> latest = IndexValues.ofFixings(index.outFolder(), terms.takesGenerated()).stream()
                 .filter(value -> PrintState.at(
@@ -207,7 +239,11 @@ public final class FixingPublisher implements Service {
             DueWork.waitFor("the results of its fixings");
             return takeAnswers(nowNs);
         }
-        boolean isUrgent = DueWork.isAwaited() && checkedRefreshes != refreshes;
+        if (!statesInFlight.stream().allMatch(CompletableFuture::isDone)) {
+DueWork.waitFor("the results of its indicative values");
+return 0;
+}
+boolean isUrgent = DueWork.isAwaited() && checkedRefreshes != refreshes;
         if (due == null || !isUrgent && nextCheckNs != null && nowNs - nextCheckNs < 0) {
             return 0;
         }
@@ -215,8 +251,26 @@ public final class FixingPublisher implements Service {
         checkedRefreshes = refreshes;
         (review == null ? due.of(venue.listings()) : reviewed())
                 .stream().limit(MAX_IN_FLIGHT).forEach(fixing -> inFlight.put(fixing, client.publishFixing(fixing)));
-        return inFlight.size();
-    }
+        return inFlight.isEmpty() ? publishStates(nowNs) : inFlight.size();
+}
+
+private int publishStates(long nowNs) {
+for (CompletableFuture<CommandOutcome> answer : statesInFlight) {
+if (!answer.join().accepted()) {
+log.accept("an indicative value was rejected: " + answer.join().reason().text());
+nextStateNs = nowNs + RETRY_NS;
+}
+}
+statesInFlight.clear();
+IndexState current = state;
+if (current != null && (nextStateNs == null || nowNs - nextStateNs >= 0)) {
+for (ProductView product : venue.listings().products()) {
+current.due(product, venue.listings(), reviewRules).ifPresent(next -> statesInFlight.add(
+client.publishIndexState(next.productId(), next.day(), next.indicativeMicros(), next.limitLots())));
+}
+}
+return statesInFlight.size();
+}
 
     private List<Fixing> reviewed() {
         try {

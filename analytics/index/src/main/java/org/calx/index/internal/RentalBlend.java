@@ -89,14 +89,20 @@ public final class RentalBlend {
         return true;
     }
 
-    /** A day's result with its rentals. */
-    public DayResult apply(int epochDay, DayResult quoted) {
+    /** A day's rentals by index. */
+public Map<String, List<RentalRow>> on(int epochDay) {
         Map<String, List<RentalRow>> byIndex = new HashMap<>();
         for (RentalRow rental : byDate.getOrDefault(LocalDate.ofEpochDay(epochDay), List.of())) {
             rental.indices().forEach(index -> byIndex.computeIfAbsent(index, _ -> new ArrayList<>())
                     .add(rental));
         }
-        List<Fixing> fixings = new ArrayList<>();
+        return byIndex;
+}
+
+/** A day's result with the capped rentals of {@code calx-3}. */
+public DayResult apply(int epochDay, DayResult quoted) {
+Map<String, List<RentalRow>> byIndex = rules.prefersTrades() ? Map.of() : on(epochDay);
+List<Fixing> fixings = new ArrayList<>();
         for (Fixing fixing : quoted.fixings()) {
             fixings.add(byIndex.containsKey(fixing.index()) ? blend(fixing, byIndex.get(fixing.index())) : fixing);
         }
@@ -131,10 +137,9 @@ public final class RentalBlend {
         return blended;
     }
 
-    /** Writes the {@link RentalReport}, if the methodology takes rentals. */
+    /** Writes the {@link RentalReport}, if the methodology caps rentals. */
     public void writeReport(Path folder) throws IOException {
-        if (rules.blendsRentals()) {
-            report.write(folder);
+        if (rules.blendsRentals() && !rules.prefersTrades()) { report.write(folder);
         }
     }
 }

@@ -1,5 +1,8 @@
 package org.calx.index.internal;
 
+import java.util.Optional;
+import org.calx.index.methodology.Methodology;
+import java.time.Duration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +25,20 @@ import org.calx.support.AtomicFile;
  * never afterwards, so that the print can be verified. Only {@link #divergences} and {@link #problems} may be called from another thread.
  */
 public final class RentalFiles {
-    private final Path folder;
+    /** How often the running day's rentals are read for the indicative index. Each change adds a run to the signed log. */
+private static final Duration INDICATIVE_INTERVAL = Duration.ofMinutes(15);
+
+private final boolean isMetered;
+private final Path folder;
     private final Path lastFinalFile;
-    private RentalSource source = RentalSource.NONE;
+    private Instant nextRead = Instant.MIN;
+
+private RentalSource source = RentalSource.NONE;
     private volatile List<String> divergences = List.of();
 
     /** Creates the folder only once there is a source. */
-    public RentalFiles(Path folder) {
+    public RentalFiles(Path folder, Methodology rules) {
+isMetered = rules.prefersTrades();
         this.folder = folder;
         lastFinalFile = folder.resolve("last-final-date");
     }
@@ -44,9 +54,8 @@ public final class RentalFiles {
      * @return whether a file has changed
      */
     public boolean update(Instant now, ZoneId zone, boolean isRunDue) throws IOException {
-        if (!source.hasChanged() && !isRunDue) {
-            return false;
-        }
+        if (!source.hasChanged() && !isRunDue && (!isMetered || now.isBefore(nextRead))) { return false; }
+nextRead = now.plus(INDICATIVE_INTERVAL);
         LocalDate last = lastDue(now, zone);
         if (!StrictFiles.exists(lastFinalFile)) {
             if (RentalSource.NONE.equals(source)) {
@@ -55,8 +64,21 @@ public final class RentalFiles {
             setLastFinal(last.minusDays(1));
         }
         LocalDate first = lastFinal().plusDays(1);
-        List<RentalRow> rentals = source.read(first, last, zone);
-        boolean hasChanged = false;
+        if (!isMetered) {
+return replace(first, last, source.read(first, last, zone));
+}
+LocalDate running = last.plusDays(1);
+Optional<List<RentalRow>> metered = source.readMetered(first, running, zone);
+// While a service is silent the rows stay, because the fixing would jump to the list prices without them.
+if (metered.isEmpty()) {
+return false;
+}
+List<RentalRow> rentals = metered.get().stream().filter(row -> row.approved() || row.date().isBefore(running)).toList();
+return replace(first, running, PartyNumbers.replaceNames(rentals, folder.resolveSibling("rental-parties.txt")));
+}
+
+private boolean replace(LocalDate first, LocalDate last, List<RentalRow> rentals) throws IOException {
+boolean hasChanged = false;
         for (YearMonth month = YearMonth.from(first); !month.atDay(1).isAfter(last); month = month.plusMonths(1)) {
             hasChanged |= replaceFrom(first, month, rentals);
         }

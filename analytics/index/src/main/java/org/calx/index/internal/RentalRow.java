@@ -16,7 +16,7 @@ import org.calx.table.internal.Underlying;
 /**
  * A row of a file of rentals.
  *
- * @param date of the agreement
+ * @param date of the agreement; under {@code calx-4}, of the metered hours
  * @param id unique among all rentals
  * @param buyer a name that related accounts share on that date
  * @param provider named like the buyer
@@ -108,12 +108,20 @@ public record RentalRow(
         }
     }
 
-    double gpuHours() {
+    RentalRow withParties(String newBuyer, String newProvider) {
+return new RentalRow(date, id, newBuyer, newProvider, region, model, term, currency, priceMicros, gpuHoursMicros, approved, generated);
+}
+
+double gpuHours() {
         return gpuHoursMicros / 1e6;
     }
 
     /** The model's index, and those of the rental's regions. */
     Stream<String> indices() {
+return indices(model, region, currency);
+}
+
+static Stream<String> indices(String model, String region, String currency) {
         return Stream.concat(Stream.of(""), Places.regionsOf(region).stream())
                 .map(place -> IndexName.ofRegion(model, place, currency));
     }

@@ -1,5 +1,6 @@
 package org.calx.index.internal;
 
+import java.util.Optional;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -12,6 +13,15 @@ public interface RentalSource {
 
     /** The rentals between unrelated parties from the first date to the last; none if they cannot be confirmed now. It may block. */
     List<RentalRow> read(LocalDate first, LocalDate last, ZoneId zone);
+
+    /**
+     * The rentals between unrelated parties that were metered in the 24 hours before each date's print. It may block.
+     *
+     * @return rows whose parties have lasting names, which must not be published; empty if they cannot be confirmed now
+     */
+    default Optional<List<RentalRow>> readMetered(LocalDate first, LocalDate last, ZoneId zone) {
+        return Optional.of(List.of());
+    }
 
     /** Why rentals cannot be read, a sentence each. Any thread may ask. */
     default List<String> problems() {

@@ -9,7 +9,8 @@ import org.calx.index.methodology.Fixing.Status;
  * One index through the days: each fixing is the last one times the day's move, pulled a little to the level of the panel.
  *
  * <p>It begins on the first day with enough contributors, at their level. The pull keeps the chain near what is asked in the
- * market, and its limit keeps a change of the panel from moving the index.
+ * market, and its limit keeps a change of the panel from moving the index. From {@code calx-4} on, a {@link FixedBase} takes the place of
+ * both.
  */
 final class Chain {
     private static final double NORMAL_95 = 1.959963984540054;
@@ -17,7 +18,8 @@ final class Chain {
     private final String index;
     private final Methodology rules;
     private final Map<String, Double> excessByProvider = new HashMap<>();
-    private long valueMicros;
+    private final FixedBase base;
+private long valueMicros;
     private int daysWithout;
     private int daysByModel;
     private double standardError;
@@ -27,6 +29,7 @@ final class Chain {
     Chain(String index, Methodology rules) {
         this.index = index;
         this.rules = rules;
+base = new FixedBase(rules);
     }
 
     boolean hasBegun() {
@@ -42,12 +45,20 @@ final class Chain {
         return standardError;
     }
 
-    /** The fixing from the day's panel; empty if too few can be matched, or, before the first one, too few contribute. */
-    Optional<Fixing> observe(int epochDay, Panel panel, Status status) {
+    /**
+     * The fixing from the day's panel; empty if too few can be matched, or, before the first one, too few contribute.
+     *
+     * @param listed the same panel without adjustments, for a fixed base
+     */
+    Optional<Fixing> observe(int epochDay, Panel panel, Panel listed, Status status) {
         if (panel.groups() < rules.fewestContributors()) {
             return Optional.empty();
         }
         double logLevel = StrictMath.log(panel.level(rules));
+if (rules.prefersTrades()) {
+double logValue = base.logValue(listed, hasBegun() ? StrictMath.log(valueMicros) : logLevel);
+return Optional.of(observed(epochDay, logValue, panel, status));
+}
         if (!hasBegun()) {
             return Optional.of(observed(epochDay, logLevel, panel, status));
         }

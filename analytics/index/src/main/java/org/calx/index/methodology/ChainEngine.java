@@ -30,6 +30,9 @@ final class ChainEngine implements IndexEngine {
     private final Map<String, Set<String>> lastGroups = new TreeMap<>();
     private final Set<String> quotedIndices = new HashSet<>();
 
+/** The day's panels without adjustments, which earlier listings could have influenced. */
+private Map<String, Panels> listed = Map.of();
+
     ChainEngine(Methodology rules, Normalisation normalisation, Decisions decisions) {
         this.decisions = decisions;
         this.rules = rules;
@@ -41,7 +44,8 @@ final class ChainEngine implements IndexEngine {
     public DayResult day(int epochDay, List<SeriesFigure> figures) {
         Optional<HedonicFit> estimate = normalisation.estimate(epochDay);
         Map<String, Panels> panels = PanelBuilder.build(figures, normalisation::factor, rules.monthTrades());
-        DayResult result = new DayResult(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), estimate);
+        listed = rules.prefersTrades() ? PanelBuilder.build(figures, (_, _) -> 1, rules.monthTrades()) : panels;
+DayResult result = new DayResult(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), estimate);
         TreeMap<String, Fixing> observed = new TreeMap<>();
         panels.forEach((index, kinds) -> {
             Chain chain = benchmarks.computeIfAbsent(index, name -> new Chain(name, rules));
@@ -80,7 +84,10 @@ final class ChainEngine implements IndexEngine {
             if (step.status() == Status.TRADES && quotedIndices.contains(index)) {
                 continue;
             }
-            Optional<Fixing> fixing = chain.observe(epochDay, step.panel(), step.status());
+            if (step.status() == Status.EXECUTABLE && rules.prefersTrades()) {
+continue;
+}
+Optional<Fixing> fixing = chain.observe(epochDay, step.panel(), listed(index, step.status()), step.status());
             if (fixing.isPresent()) {
                 addWeights(epochDay, index, step.panel(), result);
                 addChanges(epochDay, index, step.panel(), result);
@@ -92,8 +99,8 @@ final class ChainEngine implements IndexEngine {
 
     /** The index of quotes, that of trades, and on days when both are observed what trades cost above quotes. */
     private void observeFamilies(int epochDay, String index, Panels kinds, DayResult result) {
-        Optional<Fixing> quotes = observeFamily(epochDay, index + IndexName.QUOTE, Waterfall.quotes(kinds), result);
-        Optional<Fixing> trades = observeFamily(epochDay, index + IndexName.TRADE, Waterfall.trades(kinds), result);
+        Optional<Fixing> quotes = observeFamily(epochDay, index, Status.QUOTES, Waterfall.quotes(kinds), result);
+        Optional<Fixing> trades = observeFamily(epochDay, index, Status.TRADES, Waterfall.trades(kinds), result);
         if (quotes.isPresent() && trades.isPresent()) {
             Fixing quote = quotes.get();
             Fixing trade = trades.get();
@@ -110,19 +117,24 @@ final class ChainEngine implements IndexEngine {
         }
     }
 
-    private Optional<Fixing> observeFamily(int epochDay, String name, Optional<Panel> panel, DayResult result) {
-        Status status = name.endsWith(IndexName.TRADE) ? Status.TRADES : Status.QUOTES;
+    private Optional<Fixing> observeFamily(int epochDay, String index, Status status, Optional<Panel> panel, DayResult result) {
+String name = index + (status == Status.TRADES ? IndexName.TRADE : IndexName.QUOTE);
         Chain chain = families.computeIfAbsent(name, _ -> new Chain(name, rules));
-        Optional<Fixing> fixing = panel.flatMap(one -> chain.observe(epochDay, one, status));
+        Optional<Fixing> fixing = panel.flatMap(one -> chain.observe(epochDay, one, listed(index, status), status));
         fixing.ifPresent(result.fixings()::add);
         return fixing;
     }
 
-    private void addWeights(int epochDay, String index, Panel panel, DayResult result) {
+    private Panel listed(String index, Status status) {
+Panels kinds = listed.get(index);
+return (status == Status.TRADES ? Waterfall.trades(kinds) : Waterfall.quotes(kinds)).orElseThrow();
+}
+
+private void addWeights(int epochDay, String index, Panel panel, DayResult result) {
         // What moves the fixing is what is matched; before there is a match, the level's panel.
         Panel matched = panel.matched();
         List<Contribution> moving =
-                matched.groups() < rules.fewestContributors() ? panel.contributions() : matched.contributions();
+                rules.prefersTrades() || matched.groups() < rules.fewestContributors() ? panel.contributions() : matched.contributions();
         double[] weights = GroupWeights.of(moving, rules);
         for (int at = 0; at < weights.length; at++) {
             Contribution one = moving.get(at);

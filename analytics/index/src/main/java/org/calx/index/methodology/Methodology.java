@@ -109,11 +109,17 @@ public record Methodology(
             5,
             false);
 
-    /** {@code calx-2} on a chain of quotes, to which each day's rentals add a capped premium or discount. New venues use it. */
+    /** {@code calx-2} on a chain of quotes, to which each day's rentals add a capped premium or discount. */
     public static final Methodology CALX_3 = CALX_2.variant("calx-3", CALX_2.fewestContributors);
 
     /** {@code calx-3} where one contributor of quotes is enough. */
     public static final Methodology CALX_3_FEW = CALX_2.variant("calx-3-few", 1);
+
+    /** Trades, then firm offers, take the weight from list prices as independent parties join. New venues use it. */
+    public static final Methodology CALX_4 = CALX_2.variant("calx-4", CALX_2.fewestContributors);
+
+    /** {@code calx-4} where one contributor of quotes is enough. */
+    public static final Methodology CALX_4_FEW = CALX_2.variant("calx-4-few", 1);
 
     /** What is avoided: no row is thrown out, each provider counts once. */
     public static final Methodology PLAIN_MEDIAN = plain("plain-median", Aggregation.PLAIN_MEDIAN);
@@ -125,7 +131,7 @@ public record Methodology(
     public static final Methodology PLAIN_VWAP = plain("plain-vwap", Aggregation.PLAIN_VWAP);
 
     private static final List<Methodology> ALL =
-            List.of(CALX_1, CALX_2, CALX_1_FEW, PLAIN_MEDIAN, PLAIN_MEAN, PLAIN_VWAP, CALX_3, CALX_3_FEW);
+            List.of(CALX_1, CALX_2, CALX_1_FEW, PLAIN_MEDIAN, PLAIN_MEAN, PLAIN_VWAP, CALX_3, CALX_3_FEW, CALX_4, CALX_4_FEW);
 
     private Methodology variant(String variantName, int minContributors) {
         return new Methodology(
@@ -148,7 +154,12 @@ public record Methodology(
 
     /** Whether rentals adjust single fixings, and trades stay out of a chain that has quotes. */
     public boolean blendsRentals() {
-        return equals(CALX_3) || equals(CALX_3_FEW);
+        return equals(CALX_3) || equals(CALX_3_FEW) || prefersTrades();
+    }
+
+    /** Whether trades and firm offers can take the whole weight, and quotes are compared with a fixed base instead of chained. */
+    public boolean prefersTrades() {
+        return equals(CALX_4) || equals(CALX_4_FEW);
     }
 
     /** Whether the part of a move that is beyond {@link #moveLimit} counts on the following days, instead of never. */

@@ -76,7 +76,7 @@ public final class IndexService {
         this.rules = rules;
         this.otherInputs = List.copyOf(otherInputs);
         this.signingKey = signingKey;
-        this.rentals = new RentalFiles(folder.resolve("rentals"));
+        this.rentals = new RentalFiles(folder.resolve("rentals"), rules);
         this.store = new PushStore(folder);
         this.ownTrades = new OwnTradeFiles(store.inputsFolder());
     }

@@ -1,5 +1,6 @@
 package org.calx.index.push;
 
+import org.calx.index.internal.FixingEvidence;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ final class LastRun {
             text.append("\n" + Publication.sha256(input) + " " + input);
         }
         String[] noted = Files.exists(note) ? Files.readString(note).split(" ") : new String[0];
-        if (noted.length == 2 && noted[0].equals(digest(text, rules))) {
+        if (Files.exists(out.resolve(FixingEvidence.FILE)) && noted.length == 2 && noted[0].equals(digest(text, rules))) {
             return LocalDate.parse(noted[1]);
         }
         Files.deleteIfExists(note);

@@ -1,5 +1,7 @@
 package org.calx.index.run;
 
+import org.calx.index.methodology.DayResult;
+import org.calx.index.internal.FixingWeigher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +50,8 @@ public final class IndexRun {
         Files.createDirectories(out);
         try (RowLog log = new RowLog(out, inputs).warningTo(warnings);
                 DayStore store = new DayStore();
-                FixingWriter writer = new FixingWriter(out)) {
+                FixingWeigher weigher = new FixingWeigher(rules, out);
+FixingWriter writer = new FixingWriter(out)) {
             RentalBlend rentals = new RentalBlend(rules, log);
             long rows = ObservationReader.read(inputs, rules.blendsRentals(), log, row -> {
                 if (rentals.admits(row)) {
@@ -76,11 +79,13 @@ public final class IndexRun {
             writer.writeRates(rates.headMap(LocalDate.ofEpochDay(first)));
             for (int day = first; day <= last; day++) {
                 writer.writeRates(rates.subMap(LocalDate.ofEpochDay(day), LocalDate.ofEpochDay(day + 1L)));
-                writer.write(rentals.apply(day, engine.day(day, store.take(day))));
+                DayResult quoted = rentals.apply(day, engine.day(day, store.take(day)));
+writer.write(weigher.apply(quoted, engine.figures(), rentals.on(day)));
                 writer.writeBreaks(day, engine.brokenSources());
             }
             writer.writeRates(rates.tailMap(LocalDate.ofEpochDay(last + 1L)));
             rentals.writeReport(out);
+weigher.warnings().forEach(warnings);
             if (rules.checked()) {
                 decisions.refuseUnused();
             }

@@ -1,5 +1,6 @@
 package org.calx.index.run;
 
+import org.calx.index.internal.FixingEvidence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,10 @@ public record Verification(List<String> faults, long prints, String publicKey) {
             if (Files.exists(again.resolve(RentalReport.FILE))) {
                 files.add(RentalReport.FILE);
             }
-            for (String file : files) {
+            if (rules.prefersTrades()) {
+files.add(FixingEvidence.FILE);
+}
+for (String file : files) {
                 if (!Files.exists(folder.resolve(file))
                         || Files.mismatch(folder.resolve(file), again.resolve(file)) >= 0) {
                     faults.add(file + " is not what the inputs give");

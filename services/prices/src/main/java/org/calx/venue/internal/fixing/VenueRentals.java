@@ -1,5 +1,8 @@
 package org.calx.venue.internal.fixing;
 
+import org.calx.index.print.PrintState;
+import java.util.function.Function;
+import java.util.TreeMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -62,7 +65,7 @@ public final class VenueRentals implements RentalSource {
     @Override
     public List<RentalRow> read(LocalDate first, LocalDate last, ZoneId zone) {
         List<Rental> rentals = fetch(
-                first.atStartOfDay(zone).toEpochSecond(),
+                false, first.atStartOfDay(zone).toEpochSecond(),
                 last.plusDays(1).atStartOfDay(zone).toEpochSecond());
         register.refresh(Environment.nanoTime());
         Set<Integer> approved = approvedParties();
@@ -72,27 +75,39 @@ public final class VenueRentals implements RentalSource {
             if (register.isCurrent() && rental.isAtArmsLength(register)) {
                 LocalDate date = LocalDate.ofInstant(Instant.ofEpochSecond(rental.agreedS()), zone);
                 Map<Integer, String> aliases = aliasesByDate.computeIfAbsent(date, _ -> new HashMap<>());
-                rows.add(new RentalRow(
-                        date,
-                        Long.toString(rental.leaseId()),
-                        alias(aliases, rental.buyers().getFirst()),
-                        alias(aliases, rental.providers().getFirst()),
-                        rental.region(),
-                        rental.model(),
-                        rental.term(),
-                        rental.currency(),
-                        rental.priceMicros(),
-                        rental.gpuSeconds() * MICROS / HOUR_S,
-                        Stream.concat(rental.buyers().stream(), rental.providers().stream())
-                                .map(register::partyOf)
-                                .allMatch(approved::contains),
-                        rental.simulated()));
+rows.add(row(rental, date, "", approved, accountId -> alias(aliases, accountId)));
             }
         }
         return rows;
     }
 
-    /** What the operator must know of an index's rentals: divergences to review, and services that do not answer. */
+    @Override
+public Optional<List<RentalRow>> readMetered(LocalDate first, LocalDate last, ZoneId zone) {
+Map<LocalDate, List<Rental>> byDate = new TreeMap<>();
+for (LocalDate date = first; !date.isAfter(last); date = date.plusDays(1)) {
+byDate.put(date, fetch(true, printS(date.minusDays(1), zone), printS(date, zone)));
+if (failedNs != null) { return Optional.empty(); }
+}
+register.refresh(Environment.nanoTime());
+Set<Integer> approved = approvedParties();
+if (failedNs != null || !register.isCurrent()) { return Optional.empty(); }
+List<RentalRow> rows = new ArrayList<>();
+byDate.forEach((date, rentals) -> rentals.stream().filter(rental -> rental.isAtArmsLength(register))
+ .forEach(rental -> rows.add(row(rental, date, "/" + date, approved, accountId -> "account " + register.partyOf(accountId)))));
+return Optional.of(rows);
+}
+
+private static long printS(LocalDate date, ZoneId zone) {
+return PrintState.nextHour(date.atStartOfDay(zone).toInstant(), zone).getEpochSecond();
+}
+
+private RentalRow row(Rental rental, LocalDate date, String idSuffix, Set<Integer> approved, Function<Integer, String> names) {
+return new RentalRow(date, rental.leaseId() + idSuffix, names.apply(rental.buyers().getFirst()), names.apply(rental.providers().getFirst()),
+rental.region(), rental.model(), rental.term(), rental.currency(), rental.priceMicros(), rental.gpuSeconds() * MICROS / HOUR_S,
+Stream.concat(rental.buyers().stream(), rental.providers().stream()).map(register::partyOf).allMatch(approved::contains), rental.simulated());
+}
+
+/** What the operator must know of an index's rentals: divergences to review, and services that do not answer. */
     public static Stream<Problem> problemsOf(RentalFiles rentals) {
         return Stream.concat(
                 rentals.divergences().stream().map(text -> new Problem(Problem.Kind.DECISION_NEEDED, text)),
@@ -117,11 +132,11 @@ public final class VenueRentals implements RentalSource {
         return aliases.computeIfAbsent(register.partyOf(accountId), _ -> "party-" + (aliases.size() + 1));
     }
 
-    private List<Rental> fetch(long fromS, long toS) {
+    private List<Rental> fetch(boolean isMetered, long fromS, long toS) {
         List<Rental> rentals = new ArrayList<>();
         Optional<Long> after = Optional.of(0L);
         while (after.isPresent()) {
-            Optional<RentalPage> page = grid.read(new RentalQuery(fromS, toS, after.get()), Environment.nanoTime())
+            Optional<RentalPage> page = grid.read(new RentalQuery(fromS, toS, after.get(), Optional.of(true).filter(_ -> isMetered)), Environment.nanoTime())
                     .join();
             if (page.isEmpty()) {
                 failedNs = Environment.nanoTime();

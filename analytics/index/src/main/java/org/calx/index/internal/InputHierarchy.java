@@ -1,0 +1,71 @@
+package org.calx.index.internal;
+
+import org.calx.index.internal.RecentDeals.Voter;
+import org.calx.index.internal.RecentDeals.Deal;
+import org.calx.index.input.Observation;
+import org.calx.index.check.SeriesFigure;
+import org.calx.index.methodology.Fixing;
+import java.util.stream.Stream;
+import java.util.List;
+
+/** One index under {@code calx-4}: trades take their weight first, firm offers take theirs from the rest, and quotes keep what is left. */
+final class InputHierarchy {
+    private static final int TRADE_DAYS = 7;
+    private static final double MAJORITY = 0.5;
+
+    /** The source of the venue's own trades in futures, on which no contract may settle. */
+    private static final String OWN_TRADES = "calx";
+
+    /** A fixing, and what it rests on. */
+    record Weighed(Fixing fixing, FixingEvidence.Weights weights) {}
+
+    private final RecentDeals trades = new RecentDeals(TRADE_DAYS);
+    private final RecentDeals offers = new RecentDeals(1);
+    private double tradeVotes;
+    private long tradedMicros;
+
+    /** Weighs the index's on-demand figures and its rentals of the next day. */
+    Weighed weigh(Fixing quoted, List<SeriesFigure> figures, List<RentalRow> rentals) {
+        add(quoted, figures, rentals);
+        Votes traded = trades.votesOn(quoted.epochDay());
+        Votes offered = offers.votesOn(quoted.epochDay());
+        tradedMicros = traded.medianMicros(Votes.weight(tradeVotes) == 0 ? quoted.valueMicros() : tradedMicros);
+        tradeVotes = traded.countAfter(tradeVotes);
+        double tradeWeight = Votes.weight(tradeVotes);
+        double offerWeight = (1 - tradeWeight) * Votes.weight(offered.count());
+        double factor = 1
+                + tradeWeight * ((double) tradedMicros / quoted.valueMicros() - 1)
+                + offerWeight * ((double) offered.medianMicros(quoted.valueMicros()) / quoted.valueMicros() - 1);
+        boolean isQuoted = tradeWeight + offerWeight < MAJORITY;
+        Fixing.Status firmStatus = tradeWeight < offerWeight ? Fixing.Status.EXECUTABLE : Fixing.Status.TRADES;
+        long costGpuHours = Stream.of(costGpuHours(traded, tradeWeight), costGpuHours(offered, offerWeight))
+                .filter(hours -> hours > 0).min(Long::compare).orElse(0L);
+        return new Weighed(
+                new Fixing(quoted.epochDay(), quoted.index(), Math.round(quoted.valueMicros() * factor),
+                        isQuoted ? quoted.contributors() : Math.max(traded.sellers(), offered.sellers()),
+                        Math.round(quoted.lowMicros() * factor), Math.round(quoted.highMicros() * factor),
+                        isQuoted ? quoted.status() : firmStatus, quoted.generated()),
+                new FixingEvidence.Weights(traded.count(), tradeWeight == 0 ? 0 : tradedMicros, tradeWeight, offerWeight, costGpuHours));
+    }
+
+    private static long costGpuHours(Votes votes, double weight) {
+        return weight == 0 ? 0 : Math.max(1, Math.round(votes.decidingGpuHours() / weight));
+    }
+
+    /** Nothing settles on a generated fixing, so simulated deals stay out of a real one. */
+    private void add(Fixing quoted, List<SeriesFigure> figures, List<RentalRow> rentals) {
+        for (RentalRow rental : rentals) {
+            if (rental.approved() && RentalRow.ON_DEMAND.equals(rental.term()) && (quoted.generated() || !rental.generated())) {
+                trades.add(new Deal(quoted.epochDay(), Voter.BUYER, rental.buyer(), rental.provider(), rental.priceMicros(), rental.gpuHours()));
+            }
+        }
+        for (SeriesFigure figure : figures) {
+            if (figure.key().kind() != Observation.Kind.LIST && figure.gpuHoursMicros() > 0
+                    && !OWN_TRADES.equals(figure.key().source()) && (quoted.generated() || !figure.generated())) {
+                boolean isTrade = figure.key().kind() == Observation.Kind.TRADE;
+                (isTrade ? trades : offers).add(new Deal(quoted.epochDay(), isTrade ? Voter.CONTRIBUTOR : Voter.OFFERER,
+                        figure.group(), figure.group(), figure.priceMicros(), figure.gpuHoursMicros() / 1e6));
+            }
+        }
+    }
+}
