@@ -10,6 +10,7 @@ import { DoneView } from './DoneView';
 import css from './offer.module.css';
 import { PriceView } from './PriceView';
 import { ReviewView } from './ReviewView';
+import { Tracking } from './Tracking';
 import { useDiary } from './useDiary';
 import type { Plan } from './usePlan';
 import type { Quote } from './useQuote';
@@ -49,6 +50,7 @@ export function OfferPanel({ plan, quote, fresh }: OfferPanelProps) {
           />
         </div>
       )}
+      {link === 'live' && view === 'price' && stage !== 'done' && plan && <Tracking product={plan.product} />}
       {link !== 'live' ? (
         <p className={css.wait} data-testid="veil">
           {t(link === 'lost' ? 'link.suspended' : 'link.connecting')}

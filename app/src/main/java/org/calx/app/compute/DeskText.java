@@ -1,5 +1,7 @@
 package org.calx.app.compute;
 
+import org.calx.analytics.internal.bill.RentTracking;
+import org.calx.analytics.internal.bill.IndexTracking;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,7 @@ final class DeskText {
 
     private DeskText() {}
 
-    static String of(HedgePlan plan) {
+    static String of(HedgePlan plan, List<IndexTracking> tracking) {
         return join(
                 table(
                         "MODEL,MONTH,GPU-HOURS,COST,PRICE,CURRENCY",
@@ -43,7 +45,9 @@ final class DeskText {
                         "ORDER,FUTURE,LOTS,GPU-HOURS",
                         plan.orders(),
                         row -> List.of("buy", row.instrumentName(), row.lots(), row.hours())),
-                notes(plan.notes()));
+                table("INDEX,WEIGHT OF TRADES,DAYS,RENT CHANGE,INDEX CHANGE,TRACKING ERROR", tracking, row -> List.of(row.product(), row.tradeWeight(),
+row.venue().map(RentTracking::days), row.venue().map(RentTracking::rentChange), row.venue().map(RentTracking::indexChange), row.venue().map(RentTracking::error))),
+notes(plan.notes()));
     }
 
     private static List<BookDay> latestDays(HedgeBook book) {

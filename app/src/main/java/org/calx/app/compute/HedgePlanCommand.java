@@ -1,5 +1,10 @@
 package org.calx.app.compute;
 
+import org.calx.grid.client.RpcException;
+import org.calx.service.method.ApiJson;
+import org.calx.grid.client.HttpRpc;
+import org.calx.analytics.internal.bill.IndexTracking;
+import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -36,7 +41,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Plans a hedge with the contracts of a new venue, without calling one. */
+/** Plans a hedge with the contracts of a new venue. */
 @Command(name = "plan", description = "Read cloud bills, and list the futures that hedge their GPUs. Needs no venue.")
 final class HedgePlanCommand implements Runnable {
     private static final List<String> LISTED_MODELS = List.of("A100", "B200", "H100", "H200");
@@ -72,7 +77,10 @@ final class HedgePlanCommand implements Runnable {
             description = "A model's index, with the columns date and price, to measure the ratio and the basis risk.")
     private Map<String, Path> indices = new LinkedHashMap<>();
 
-    @Option(names = "--json", description = "Print the result as JSON.")
+    @Option(names = "--venue", paramLabel = "URL", description = "Also ask this venue how well its indices have followed its rents.")
+private String venueUrl;
+
+@Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
     static CloudBill read(List<Path> files) {
@@ -110,8 +118,23 @@ final class HedgePlanCommand implements Runnable {
         });
         YearMonth first = from == null ? YearMonth.now(ZoneOffset.UTC).plusMonths(1) : YearMonth.parse(from);
         HedgePlan plan = new Planner(List.copyOf(products.values()), first, months, coverPercent).plan(read(files));
-        new Terminal(System.out, System.err, System.in, json, false).result(plan, () -> DeskText.of(plan));
-    }
+        List<IndexTracking> tracking = venueUrl == null ? List.of() : tracking(plan);
+HedgePlan warned = plan.withWarnings(tracking);
+new Terminal(System.out, System.err, System.in, json, false).result(warned, () -> DeskText.of(warned, tracking));
+}
+
+private List<IndexTracking> tracking(HedgePlan plan) {
+if (!venueUrl.matches("https?://\\S+")) {
+throw new UserError(ExitCode.USAGE, "--venue must be a URL such as https://venue.example, not " + venueUrl);
+}
+try (HttpRpc venue = new HttpRpc(venueUrl)) {
+Set<String> listed = Set.copyOf(venue.call("public/analytics.get_indices", ApiJson.MAPPER.createObjectNode()).findValuesAsString("product"));
+return plan.products().stream().filter(listed::contains)
+.map(product -> venue.call("public/analytics.get_tracking", new IndexTracking.TrackingQuery(product), IndexTracking.class)).toList();
+} catch (RpcException e) {
+throw new UserError(ExitCode.FAILED, venueUrl + " gives no figures: " + e.getMessage() + "; check the address, or leave out --venue", e);
+}
+}
 
     private static Futures readIndex(String model, Path file) {
         return UserTable.read(file, System.err::println, table -> {

@@ -1,5 +1,6 @@
 package org.calx.app.index;
 
+import org.calx.service.internal.StakeRegister;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -44,7 +45,7 @@ final class VenueFixings implements AutoCloseable {
             boolean isCollecting,
             FixingTerms terms,
             FixingRules rules,
-            Optional<VenueRentals> rentals) {
+            Optional<VenueRentals> rentals, StakeRegister stakes) {
         static Settings read(Path path) {
             Set<String> keys = new HashSet<>(FixingTerms.KEYS);
             keys.addAll(ServiceConfig.keysWith(
@@ -58,7 +59,7 @@ final class VenueFixings implements AutoCloseable {
                     file.yes("collect", true),
                     FixingTerms.read(file),
                     FixingRules.read(file),
-                    VenueRentals.of(file));
+                    VenueRentals.of(file), new StakeRegister(file));
         }
     }
 
@@ -83,6 +84,7 @@ final class VenueFixings implements AutoCloseable {
                 System.out::println,
                 settings.terms());
         fixings.useRules(settings.rules());
+fixings.useStakes(settings.stakes());
         Path archives = index.outFolder().resolveSibling(AnswerArchive.FOLDER);
         publisher = new CollectingPublisher(
                 fixings,

@@ -1,5 +1,6 @@
 package org.calx.grid;
 
+import org.calx.grid.internal.MeteredTotals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -273,7 +274,8 @@ public final class GridProvider implements ServiceProvider {
         SharedFacts.GRADED_NODES.serve(api, query -> grid.transact(() -> new GradeFacts(grid).answer(query)));
         SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
         SharedFacts.RENTED_STAKE.serve(api, _ -> grid.transact(() -> new RentedStake(grid).total()));
-        SharedFacts.CAPACITY.serve(
+        SharedFacts.METERED_USE.serve(api, query -> grid.transact(() -> new MeteredTotals(grid).of(query.accountId())));
+SharedFacts.CAPACITY.serve(
                 api,
                 _ -> service.transact(
                         _ -> new Capacities(service.offers.list(new OfferFilter(Optional.empty())).stream()

@@ -1,5 +1,7 @@
 package org.calx.analytics;
 
+
+import org.calx.index.internal.FirmShares;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,14 +74,17 @@ public final class AnalyticsProvider implements ServiceProvider {
 
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
-        // The layout of a venue's folder.
-        new BarometerFile(config.beside("../index/barometer.csv")).declare(api);
+        MeteredUses uses = new MeteredUses(FactClient.of(config, SharedFacts.METERED_USE), runtime.venue());
+// The layout of a venue's folder.
+        new BarometerFile(config.beside("../index/barometer.csv")).declare(api, uses);
+Tracking tracking = new Tracking(runtime, uses, new FirmShares(config.beside("../index")));
+tracking.declare(api);
         return new Analytics(
                 runtime,
                 api,
                 factors(config),
                 utilisation(config),
-                new Desk(runtime, api, FactClient.of(config, SharedFacts.LEASE_MONTHS)));
+                new Desk(runtime, api, FactClient.of(config, SharedFacts.LEASE_MONTHS), tracking::of));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.calx.analytics;
 
+import org.calx.analytics.internal.bill.IndexTracking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,7 +68,7 @@ class AnalyticsTest {
                             api,
                             Optional.of(factors),
                             Optional.of(utilisation),
-                            new Desk(runtime, api, Optional.empty())),
+                            new Desk(runtime, api, Optional.empty(), (product, _) -> IndexTracking.of(product, Optional.empty(), Optional.empty(), Optional.empty()))),
                     store);
             for (long nowNs = 0; nowNs < 10_000_000_000L; nowNs += 50_000_000) {
                 runtime.doWork(nowNs);

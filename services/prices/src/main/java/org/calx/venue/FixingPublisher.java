@@ -1,5 +1,7 @@
 package org.calx.venue;
 
+import org.calx.service.internal.StakeRegister;
+import java.util.Optional;
 import org.calx.view.ProductView;
 import org.calx.index.internal.FirmShares;
 import org.calx.venue.internal.fixing.IndexState;
@@ -88,6 +90,7 @@ private Map<String, DayEvidence> doubts = Map.of();
 private Map<String, Double> firmShares;
 private final List<CompletableFuture<CommandOutcome>> statesInFlight = new ArrayList<>();
 private Long nextStateNs;
+private Optional<StakeRegister> stakes = Optional.empty();
 private volatile SourceValues sources;
     private volatile List<String> unusedFiles = List.of();
     private volatile List<Problem> reviewProblems = List.of();
@@ -139,7 +142,12 @@ reviewRules = rules.review().orElse(reviewRules);
                 .orElse(null);
     }
 
-    /** Reads changed files and prints what is due. A file that cannot be used holds back the fixings of its kind until it is corrected. */
+    /** Counts these deals against the position limits, before the publisher runs. Internal: not a supported API. */
+public void useStakes(StakeRegister register) {
+stakes = Optional.of(register);
+}
+
+/** Reads changed files and prints what is due. A file that cannot be used holds back the fixings of its kind until it is corrected. */
     public void refresh() throws IOException {
         if (computeFiles.scan()) {
             index.setOtherInputs(computeFiles.files());
@@ -265,14 +273,20 @@ statesInFlight.clear();
 IndexState current = state;
 if (current != null && (nextStateNs == null || nowNs - nextStateNs >= 0)) {
 for (ProductView product : venue.listings().products()) {
-current.due(product, venue.listings(), reviewRules).ifPresent(next -> statesInFlight.add(
+current.due(product, venue.listings(), reviewRules, () -> stakedHours(product, current.today(), nowNs)).ifPresent(next -> statesInFlight.add(
 client.publishIndexState(next.productId(), next.day(), next.indicativeMicros(), next.limitLots())));
 }
 }
 return statesInFlight.size();
 }
 
-    private List<Fixing> reviewed() {
+    private long stakedHours(ProductView product, LocalDate today, long nowNs) {
+int nextMonth = Math.toIntExact(today.withDayOfMonth(1).plusMonths(1).toEpochDay());
+stakes.ifPresent(register -> register.poll(nowNs));
+return stakes.map(register -> register.units(product.spec.productId(), nextMonth, nextMonth)).orElse(0L);
+}
+
+private List<Fixing> reviewed() {
         try {
             List<Fixing> fixings = sources == null ? List.of() : review.due(sources, venue.listings(), venueTime);
             report(review.holds().stream()

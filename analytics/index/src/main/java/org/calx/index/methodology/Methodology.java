@@ -116,10 +116,10 @@ public record Methodology(
     public static final Methodology CALX_3_FEW = CALX_2.variant("calx-3-few", 1);
 
     /** Trades, then firm offers, take the weight from list prices as independent parties join. New venues use it. */
-    public static final Methodology CALX_4 = CALX_2.variant("calx-4", CALX_2.fewestContributors);
+    public static final Methodology CALX_4 = new Methodology("calx-4", FIRST_DAY, Aggregation.MATCHED_CHAIN, true, 5, 0.05, 0.20, 0.30, 8, 0.12, 0, 0, 3, 5, true);
 
     /** {@code calx-4} where one contributor of quotes is enough. */
-    public static final Methodology CALX_4_FEW = CALX_2.variant("calx-4-few", 1);
+    public static final Methodology CALX_4_FEW = CALX_4.variant("calx-4-few", 1);
 
     /** What is avoided: no row is thrown out, each provider counts once. */
     public static final Methodology PLAIN_MEDIAN = plain("plain-median", Aggregation.PLAIN_MEDIAN);

@@ -29,7 +29,10 @@ public record Rentals(Grid grid) {
     /** Lasts 28 to 31 days. */
     public static final String MONTH = "1m";
 
-    static final long DAY_S = Duration.ofDays(1).toSeconds();
+    /** Starts after more than a day, and is shorter than a month. */
+static final String FORWARD = "forward";
+
+static final long DAY_S = Duration.ofDays(1).toSeconds();
     static final long MIN_MONTH_S = 28 * DAY_S;
     private static final long MAX_MONTH_S = 31 * DAY_S;
     private static final int PAGE_SIZE = 500;
@@ -164,7 +167,7 @@ Cluster cluster = grid.cluster(lease.clusterAt(lease.startS));
             return SPOT;
         }
         if (lengthS < MIN_MONTH_S) {
-            return leadS <= DAY_S ? ON_DEMAND : "forward";
+            return leadS <= DAY_S ? ON_DEMAND : FORWARD;
         }
         return lengthS <= MAX_MONTH_S ? MONTH : "long";
     }

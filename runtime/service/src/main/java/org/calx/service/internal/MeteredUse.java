@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Metered GPU hours and their rent. */
 public record MeteredUse(
-        @Field("On-demand rentals between unrelated parties in the last 90 days.") List<RentDay> days,
+        @Field("The last 90 days of unrelated parties' rentals that are shorter than a month and not spot.") List<RentDay> days,
         @Field("All use of the last 24 hours; empty for one account.") List<RegionUse> regions) {
     /** No use. */
     public static final MeteredUse NONE = new MeteredUse(List.of(), List.of());

@@ -1,5 +1,6 @@
 package org.calx.acceptance.process;
 
+import java.nio.file.StandardOpenOption;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Rentals on an unedited venue of {@code calx init}. Lists say 2.50. Accounts 1 to 5 each rent 400 GPU-hours at 3.25 from accounts 6 to 10.
+ * Rentals on a venue with {@code calx-3}. Lists say 2.50. Accounts 1 to 5 each rent 400 GPU-hours at 3.25 from accounts 6 to 10.
  * Each rental weighs 0.1 % and counts as 2.625, so it adds 0.000125.
  */
 @Tag("long")
@@ -64,7 +65,8 @@ class RentalFixingTest {
         venue = InstalledVenue.ofCheckout(folder);
         venue.init(
                 "--hours always --start 2026-09-01T08:00:00Z --processes " + processes + " --prices " + listPrices());
-        venue.up();
+        Files.writeString(folder.resolve("v/venue.conf"), "services.index.methodology = calx-3\n", StandardOpenOption.APPEND);
+venue.up();
         IntStream.rangeClosed(1, 2 * PAIRS).forEach(account -> venue.operate("account open --name customer" + account));
         IntStream.rangeClosed(1, PAIRS).forEach(this::rent);
         clusters.forEach(SimulatedCluster::tick);

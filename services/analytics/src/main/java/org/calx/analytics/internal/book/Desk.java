@@ -1,5 +1,7 @@
 package org.calx.analytics.internal.book;
 
+import org.calx.analytics.internal.bill.IndexTracking;
+import java.util.function.BiFunction;
 import static org.calx.service.ServiceMethods.command;
 import static org.calx.service.ServiceMethods.query;
 
@@ -63,6 +65,7 @@ public final class Desk {
 
     private final ServiceRuntime runtime;
     private final LeaseCache leases;
+private final BiFunction<String, Integer, IndexTracking> tracking;
     private final Deque<Integer> due = new ArrayDeque<>();
     private long nowNs;
     private long roundNs;
@@ -70,8 +73,14 @@ public final class Desk {
     private long valuedNs;
     private long pauseNs;
 
-    /** @param grid empty on a venue without a compute market */
-    public Desk(ServiceRuntime runtime, ServiceApi api, Optional<FactClient<LeaseMonths.Query, LeaseMonths>> grid) {
+    /**
+     * Declares its methods.
+     *
+     * @param grid empty on a venue without a compute market
+     * @param tracking by product and account
+     */
+    public Desk(ServiceRuntime runtime, ServiceApi api, Optional<FactClient<LeaseMonths.Query, LeaseMonths>> grid, BiFunction<String, Integer, IndexTracking> tracking) {
+this.tracking = tracking;
         this.runtime = runtime;
         leases = new LeaseCache(grid);
         ServiceMethods<Transaction> methods = new ServiceMethods<>(runtime, api, runtime::transact);
@@ -184,9 +193,9 @@ public final class Desk {
 
     private HedgePlan plan(Caller caller, PlanRequest request) {
         CloudBill bill = BookEdits.sum(request.bills());
-        return new BookView(runtime, caller.accountId())
-                .planner(bill, request.months(), request.coverPercent())
+        HedgePlan plan = new BookView(runtime, caller.accountId()).planner(bill, request.months(), request.coverPercent())
                 .plan(bill);
+return plan.withWarnings(plan.products().stream().map(product -> tracking.apply(product, caller.accountId())).toList());
     }
 
     private HedgeBook book(Transaction sql, int accountId) {

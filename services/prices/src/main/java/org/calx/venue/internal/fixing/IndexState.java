@@ -1,5 +1,6 @@
 package org.calx.venue.internal.fixing;
 
+import java.util.function.LongSupplier;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProtocolVersion;
 import org.calx.view.PublishedFixing;
@@ -64,8 +65,12 @@ public record IndexState(LocalDate today, DueFixings values, Map<String, List<Fi
                 .collect(Collectors.toMap(FixingEvidence::index, row -> row.weights().trades() + row.weights().offers()));
     }
 
-    /** The command that brings a product up to date; empty if it is. */
-    public Optional<PublishIndexState> due(ProductView product, Listings listings, FixingRules.Review rules) {
+    /**
+     * The command that brings a product up to date; empty if it is.
+     *
+     * @param stakedHours the GPU-hours of a month in contracts, loans, swaps and insurance, which a moved fixing pays too
+     */
+    public Optional<PublishIndexState> due(ProductView product, Listings listings, FixingRules.Review rules, LongSupplier stakedHours) {
         Optional<Fixing> last = product.fixings.last().map(PublishedFixing::fixing);
         if (last.isEmpty() || !product.follows(ProtocolVersion.KEPT_PROMISES)) {
             return Optional.empty();
@@ -74,7 +79,7 @@ public record IndexState(LocalDate today, DueFixings values, Map<String, List<Fi
         Optional<Fixing> indicative = rows.isEmpty() ? Optional.empty() : indicative(product, rows.getLast(), last.get(), rules);
         long micros = indicative.map(Fixing::priceMicros).orElse(0L);
         long limitLots = rows.reversed().stream().filter(row -> row.date().toEpochDay() <= last.get().day()).findFirst()
-                .map(row -> limitLots(row, product, listings, rules.minPositionLots())).orElse(0L);
+                .map(row -> limitLots(row, product, listings, rules.minPositionLots(), stakedHours)).orElse(0L);
         return micros == product.indicativeMicros() && limitLots == product.indexState().limitLots()
                 ? Optional.empty()
                 : Optional.of(new PublishIndexState(product.spec.productId(), indicative.map(Fixing::day).orElse(0), micros, limitLots));
@@ -89,13 +94,14 @@ public record IndexState(LocalDate today, DueFixings values, Map<String, List<Fi
     }
 
     /** The position that gains as much from a moved month as the mispriced hours cost; 0 for no limit. */
-    private static long limitLots(FixingEvidence row, ProductView product, Listings listings, int minLots) {
+    private static long limitLots(FixingEvidence row, ProductView product, Listings listings, int minLots, LongSupplier stakedHours) {
         if (minLots == 0 || row.weights().costGpuHours() == 0) {
             return 0;
         }
-        return listings.live().stream().filter(each -> each.product == product && (each.isWholeMonth() || product.spec.isPerpetual()))
+        long freeHours = (long) (row.weights().costGpuHours() * MONTH_DAYS) - stakedHours.getAsLong();
+return listings.live().stream().filter(each -> each.product == product && (each.isWholeMonth() || product.spec.isPerpetual()))
                 .mapToLong(each -> each.spec.unitsPerLot()).filter(hours -> hours > 0)
-                .map(hours -> (long) (row.weights().costGpuHours() * MONTH_DAYS / hours))
+                .map(hours -> freeHours / hours)
                 .map(lots -> Math.clamp(lots - lots % LIMIT_STEP_LOTS, minLots, ProductParameters.MAX_LOTS))
                 .min().orElse(0);
     }

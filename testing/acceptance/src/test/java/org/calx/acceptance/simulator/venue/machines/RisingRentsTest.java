@@ -1,0 +1,199 @@
+package org.calx.acceptance.simulator.venue.machines;
+
+import org.calx.acceptance.simulator.venue.story.Journal;
+import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Turn;
+import org.calx.acceptance.simulator.venue.story.Customer;
+import org.calx.acceptance.simulator.venue.story.Setup;
+import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.index.input.ObservationCsv;
+import tools.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.assertThat;
+import tools.jackson.databind.JsonNode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import java.nio.charset.StandardCharsets;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.LocalDate;
+import java.util.stream.IntStream;
+import java.util.Base64;
+import java.util.Set;
+import java.util.List;
+
+/**
+ * A venue of {@code calx init} with simulated prices and machines. Six clouds list 2.50 throughout, and a seventh keeps raising its price
+ * and relisting. Four providers ask 2.50 in August and 3.75 from September. Each renter has four GPUs, and the first hedges September.
+ */
+class RisingRentsTest {
+    private static final LocalDate FIRST = LocalDate.of(2026, 8, 31);
+    private static final String FUTURE = "'instrument_name': 'H100-30SEP26'";
+    private static final String PRODUCT = "'product': 'H100'";
+
+    /** Four GPUs for 720 hours at 1.25 more. */
+    private static final double EXTRA_RENT = 3_600;
+
+    @TempDir
+    Path folder;
+
+    private World world;
+    private Clusters clusters;
+    private List<Customer> renters;
+    private int requests;
+
+    @AfterEach
+    void stop() {
+        world.venue().close();
+    }
+
+    @Test
+    void twentyRentersCarryTheIndexAndOneMoreCannotMoveIt() {
+        hedge(20);
+        assertThat(tracking().has("warning")).isFalse();
+        // 80 GPUs ran for 8 hours, and there are 128.
+        assertThat(world.staff().read("public/analytics.get_barometer", "").valueStream()
+                .filter(row -> "utilisation H100/DE".equals(row.get("measure").asString() + " " + row.get("scope").asString()))
+                .map(row -> row.get("value").asDouble())).singleElement(DOUBLE).isCloseTo(640.0 / (128 * 24), within(0.001));
+        raiseRents(72);
+        moveTo(1, 17);
+        assertThat(index().get("index_price").asDouble()).isEqualTo(2.5);
+        assertThat(index().get("indicative_index_price").asDouble()).isEqualTo(3.75);
+        assertThat(renters.getLast().api().attempt("private/buy", FUTURE + ", 'amount': 201, 'price': 2.40").error()).hasMessage("POSITION_LIMIT");
+
+        clusters.all().forEach(cluster -> ask(cluster, 9));
+        rent(approved("pusher"), 32, 24);
+        moveTo(1, 21);
+        assertThat(index().get("index_price").asDouble()).isEqualTo(3.75);
+        assertThat(tracking().at("/own/recovered").asDouble()).isEqualTo(1);
+        moveTo(2, 21);
+        assertThat(index().get("index_price").asDouble()).isEqualTo(3.75);
+        assertThat(world.staff().read("public/ticker", FUTURE).get("mark_price").asDouble()).isGreaterThan(2.5 + 0.8 * 1.25);
+        world.venue().calx("index", "verify", world.venue().folder().resolve("index/out")).orThrow();
+    }
+
+    @Test
+    @Tag("long")
+    void theSettledHedgeRecoversTheRise() {
+        Customer dealer = hedge(20);
+        double before = dealer.money("equity").doubleValue();
+        raiseRents(15 * 24);
+        moveTo(16, 10);
+        renters.forEach(renter -> rent(renter, 4, 15 * 24));
+        moveTo(32, 21);
+        assertThat(world.staff().read("public/get_last_settlements_by_instrument", FUTURE + ", 'type': 'delivery'").get("settlements")).isNotEmpty();
+        double recovered = (before - dealer.money("equity").doubleValue()) / EXTRA_RENT;
+        System.out.println("share of the extra rent that the hedge has paid: " + recovered);
+        assertThat(recovered).isBetween(0.8, 1.05);
+    }
+
+    @Test
+    void aThinVenueWarnsBeforeTheRise() {
+        hedge(4);
+        assertThat(tracking().get("warning").asString()).isEqualTo("list_prices");
+        assertThat(tracking().get("advice").asString()).contains("firm contract");
+        raiseRents(8);
+        moveTo(2, 21);
+        assertThat(index().get("index_price").asDouble()).isEqualTo(2.5);
+        assertThat(tracking().get("warning").asString()).isEqualTo("own_rents");
+        assertThat(tracking().at("/venue/rent_change").asDouble()).isEqualTo(0.5);
+        Path bill = world.setup().write("bill.csv", """
+                ChargePeriodStart,ChargePeriodEnd,ChargeCategory,BillingCurrency,BilledCost,EffectiveCost,ConsumedQuantity,ConsumedUnit,PricingQuantity,PricingUnit,ChargeDescription
+                2026-07-01T00:00:00Z,2026-08-01T00:00:00Z,Usage,USD,14880,14880,744,Hours,744,Hours,p5.48xlarge
+                """);
+        assertThat(world.venue().calx("hedge", "plan", bill, "--from", "2026-10", "--venue", world.venue().url()).orThrow())
+                .contains("TRACKING ERROR", "has not followed this venue's rents");
+    }
+
+    @Test
+    void anEarlierMethodologyHoldsWhatRelistingHasLifted() {
+        open("services.index.methodology = calx-3");
+        moveTo(3, 21);
+        assertThat(world.venue().status().out()).contains("H100 for 2026-09-03", "outside the range of its inputs");
+    }
+
+    private void open(String setting) {
+        Setup setup = new Setup(1, 35, new Setup.Choices(false, false, FIRST, "short"), folder);
+        StringBuilder csv = new StringBuilder(ObservationCsv.HEADER + "\n");
+        for (int day = -3; day < setup.days(); day++) {
+            for (int cloud = 0; cloud < 7; cloud++) {
+                int step = cloud == 0 ? Math.max(0, day) : 0;
+                csv.append("%s,list,c%d,,US,H100,%d,on-demand,USD,gpu-hour,%s,,direct,0\n".formatted(FIRST.plusDays(day), cloud, 1 + step / 3, List.of(2.5, 2.8, 3.14).get(step % 3)));
+            }
+        }
+        setup.setPrices((_, _) -> new BigDecimal("2.50"));
+        setup.addInitOptions("--prices", setup.write("prices.csv", csv.toString()));
+        setup.addSetting(setting);
+        world = new World(setup, setup.create(), new Journal(_ -> {}), List.of());
+    }
+
+    /** Plays the last day of August, and returns the seller of the hedge. */
+    private Customer hedge(int renterCount) {
+        open("");
+        clusters = new Clusters(world);
+        world.watch(List.of(clusters, new Check() {
+            @Override
+            public void beforeCall(String method, JsonNode params) {
+                // The stand-ins join as real clusters, because simulated machines reach no real fixing.
+                if ("public/grid.agent_join".equals(method)) {
+                    ((ObjectNode) params).put("simulated", false);
+                }
+            }
+        }));
+        IntStream.range(0, 4).forEach(each -> clusters.join(new Turn(world, approved("provider" + each), world.setup().random("rack" + each)), 4));
+        renters = IntStream.range(0, renterCount).mapToObj(each -> approved("renter" + each)).toList();
+        Customer dealer = approved("dealer");
+        moveTo(0, 9);
+        clusters.all().forEach(cluster -> ask(cluster, 2.5));
+        renters.forEach(renter -> rent(renter, 4, 8));
+        dealer.api().call("private/sell", FUTURE + ", 'amount': 4, 'price': 2.50");
+        renters.getFirst().api().call("private/buy", FUTURE + ", 'amount': 4, 'price': 2.50");
+        moveTo(0, 21);
+        return dealer;
+    }
+
+    private void raiseRents(int hours) {
+        moveTo(1, 9);
+        clusters.all().forEach(cluster -> ask(cluster, 3.75));
+        renters.forEach(renter -> rent(renter, 4, hours));
+    }
+
+    private Customer approved(String name) {
+        Customer customer = world.openAccount(name, Set.of());
+        world.bank().deposit(customer, BigDecimal.valueOf(200_000));
+        customer.allow("grid", BigDecimal.valueOf(100_000));
+        customer.api().call("private/supervision.submit_application", """
+                'application': {'name': '%s Simulated', 'company': false, 'country': 'DE', 'birth_date': '1980-01-01',
+                'identifier': 'P%d', 'owners': [], 'bank_accounts': ['%s'], 'risk_disclosure_accepted': true,
+                'experience_years': 5, 'can_bear_losses': true}""", customer, customer.accountId(), customer.bankAccount());
+        customer.api().call("private/supervision.add_document", "'kind': 'identity', 'content': '%s'",
+                Base64.getEncoder().encodeToString("%PDF-1.4 simulated".getBytes(StandardCharsets.UTF_8)));
+        world.staff().call("private/supervision.decide_application", "'account_id': %d, 'revision': %s, 'state': 'approved', 'reason': 'reviewed'",
+                customer.accountId(), customer.api().call("private/supervision.complete_application", "").get("revision"));
+        return customer;
+    }
+
+    private static void ask(Cluster cluster, double price) {
+        cluster.owner.api().call("private/grid.set_price", "'cluster_id': %s, 'price': {'model': 'H100', 'price': %s, 'dynamic': false, 'spare_nodes': 0}", cluster.id(), price);
+    }
+
+    private void rent(Customer renter, int gpus, int hours) {
+        renter.api().call("private/grid.rent", "'model': 'H100', 'gpus': %d, 'hours': %d, 'request_id': 'r%d', 'max_price': 10", gpus, hours, ++requests);
+    }
+
+    private void moveTo(int day, int hour) {
+        world.advanceTo(FIRST.plusDays(day).atTime(hour, 0).toInstant(ZoneOffset.UTC));
+    }
+
+    private JsonNode index() {
+        return world.staff().read("public/get_index_price", "'index_name': 'H100'");
+    }
+
+    private JsonNode tracking() {
+        return renters.getFirst().api().read("private/analytics.get_own_tracking", PRODUCT);
+    }
+}

@@ -1,0 +1,79 @@
+import { useStore } from 'zustand';
+import { useFormat } from '../../format/useFormat';
+import { usePolled } from '../../kit/usePolled';
+import { useTranslated } from '../../sections/section';
+import { useExchange } from '../../services/context';
+import css from './tracking.module.css';
+
+const REFRESH_MS = 60_000;
+
+interface Rents {
+  days: number;
+  rent_change: number;
+  index_change: number;
+  error: number;
+}
+
+export interface IndexTracking {
+  trade_weight?: number;
+  venue?: Rents;
+  own?: Rents;
+  warning?: 'own_rents' | 'venue_rents' | 'list_prices';
+}
+
+const en = {
+  own_rents: 'The index has not followed your rents, so this hedge may not fix your price.',
+  venue_rents: 'The index has not followed this venue’s rents, so this hedge may not fix your price.',
+  list_prices: 'The index relies on list prices. If they stand still while rents move, this hedge pays little or nothing.',
+  contract: 'Fix the rent itself with a firm contract',
+  weight: (share: string) => `Trades and firm offers make up ${share} of the index.`,
+  venue: 'This venue’s rents',
+  own: 'Your rents',
+  figures: (whose: string, days: number, rent: string, index: string, error: string) =>
+    `${whose} changed by ${rent} over ${days} fixings, and the index by ${index}. A hedged price strayed by ${error} on average.`,
+};
+
+const zh: typeof en = {
+  own_rents: '指数没有跟随您的租金，此套保可能无法锁定您的价格。',
+  venue_rents: '指数没有跟随本场所的租金，此套保可能无法锁定您的价格。',
+  list_prices: '指数依赖挂牌价。若租金变动而挂牌价不动，此套保几乎不会赔付。',
+  contract: '用长期合同直接锁定租金',
+  weight: (share) => `成交和确定报价占指数的 ${share}。`,
+  venue: '本场所的租金',
+  own: '您的租金',
+  figures: (whose, days, rent, index, error) =>
+    `${days} 个定盘日内，${whose}变动 ${rent}，指数变动 ${index}。套保后的价格平均偏离 ${error}。`,
+};
+
+/** How well a GPU index has followed rents, with a warning and the way to a firm contract where it has not. */
+export function Tracking({ product }: { product: string }) {
+  const { session, services } = useExchange();
+  const signedIn = useStore(session.store, (state) => state.status === 'signedIn');
+  const available = useStore(services, (state) => state.available);
+  const { value } = usePolled<IndexTracking>(
+    signedIn ? 'private/analytics.get_own_tracking' : 'public/analytics.get_tracking',
+    available?.analytics === true ? { product } : null,
+    REFRESH_MS,
+  );
+  return value ? <TrackingFacts tracking={value} hasContracts={available?.grid === true} /> : null;
+}
+
+export function TrackingFacts({ tracking, hasContracts }: { tracking: IndexTracking; hasContracts: boolean }) {
+  const texts = useTranslated({ en, zh });
+  const format = useFormat();
+  const percent = (share: number) => `${format.decimal(100 * share, 0)}%`;
+  const figures = (whose: string, rents?: Rents) =>
+    rents && <p>{texts.figures(whose, rents.days, percent(rents.rent_change), percent(rents.index_change), percent(rents.error))}</p>;
+  return (
+    <div className={css.tracking} data-testid="tracking">
+      {tracking.warning && (
+        <p className={css.warning}>
+          {texts[tracking.warning]} {hasContracts && <a href="#compute/contracts">{texts.contract}</a>}
+        </p>
+      )}
+      {tracking.trade_weight !== undefined && <p>{texts.weight(percent(tracking.trade_weight))}</p>}
+      {figures(texts.venue, tracking.venue)}
+      {figures(texts.own, tracking.own)}
+    </div>
+  );
+}
