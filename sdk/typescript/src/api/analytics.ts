@@ -22,14 +22,18 @@ export type HoldingValue = { name: string; value: Decimal };
 export type Horizon = { steps: number; price: Decimal; low?: Decimal; high?: Decimal; uses_factors: boolean; scored: number; error?: Decimal; last_value_error?: Decimal; factors_error?: Decimal; coverage?: Decimal };
 export type IndexFile = { file_name: string; content: string };
 export type IndexInfo = { product: string; benchmark: string; product_class: "compute" | "power"; currency: string; unit: "gpu_hour" | "mwh"; model?: string; region?: string; method_page: string; fixings: number; last?: LastFixing };
+export type IndexTracking = { product: string; trade_weight?: Decimal; venue?: RentTracking; own?: RentTracking; warning?: "own_rents" | "venue_rents" | "list_prices"; advice?: string };
 export type LastFixing = { date: string; price: Decimal; contributors: number; status: "preliminary" | "final" };
 export type MadeThing = { kind: string; id: string; label: string; user_id?: number; key_id?: string; waiting_since?: number };
 export type ModelHedge = { model: string; currency: string; product?: string; gpus: Decimal; price: Decimal; ratio: Decimal; observations: number; explained?: Decimal; basis_risk?: Decimal; basis_stress: Decimal };
 export type OrphansDecided = { count: number };
 export type Outlook = { product: string; currency: string; products: Array<string>; fixings: Array<AnalyticsPrice>; curve: Array<AnalyticsPrice>; factors: Array<string>; horizons: Array<Horizon> };
 export type PlannedOrder = { product: string; month: string; instrument_name?: string; hours: number; lots: number };
+export type RentTracking = { days: number; rent_change: Decimal; index_change: Decimal; recovered?: Decimal; error: Decimal; poor: boolean };
 export type Methods = {
   /** Lists measures of supply, demand and volatility; none until the index has inputs. */ 'public/analytics.get_barometer': { params: Record<string, never>; result: Array<BarometerReading> };
+  /** Returns how well an index has followed the venue's rents, and any warning for hedgers. */ 'public/analytics.get_tracking': { params: { product: string }; result: IndexTracking };
+  /** Returns how well an index has followed the venue's rents and the account's own. */ 'private/analytics.get_own_tracking': { params: { product: string }; result: IndexTracking };
   /** Returns a ticket for uploading one cloud bill. */ 'private/analytics.get_bill_ticket': { params: Record<string, never>; result: BillTicket };
   /** Returns the futures that hedge the GPUs of cloud bills. */ 'private/analytics.plan_hedge': { params: { bills: Array<CloudBill>; months: number; cover_percent: number }; result: HedgePlan };
   /** Returns the account's hedge book with its value, risk and cash needs. */ 'private/analytics.get_book': { params: Record<string, never>; result: HedgeBook };

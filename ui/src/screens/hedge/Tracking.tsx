@@ -24,7 +24,8 @@ export interface IndexTracking {
 const en = {
   own_rents: 'The index has not followed your rents, so this hedge may not fix your price.',
   venue_rents: 'The index has not followed this venue’s rents, so this hedge may not fix your price.',
-  list_prices: 'The index relies on list prices. If they stand still while rents move, this hedge pays little or nothing.',
+  list_prices:
+    'The index relies on list prices. If they stand still while rents move, this hedge pays little or nothing.',
   contract: 'Fix the rent itself with a firm contract',
   weight: (share: string) => `Trades and firm offers make up ${share} of the index.`,
   venue: 'This venue’s rents',
@@ -63,7 +64,17 @@ export function TrackingFacts({ tracking, hasContracts }: { tracking: IndexTrack
   const format = useFormat();
   const percent = (share: number) => `${format.decimal(100 * share, 0)}%`;
   const figures = (whose: string, rents?: Rents) =>
-    rents && <p>{texts.figures(whose, rents.days, percent(rents.rent_change), percent(rents.index_change), percent(rents.error))}</p>;
+    rents && (
+      <p>
+        {texts.figures(
+          whose,
+          rents.days,
+          percent(rents.rent_change),
+          percent(rents.index_change),
+          percent(rents.error),
+        )}
+      </p>
+    );
   return (
     <div className={css.tracking} data-testid="tracking">
       {tracking.warning && (

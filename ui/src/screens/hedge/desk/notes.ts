@@ -40,9 +40,18 @@ const CHINESE: [string, string][] = [
     '$1：您的价格没有跟随指数，使用期货反而会增加风险。',
   ],
   ['*: the measured ratio is cut to *.', '$1：测得的比率已限制为 $2。'],
-  ["*: the index has not followed your rents. A firm contract fixes the rent itself: ask for one with calx compute tender.", "$1：指数没有跟随您的租金。长期合同可直接锁定租金，见“算力”中的“长期合同”。"],
-  ["*: the index has not followed this venue's rents. A firm contract fixes the rent itself: ask for one with calx compute tender.", "$1：指数没有跟随本场所的租金。长期合同可直接锁定租金，见“算力”中的“长期合同”。"],
-  ["*: the index relies on list prices, which can stand still while rents move. A firm contract fixes the rent itself: ask for one with calx compute tender.", "$1：指数依赖挂牌价，租金变动时挂牌价可能不动。长期合同可直接锁定租金，见“算力”中的“长期合同”。"],
+  [
+    '*: the index has not followed your rents. A firm contract fixes the rent itself: ask for one with calx compute tender.',
+    '$1：指数没有跟随您的租金。长期合同可直接锁定租金，见“算力”中的“长期合同”。',
+  ],
+  [
+    "*: the index has not followed this venue's rents. A firm contract fixes the rent itself: ask for one with calx compute tender.",
+    '$1：指数没有跟随本场所的租金。长期合同可直接锁定租金，见“算力”中的“长期合同”。',
+  ],
+  [
+    '*: the index relies on list prices, which can stand still while rents move. A firm contract fixes the rent itself: ask for one with calx compute tender.',
+    '$1：指数依赖挂牌价，租金变动时挂牌价可能不动。长期合同可直接锁定租金，见“算力”中的“长期合同”。',
+  ],
   ['The compute market does not answer, so leases may be missing.', '算力市场没有响应，租约可能不全。'],
   ['Left out: *, which has no price.', '未计入：$1，没有价格。'],
   ['Left out: * in *, for which the venue has no index.', '未计入：以 $2 计价的 $1，本场所没有其指数。'],

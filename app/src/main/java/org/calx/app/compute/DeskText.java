@@ -1,7 +1,5 @@
 package org.calx.app.compute;
 
-import org.calx.analytics.internal.bill.RentTracking;
-import org.calx.analytics.internal.bill.IndexTracking;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +8,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.analytics.internal.bill.HedgePlan;
+import org.calx.analytics.internal.bill.IndexTracking;
+import org.calx.analytics.internal.bill.RentTracking;
 import org.calx.analytics.internal.book.BookShapes.BookDay;
 import org.calx.analytics.internal.book.BookShapes.HedgeBook;
 import org.calx.analytics.internal.book.BookShapes.HedgeReport;
@@ -45,9 +45,17 @@ final class DeskText {
                         "ORDER,FUTURE,LOTS,GPU-HOURS",
                         plan.orders(),
                         row -> List.of("buy", row.instrumentName(), row.lots(), row.hours())),
-                table("INDEX,WEIGHT OF TRADES,DAYS,RENT CHANGE,INDEX CHANGE,TRACKING ERROR", tracking, row -> List.of(row.product(), row.tradeWeight(),
-row.venue().map(RentTracking::days), row.venue().map(RentTracking::rentChange), row.venue().map(RentTracking::indexChange), row.venue().map(RentTracking::error))),
-notes(plan.notes()));
+                table(
+                        "INDEX,WEIGHT OF TRADES,DAYS,RENT CHANGE,INDEX CHANGE,TRACKING ERROR",
+                        tracking,
+                        row -> List.of(
+                                row.product(),
+                                row.tradeWeight(),
+                                row.venue().map(RentTracking::days),
+                                row.venue().map(RentTracking::rentChange),
+                                row.venue().map(RentTracking::indexChange),
+                                row.venue().map(RentTracking::error))),
+                notes(plan.notes()));
     }
 
     private static List<BookDay> latestDays(HedgeBook book) {

@@ -1,10 +1,5 @@
 package org.calx.app.compute;
 
-import org.calx.grid.client.RpcException;
-import org.calx.service.method.ApiJson;
-import org.calx.grid.client.HttpRpc;
-import org.calx.analytics.internal.bill.IndexTracking;
-import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -18,19 +13,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.analytics.internal.bill.BillReader;
 import org.calx.analytics.internal.bill.CloudBill;
 import org.calx.analytics.internal.bill.HedgePlan;
+import org.calx.analytics.internal.bill.IndexTracking;
 import org.calx.analytics.internal.bill.Planner;
 import org.calx.analytics.internal.bill.Planner.Futures;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.cli.Terminal;
+import org.calx.grid.client.HttpRpc;
+import org.calx.grid.client.RpcException;
 import org.calx.index.input.InputException;
 import org.calx.index.input.UserTable;
 import org.calx.model.InstrumentNames;
+import org.calx.service.method.ApiJson;
 import org.calx.table.Columns;
 import org.calx.table.Decimals;
 import org.calx.table.TableFault;
@@ -77,10 +77,13 @@ final class HedgePlanCommand implements Runnable {
             description = "A model's index, with the columns date and price, to measure the ratio and the basis risk.")
     private Map<String, Path> indices = new LinkedHashMap<>();
 
-    @Option(names = "--venue", paramLabel = "URL", description = "Also ask this venue how well its indices have followed its rents.")
-private String venueUrl;
+    @Option(
+            names = "--venue",
+            paramLabel = "URL",
+            description = "Also ask this venue how well its indices have followed its rents.")
+    private String venueUrl;
 
-@Option(names = "--json", description = "Print the result as JSON.")
+    @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
     static CloudBill read(List<Path> files) {
@@ -119,22 +122,33 @@ private String venueUrl;
         YearMonth first = from == null ? YearMonth.now(ZoneOffset.UTC).plusMonths(1) : YearMonth.parse(from);
         HedgePlan plan = new Planner(List.copyOf(products.values()), first, months, coverPercent).plan(read(files));
         List<IndexTracking> tracking = venueUrl == null ? List.of() : tracking(plan);
-HedgePlan warned = plan.withWarnings(tracking);
-new Terminal(System.out, System.err, System.in, json, false).result(warned, () -> DeskText.of(warned, tracking));
-}
+        HedgePlan warned = plan.withWarnings(tracking);
+        new Terminal(System.out, System.err, System.in, json, false)
+                .result(warned, () -> DeskText.of(warned, tracking));
+    }
 
-private List<IndexTracking> tracking(HedgePlan plan) {
-if (!venueUrl.matches("https?://\\S+")) {
-throw new UserError(ExitCode.USAGE, "--venue must be a URL such as https://venue.example, not " + venueUrl);
-}
-try (HttpRpc venue = new HttpRpc(venueUrl)) {
-Set<String> listed = Set.copyOf(venue.call("public/analytics.get_indices", ApiJson.MAPPER.createObjectNode()).findValuesAsString("product"));
-return plan.products().stream().filter(listed::contains)
-.map(product -> venue.call("public/analytics.get_tracking", new IndexTracking.TrackingQuery(product), IndexTracking.class)).toList();
-} catch (RpcException e) {
-throw new UserError(ExitCode.FAILED, venueUrl + " gives no figures: " + e.getMessage() + "; check the address, or leave out --venue", e);
-}
-}
+    private List<IndexTracking> tracking(HedgePlan plan) {
+        if (!venueUrl.matches("https?://\\S+")) {
+            throw new UserError(ExitCode.USAGE, "--venue must be a URL such as https://venue.example, not " + venueUrl);
+        }
+        try (HttpRpc venue = new HttpRpc(venueUrl)) {
+            Set<String> listed =
+                    Set.copyOf(venue.call("public/analytics.get_indices", ApiJson.MAPPER.createObjectNode())
+                            .findValuesAsString("product"));
+            return plan.products().stream()
+                    .filter(listed::contains)
+                    .map(product -> venue.call(
+                            "public/analytics.get_tracking",
+                            new IndexTracking.TrackingQuery(product),
+                            IndexTracking.class))
+                    .toList();
+        } catch (RpcException e) {
+            throw new UserError(
+                    ExitCode.FAILED,
+                    venueUrl + " gives no figures: " + e.getMessage() + "; check the address, or leave out --venue",
+                    e);
+        }
+    }
 
     private static Futures readIndex(String model, Path file) {
         return UserTable.read(file, System.err::println, table -> {

@@ -1,6 +1,5 @@
 package org.calx.app.index;
 
-import org.calx.service.internal.StakeRegister;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -18,6 +17,7 @@ import org.calx.service.ServiceConfig;
 import org.calx.service.ServiceProcess;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.Fact;
+import org.calx.service.internal.StakeRegister;
 import org.calx.support.internal.proxy.ProxySetting;
 import org.calx.venue.FixingPublisher;
 import org.calx.venue.FixingTerms;
@@ -45,7 +45,8 @@ final class VenueFixings implements AutoCloseable {
             boolean isCollecting,
             FixingTerms terms,
             FixingRules rules,
-            Optional<VenueRentals> rentals, StakeRegister stakes) {
+            Optional<VenueRentals> rentals,
+            StakeRegister stakes) {
         static Settings read(Path path) {
             Set<String> keys = new HashSet<>(FixingTerms.KEYS);
             keys.addAll(ServiceConfig.keysWith(
@@ -59,7 +60,8 @@ final class VenueFixings implements AutoCloseable {
                     file.yes("collect", true),
                     FixingTerms.read(file),
                     FixingRules.read(file),
-                    VenueRentals.of(file), new StakeRegister(file));
+                    VenueRentals.of(file),
+                    new StakeRegister(file));
         }
     }
 
@@ -84,7 +86,7 @@ final class VenueFixings implements AutoCloseable {
                 System.out::println,
                 settings.terms());
         fixings.useRules(settings.rules());
-fixings.useStakes(settings.stakes());
+        fixings.useStakes(settings.stakes());
         Path archives = index.outFolder().resolveSibling(AnswerArchive.FOLDER);
         publisher = new CollectingPublisher(
                 fixings,

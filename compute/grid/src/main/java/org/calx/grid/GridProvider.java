@@ -1,6 +1,5 @@
 package org.calx.grid;
 
-import org.calx.grid.internal.MeteredTotals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -15,6 +14,7 @@ import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.instance.Templates;
 import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.DefaultImages;
+import org.calx.grid.internal.MeteredTotals;
 import org.calx.grid.internal.Owners;
 import org.calx.grid.internal.Providers;
 import org.calx.grid.internal.Rentals;
@@ -275,7 +275,7 @@ public final class GridProvider implements ServiceProvider {
         SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
         SharedFacts.RENTED_STAKE.serve(api, _ -> grid.transact(() -> new RentedStake(grid).total()));
         SharedFacts.METERED_USE.serve(api, query -> grid.transact(() -> new MeteredTotals(grid).of(query.accountId())));
-SharedFacts.CAPACITY.serve(
+        SharedFacts.CAPACITY.serve(
                 api,
                 _ -> service.transact(
                         _ -> new Capacities(service.offers.list(new OfferFilter(Optional.empty())).stream()

@@ -1,13 +1,12 @@
 package org.calx.analytics;
 
-
-import org.calx.index.internal.FirmShares;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.analytics.internal.book.Desk;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.client.HttpRpc;
+import org.calx.index.internal.FirmShares;
 import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
@@ -75,10 +74,10 @@ public final class AnalyticsProvider implements ServiceProvider {
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         MeteredUses uses = new MeteredUses(FactClient.of(config, SharedFacts.METERED_USE), runtime.venue());
-// The layout of a venue's folder.
+        // The layout of a venue's folder.
         new BarometerFile(config.beside("../index/barometer.csv")).declare(api, uses);
-Tracking tracking = new Tracking(runtime, uses, new FirmShares(config.beside("../index")));
-tracking.declare(api);
+        Tracking tracking = new Tracking(runtime, uses, new FirmShares(config.beside("../index")));
+        tracking.declare(api);
         return new Analytics(
                 runtime,
                 api,

@@ -1,15 +1,14 @@
 package org.calx.analytics;
 
-import org.calx.view.VenueMirror;
-import org.calx.api.internal.env.Environment;
-
-import org.calx.service.internal.FactClient;
-import org.calx.service.internal.MeteredUse;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import org.calx.api.internal.env.Environment;
+import org.calx.service.internal.FactClient;
+import org.calx.service.internal.MeteredUse;
+import org.calx.view.VenueMirror;
 
 /** The compute market's metered use. Its sums are dear, so an answer serves for a minute. For the service's thread. */
 final class MeteredUses {
@@ -38,8 +37,17 @@ final class MeteredUses {
     MeteredUse of(int accountId) {
         Instant now = now();
         long nowNs = Environment.nanoTime();
-// The venue's time jumps in a rehearsal, and stands still between events.
-reads.values().removeIf(read -> nowNs - read.askedNs > FRESH.toNanos() || read.time.plus(FRESH).isBefore(now));
-        return reads.computeIfAbsent(accountId, _ -> new Read(now, nowNs, grid.flatMap(client -> client.await(new MeteredUse.Query(accountId))).orElse(MeteredUse.NONE))).use;
+        // The venue's time jumps in a rehearsal, and stands still between events.
+        reads.values()
+                .removeIf(read -> nowNs - read.askedNs > FRESH.toNanos()
+                        || read.time.plus(FRESH).isBefore(now));
+        return reads.computeIfAbsent(
+                        accountId,
+                        _ -> new Read(
+                                now,
+                                nowNs,
+                                grid.flatMap(client -> client.await(new MeteredUse.Query(accountId)))
+                                        .orElse(MeteredUse.NONE)))
+                .use;
     }
 }

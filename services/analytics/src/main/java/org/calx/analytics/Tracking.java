@@ -1,55 +1,75 @@
 package org.calx.analytics;
 
-import org.calx.service.method.ApiException;
-import org.calx.model.ProductClass;
-import org.calx.view.ProductView;
-import org.calx.service.method.MethodSpec;
-import org.calx.service.method.Access;
-import org.calx.service.method.ServiceApi;
-import org.calx.service.ServiceRuntime;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.calx.analytics.internal.bill.IndexTracking;
 import org.calx.analytics.internal.bill.IndexTracking.TrackingQuery;
 import org.calx.analytics.internal.bill.Planner;
 import org.calx.analytics.internal.bill.RentTracking;
-import org.calx.analytics.internal.bill.IndexTracking;
 import org.calx.index.internal.FirmShares;
+import org.calx.model.ProductClass;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.MeteredUse.RentDay;
-import java.math.BigDecimal;
-import java.io.UncheckedIOException;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import java.util.HashMap;
-import java.util.Map;
+import org.calx.service.method.Access;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.MethodSpec;
+import org.calx.service.method.ServiceApi;
+import org.calx.view.ProductView;
 
 /** Compares each GPU index with the rents of the compute market, so that a hedger knows before the order whether futures will pay. */
 record Tracking(ServiceRuntime runtime, MeteredUses uses, FirmShares shares) {
     private static final double HOUR_S = Duration.ofHours(1).toSeconds();
 
     void declare(ServiceApi api) {
-        api.method(spec("public/analytics.get_tracking", Access.PUBLIC, "Returns how well an index has followed the venue's rents, and any warning for hedgers."),
+        api.method(
+                spec(
+                        "public/analytics.get_tracking",
+                        Access.PUBLIC,
+                        "Returns how well an index has followed the venue's rents, and any warning for hedgers."),
                 (_, query) -> of(query.product(), MeteredUses.VENUE));
-        api.method(spec("private/analytics.get_own_tracking", Access.READ, "Returns how well an index has followed the venue's rents and the account's own."),
+        api.method(
+                spec(
+                        "private/analytics.get_own_tracking",
+                        Access.READ,
+                        "Returns how well an index has followed the venue's rents and the account's own."),
                 (caller, query) -> of(query.product(), caller.accountId()));
     }
 
     private static MethodSpec<TrackingQuery, IndexTracking> spec(String name, Access access, String summary) {
-        return MethodSpec.query(name, access, summary).params(TrackingQuery.class).returns(IndexTracking.class)
-                .example(new TrackingQuery("H100"), IndexTracking.of("H100", Optional.of(BigDecimal.ZERO), Optional.empty(), Optional.empty()));
+        return MethodSpec.query(name, access, summary)
+                .params(TrackingQuery.class)
+                .returns(IndexTracking.class)
+                .example(
+                        new TrackingQuery("H100"),
+                        IndexTracking.of("H100", Optional.of(BigDecimal.ZERO), Optional.empty(), Optional.empty()));
     }
 
     IndexTracking of(String code, int accountId) {
-        ProductView product = runtime.venue().listings().productByCode(code).filter(each -> each.spec.productClass() == ProductClass.COMPUTE)
+        ProductView product = runtime.venue()
+                .listings()
+                .productByCode(code)
+                .filter(each -> each.spec.productClass() == ProductClass.COMPUTE)
                 .orElseThrow(() -> ApiException.invalid("product", "is not a GPU product of this venue"));
-        return IndexTracking.of(code, tradeWeight(product), compare(product, MeteredUses.VENUE),
+        return IndexTracking.of(
+                code,
+                tradeWeight(product),
+                compare(product, MeteredUses.VENUE),
                 accountId == MeteredUses.VENUE ? Optional.empty() : compare(product, accountId));
     }
 
     /** An index that is typed in has no trades behind it. */
     private Optional<BigDecimal> tradeWeight(ProductView product) {
         try {
-            return Optional.of(shares.read().getOrDefault(runtime.underlyings().of(product.spec).benchmark(), 0.0))
-                    .filter(share -> share != FirmShares.OUTSIDE).map(share -> Planner.round(share, 2));
+            return Optional.of(shares.read()
+                            .getOrDefault(runtime.underlyings().of(product.spec).benchmark(), 0.0))
+                    .filter(share -> share != FirmShares.OUTSIDE)
+                    .map(share -> Planner.round(share, 2));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -59,12 +79,21 @@ record Tracking(ServiceRuntime runtime, MeteredUses uses, FirmShares shares) {
         Map<Integer, Double> rents = new HashMap<>();
         Map<Integer, Double> index = new HashMap<>();
         uses.of(accountId).days().stream()
-                .filter(day -> day.gpuS() > 0 && day.currency().equals(product.spec.currency().name())
-                        && runtime.underlyings().isOn(product.spec, day.model()) && runtime.underlyings().of(product.spec).covers(day.region()))
+                .filter(day -> day.gpuS() > 0
+                        && day.currency().equals(product.spec.currency().name())
+                        && runtime.underlyings().isOn(product.spec, day.model())
+                        && runtime.underlyings().of(product.spec).covers(day.region()))
                 .collect(Collectors.groupingBy(RentDay::day))
                 .forEach((day, rows) -> {
-                    rents.put(day, HOUR_S * rows.stream().mapToLong(RentDay::micros).sum() / rows.stream().mapToLong(RentDay::gpuS).sum());
-                    product.fixings.on(day).ifPresent(published -> index.put(day, (double) published.fixing().priceMicros()));
+                    rents.put(
+                            day,
+                            HOUR_S
+                                    * rows.stream().mapToLong(RentDay::micros).sum()
+                                    / rows.stream().mapToLong(RentDay::gpuS).sum());
+                    product.fixings
+                            .on(day)
+                            .ifPresent(published ->
+                                    index.put(day, (double) published.fixing().priceMicros()));
                 });
         return RentTracking.of(rents, index);
     }

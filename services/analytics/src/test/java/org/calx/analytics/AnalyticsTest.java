@@ -1,6 +1,5 @@
 package org.calx.analytics;
 
-import org.calx.analytics.internal.bill.IndexTracking;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.calx.analytics.internal.bill.IndexTracking;
 import org.calx.analytics.internal.book.Desk;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
@@ -68,7 +68,12 @@ class AnalyticsTest {
                             api,
                             Optional.of(factors),
                             Optional.of(utilisation),
-                            new Desk(runtime, api, Optional.empty(), (product, _) -> IndexTracking.of(product, Optional.empty(), Optional.empty(), Optional.empty()))),
+                            new Desk(
+                                    runtime,
+                                    api,
+                                    Optional.empty(),
+                                    (product, _) -> IndexTracking.of(
+                                            product, Optional.empty(), Optional.empty(), Optional.empty()))),
                     store);
             for (long nowNs = 0; nowNs < 10_000_000_000L; nowNs += 50_000_000) {
                 runtime.doWork(nowNs);

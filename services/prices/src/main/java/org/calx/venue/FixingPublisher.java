@@ -1,22 +1,18 @@
 package org.calx.venue;
 
-import org.calx.service.internal.StakeRegister;
-import java.util.Optional;
-import org.calx.view.ProductView;
-import org.calx.index.internal.FirmShares;
-import org.calx.venue.internal.fixing.IndexState;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -26,6 +22,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.internal.env.Environment;
 import org.calx.index.input.InputException;
 import org.calx.index.internal.DayEvidence;
+import org.calx.index.internal.FirmShares;
 import org.calx.index.print.PrintState;
 import org.calx.index.push.IndexService;
 import org.calx.index.venue.DueFixings;
@@ -38,12 +35,15 @@ import org.calx.operations.calendar.VenueCalendar;
 import org.calx.operations.day.VenueTime;
 import org.calx.service.Problem;
 import org.calx.service.Service;
+import org.calx.service.internal.StakeRegister;
 import org.calx.support.Money;
 import org.calx.support.internal.due.DueWork;
 import org.calx.venue.internal.fixing.FixingReview;
 import org.calx.venue.internal.fixing.FixingRules;
+import org.calx.venue.internal.fixing.IndexState;
 import org.calx.venue.internal.fixing.SourceValues;
 import org.calx.venue.internal.fixing.VenueRentals;
+import org.calx.view.ProductView;
 import org.calx.view.VenueMirror;
 
 /**
@@ -83,15 +83,15 @@ public final class FixingPublisher implements Service {
 
     private FixingRules.Review reviewRules = FixingRules.Review.DEFAULT;
 
-/** Null until the index has run. */
-private volatile IndexState state;
+    /** Null until the index has run. */
+    private volatile IndexState state;
 
-private Map<String, DayEvidence> doubts = Map.of();
-private Map<String, Double> firmShares;
-private final List<CompletableFuture<CommandOutcome>> statesInFlight = new ArrayList<>();
-private Long nextStateNs;
-private Optional<StakeRegister> stakes = Optional.empty();
-private volatile SourceValues sources;
+    private Map<String, DayEvidence> doubts = Map.of();
+    private Map<String, Double> firmShares;
+    private final List<CompletableFuture<CommandOutcome>> statesInFlight = new ArrayList<>();
+    private Long nextStateNs;
+    private Optional<StakeRegister> stakes = Optional.empty();
+    private volatile SourceValues sources;
     private volatile List<String> unusedFiles = List.of();
     private volatile List<Problem> reviewProblems = List.of();
 
@@ -136,18 +136,18 @@ private volatile SourceValues sources;
     /** Sets the zones' sources and the review of fixings, before the publisher runs. */
     public void useRules(FixingRules rules) {
         power.declare(rules.sources());
-reviewRules = rules.review().orElse(reviewRules);
+        reviewRules = rules.review().orElse(reviewRules);
         review = rules.review()
                 .map(chosen -> new FixingReview(chosen, index.outFolder().resolveSibling(OPEN_FIXINGS)))
                 .orElse(null);
     }
 
     /** Counts these deals against the position limits, before the publisher runs. Internal: not a supported API. */
-public void useStakes(StakeRegister register) {
-stakes = Optional.of(register);
-}
+    public void useStakes(StakeRegister register) {
+        stakes = Optional.of(register);
+    }
 
-/** Reads changed files and prints what is due. A file that cannot be used holds back the fixings of its kind until it is corrected. */
+    /** Reads changed files and prints what is due. A file that cannot be used holds back the fixings of its kind until it is corrected. */
     public void refresh() throws IOException {
         if (computeFiles.scan()) {
             index.setOtherInputs(computeFiles.files());
@@ -157,7 +157,7 @@ stakes = Optional.of(register);
         Instant now = venueTime;
         if (now != null && computeFiles.isSettled()) {
             print(now);
-writeFirmShares();
+            writeFirmShares();
             Environment.announceDue(PrintState.nextHour(now, terms.benchmarks().printZone()), now);
             List<IndexValue> values = Stream.concat(
                             Stream.concat(prints.stream(), powerValues())
@@ -167,7 +167,7 @@ writeFirmShares();
             due = new DueFixings(values, computedAt, this::isBusinessDate, terms.benchmarks());
             if (review != null && power.isSettled()) {
                 Map<String, DayEvidence> evidence = new HashMap<>(power.evidence());
-evidence.putAll(doubts);
+                evidence.putAll(doubts);
                 outside.keySet().forEach(benchmark -> evidence.put(benchmark, new DayEvidence(ZoneOffset.UTC)));
                 sources = new SourceValues(due, terms.benchmarks(), evidence, now, computedAt);
                 unusedFiles = power.unusedFiles();
@@ -196,11 +196,15 @@ evidence.putAll(doubts);
         try {
             if (index.publishIfDue(now)) {
                 prints = IndexValues.ofPrints(index.outFolder(), terms.takesGenerated());
-                prints = review == null ? prints : recomputed(now); computeProblem = null;
-readState(now);
-} else if (state != null && computeProblem == null && !state.today().equals(LocalDate.ofInstant(now, terms.benchmarks().printZone()))) {
-readState(now);
-}
+                prints = review == null ? prints : recomputed(now);
+                computeProblem = null;
+                readState(now);
+            } else if (state != null
+                    && computeProblem == null
+                    && !state.today()
+                            .equals(LocalDate.ofInstant(now, terms.benchmarks().printZone()))) {
+                readState(now);
+            }
         } catch (InputException e) {
             computeProblem = e.getMessage();
             log.accept("no compute fixings: " + computeProblem);
@@ -212,20 +216,20 @@ readState(now);
     }
 
     private void readState(Instant now) throws IOException {
-state = IndexState.read(index.outFolder(), now, terms.benchmarks(), terms.takesGenerated(), outside.keySet());
-doubts = state.doubts();
-}
+        state = IndexState.read(index.outFolder(), now, terms.benchmarks(), terms.takesGenerated(), outside.keySet());
+        doubts = state.doubts();
+    }
 
-private void writeFirmShares() throws IOException {
-Map<String, Double> shares = new HashMap<>(state == null ? Map.of() : state.firmShares());
-outside.keySet().forEach(benchmark -> shares.put(benchmark, FirmShares.OUTSIDE));
-if (!shares.equals(firmShares)) {
-new FirmShares(index.outFolder().getParent()).write(shares);
-firmShares = shares;
-}
-}
+    private void writeFirmShares() throws IOException {
+        Map<String, Double> shares = new HashMap<>(state == null ? Map.of() : state.firmShares());
+        outside.keySet().forEach(benchmark -> shares.put(benchmark, FirmShares.OUTSIDE));
+        if (!shares.equals(firmShares)) {
+            new FirmShares(index.outFolder().getParent()).write(shares);
+            firmShares = shares;
+        }
+    }
 
-/** A late or held fixing stays open after its print is final, so it follows the latest run, which the log records as a difference. */
+    /** A late or held fixing stays open after its print is final, so it follows the latest run, which the log records as a difference. */
     private List<IndexValue> recomputed(Instant now) throws IOException {
         Stream<IndexValue> latest = IndexValues.ofFixings(index.outFolder(), terms.takesGenerated()).stream()
                 .filter(value -> PrintState.at(
@@ -248,10 +252,10 @@ firmShares = shares;
             return takeAnswers(nowNs);
         }
         if (!statesInFlight.stream().allMatch(CompletableFuture::isDone)) {
-DueWork.waitFor("the results of its indicative values");
-return 0;
-}
-boolean isUrgent = DueWork.isAwaited() && checkedRefreshes != refreshes;
+            DueWork.waitFor("the results of its indicative values");
+            return 0;
+        }
+        boolean isUrgent = DueWork.isAwaited() && checkedRefreshes != refreshes;
         if (due == null || !isUrgent && nextCheckNs != null && nowNs - nextCheckNs < 0) {
             return 0;
         }
@@ -260,33 +264,36 @@ boolean isUrgent = DueWork.isAwaited() && checkedRefreshes != refreshes;
         (review == null ? due.of(venue.listings()) : reviewed())
                 .stream().limit(MAX_IN_FLIGHT).forEach(fixing -> inFlight.put(fixing, client.publishFixing(fixing)));
         return inFlight.isEmpty() ? publishStates(nowNs) : inFlight.size();
-}
+    }
 
-private int publishStates(long nowNs) {
-for (CompletableFuture<CommandOutcome> answer : statesInFlight) {
-if (!answer.join().accepted()) {
-log.accept("an indicative value was rejected: " + answer.join().reason().text());
-nextStateNs = nowNs + RETRY_NS;
-}
-}
-statesInFlight.clear();
-IndexState current = state;
-if (current != null && (nextStateNs == null || nowNs - nextStateNs >= 0)) {
-for (ProductView product : venue.listings().products()) {
-current.due(product, venue.listings(), reviewRules, () -> stakedHours(product, current.today(), nowNs)).ifPresent(next -> statesInFlight.add(
-client.publishIndexState(next.productId(), next.day(), next.indicativeMicros(), next.limitLots())));
-}
-}
-return statesInFlight.size();
-}
+    private int publishStates(long nowNs) {
+        for (CompletableFuture<CommandOutcome> answer : statesInFlight) {
+            if (!answer.join().accepted()) {
+                log.accept("an indicative value was rejected: "
+                        + answer.join().reason().text());
+                nextStateNs = nowNs + RETRY_NS;
+            }
+        }
+        statesInFlight.clear();
+        IndexState current = state;
+        if (current != null && (nextStateNs == null || nowNs - nextStateNs >= 0)) {
+            for (ProductView product : venue.listings().products()) {
+                current.due(product, venue.listings(), reviewRules, () -> stakedHours(product, current.today(), nowNs))
+                        .ifPresent(next -> statesInFlight.add(client.publishIndexState(
+                                next.productId(), next.day(), next.indicativeMicros(), next.limitLots())));
+            }
+        }
+        return statesInFlight.size();
+    }
 
     private long stakedHours(ProductView product, LocalDate today, long nowNs) {
-int nextMonth = Math.toIntExact(today.withDayOfMonth(1).plusMonths(1).toEpochDay());
-stakes.ifPresent(register -> register.poll(nowNs));
-return stakes.map(register -> register.units(product.spec.productId(), nextMonth, nextMonth)).orElse(0L);
-}
+        int nextMonth = Math.toIntExact(today.withDayOfMonth(1).plusMonths(1).toEpochDay());
+        stakes.ifPresent(register -> register.poll(nowNs));
+        return stakes.map(register -> register.units(product.spec.productId(), nextMonth, nextMonth))
+                .orElse(0L);
+    }
 
-private List<Fixing> reviewed() {
+    private List<Fixing> reviewed() {
         try {
             List<Fixing> fixings = sources == null ? List.of() : review.due(sources, venue.listings(), venueTime);
             report(review.holds().stream()

@@ -84,11 +84,11 @@ public final class DayEvidence {
     }
 
     /** Records a reason to hold a day's fixing. */
-public void addDoubt(LocalDate day, String reason) {
-doubts.putIfAbsent(day, reason);
-}
+    public void addDoubt(LocalDate day, String reason) {
+        doubts.putIfAbsent(day, reason);
+    }
 
-/** Records the message about a file that gave the zone no price. */
+    /** Records the message about a file that gave the zone no price. */
     public void addUnusedFile(String message) {
         unusedFiles.add(message);
     }

@@ -1,13 +1,13 @@
 package org.calx.index.internal;
 
-import org.calx.support.AtomicFile;
-import org.calx.api.internal.file.StrictFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.TreeMap;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.calx.api.internal.file.StrictFiles;
+import org.calx.support.AtomicFile;
 
 /**
  * The file in which a venue's index says how much of each benchmark rests on trades and firm offers, for the service that warns hedgers.
@@ -33,7 +33,10 @@ public record FirmShares(Path indexFolder) {
     public Map<String, Double> read() throws IOException {
         Path file = indexFolder.resolve(FILE);
         return StrictFiles.exists(file)
-                ? Files.readAllLines(file).stream().skip(1).map(line -> line.split(",")).collect(Collectors.toMap(cells -> cells[0], cells -> Double.valueOf(cells[1])))
+                ? Files.readAllLines(file).stream()
+                        .skip(1)
+                        .map(line -> line.split(","))
+                        .collect(Collectors.toMap(cells -> cells[0], cells -> Double.valueOf(cells[1])))
                 : Map.of();
     }
 }

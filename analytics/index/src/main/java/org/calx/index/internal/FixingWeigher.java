@@ -1,25 +1,25 @@
 package org.calx.index.internal;
 
-import java.util.LongSummaryStatistics;
-import org.calx.index.DecimalMicros;
-import org.calx.index.methodology.ComputeUnits;
-import org.calx.index.methodology.DayResult;
-import org.calx.index.methodology.Methodology;
-import org.calx.index.input.SeriesKey;
-import org.calx.index.input.Observation;
-import org.calx.index.check.SeriesFigure;
-import org.calx.index.methodology.Fixing;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.stream.Collectors;
 import java.util.ArrayList;
-import java.util.TreeMap;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.calx.index.DecimalMicros;
+import org.calx.index.check.SeriesFigure;
+import org.calx.index.input.Observation;
+import org.calx.index.input.SeriesKey;
+import org.calx.index.methodology.ComputeUnits;
+import org.calx.index.methodology.DayResult;
+import org.calx.index.methodology.Fixing;
+import org.calx.index.methodology.Methodology;
 
 /** The last step of a run's day. It applies the {@link InputHierarchy} if the methodology has one, and writes the {@link FixingEvidence}. */
 public final class FixingWeigher implements AutoCloseable {
@@ -47,21 +47,33 @@ public final class FixingWeigher implements AutoCloseable {
      * @param figures the accepted observations of the day
      * @param rentals those of the day, by index
      */
-    public DayResult apply(DayResult day, List<SeriesFigure> figures, Map<String, List<RentalRow>> rentals) throws IOException {
+    public DayResult apply(DayResult day, List<SeriesFigure> figures, Map<String, List<RentalRow>> rentals)
+            throws IOException {
         Map<String, List<SeriesFigure>> byIndex = byIndex(figures);
         byIndex.keySet().forEach(index -> benchmarks.computeIfAbsent(index, _ -> new InputHierarchy()));
         // A chain measures the benchmark configuration, so the prices that are adjusted to it are inputs too.
-        Map<String, LongSummaryStatistics> ranges = day.weights().stream().filter(_ -> !rules.prefersTrades())
-                .collect(Collectors.groupingBy(DayResult.Weight::index, Collectors.summarizingLong(DayResult.Weight::priceMicros)));
+        Map<String, LongSummaryStatistics> ranges = day.weights().stream()
+                .filter(_ -> !rules.prefersTrades())
+                .collect(Collectors.groupingBy(
+                        DayResult.Weight::index, Collectors.summarizingLong(DayResult.Weight::priceMicros)));
         List<Fixing> fixings = new ArrayList<>();
         for (Fixing fixing : day.fixings()) {
             String index = fixing.index();
-            fixings.add(benchmarks.containsKey(index)
-                    ? weigh(fixing, byIndex.getOrDefault(index, List.of()), rentals.getOrDefault(index, List.of()), ranges.getOrDefault(index, new LongSummaryStatistics()))
-                    : fixing);
+            fixings.add(
+                    benchmarks.containsKey(index)
+                            ? weigh(
+                                    fixing,
+                                    byIndex.getOrDefault(index, List.of()),
+                                    rentals.getOrDefault(index, List.of()),
+                                    ranges.getOrDefault(index, new LongSummaryStatistics()))
+                            : fixing);
         }
         if (rules.prefersTrades()) {
-            List<Fixing> members = fixings.stream().filter(one -> ComputeUnits.of(one.index()).filter(ComputeUnits::inComposite).isPresent()).toList();
+            List<Fixing> members = fixings.stream()
+                    .filter(one -> ComputeUnits.of(one.index())
+                            .filter(ComputeUnits::inComposite)
+                            .isPresent())
+                    .toList();
             fixings.replaceAll(one -> one.status() == Fixing.Status.COMPOSITE ? composite(one, members) : one);
         }
         return new DayResult(fixings, day.weights(), day.changes(), day.estimate());
@@ -72,16 +84,27 @@ public final class FixingWeigher implements AutoCloseable {
         for (SeriesFigure figure : figures) {
             SeriesKey key = figure.key();
             if (key.term() == Observation.Term.ON_DEMAND) {
-                RentalRow.indices(key.model(), key.region(), key.currency()).forEach(index -> byIndex.computeIfAbsent(index, _ -> new ArrayList<>()).add(figure));
+                RentalRow.indices(key.model(), key.region(), key.currency())
+                        .forEach(index -> byIndex.computeIfAbsent(index, _ -> new ArrayList<>())
+                                .add(figure));
             }
         }
         return byIndex;
     }
 
-    private Fixing weigh(Fixing quoted, List<SeriesFigure> figures, List<RentalRow> rentals, LongSummaryStatistics range) throws IOException {
+    private Fixing weigh(
+            Fixing quoted, List<SeriesFigure> figures, List<RentalRow> rentals, LongSummaryStatistics range)
+            throws IOException {
         InputHierarchy.Weighed result = rules.prefersTrades()
                 ? benchmarks.get(quoted.index()).weigh(quoted, figures, rentals)
-                : new InputHierarchy.Weighed(quoted, new FixingEvidence.Weights(0, 0, quoted.status() == Fixing.Status.TRADES ? 1 : 0, quoted.status() == Fixing.Status.EXECUTABLE ? 1 : 0, 0));
+                : new InputHierarchy.Weighed(
+                        quoted,
+                        new FixingEvidence.Weights(
+                                0,
+                                0,
+                                quoted.status() == Fixing.Status.TRADES ? 1 : 0,
+                                quoted.status() == Fixing.Status.EXECUTABLE ? 1 : 0,
+                                0));
         figures.forEach(figure -> range.accept(figure.priceMicros()));
         if (result.weights().tradedMicros() > 0) {
             range.accept(result.weights().tradedMicros());
@@ -89,7 +112,13 @@ public final class FixingWeigher implements AutoCloseable {
         if (!quoted.status().isObserved()) {
             range.accept(quoted.valueMicros());
         }
-        FixingEvidence row = new FixingEvidence(LocalDate.ofEpochDay(quoted.epochDay()), quoted.index(), result.fixing().valueMicros(), range.getMin(), range.getMax(), result.weights());
+        FixingEvidence row = new FixingEvidence(
+                LocalDate.ofEpochDay(quoted.epochDay()),
+                quoted.index(),
+                result.fixing().valueMicros(),
+                range.getMin(),
+                range.getMax(),
+                result.weights());
         file.write(row.line() + "\n");
         row.doubt().ifPresent(_ -> lastDoubted.put(row.index(), row));
         return result.fixing();
@@ -97,19 +126,34 @@ public final class FixingWeigher implements AutoCloseable {
 
     /** The geometric mean of the members' changes since they joined, so that the composite depends on no path either. */
     private Fixing composite(Fixing chained, List<Fixing> members) {
-        double logPoints = members.stream().filter(one -> compositeBases.containsKey(one.index()))
+        double logPoints = members.stream()
+                .filter(one -> compositeBases.containsKey(one.index()))
                 .mapToDouble(one -> StrictMath.log(one.valueMicros()) - compositeBases.get(one.index()))
-                .average().orElse(StrictMath.log(chained.valueMicros()));
+                .average()
+                .orElse(StrictMath.log(chained.valueMicros()));
         members.forEach(one -> compositeBases.putIfAbsent(one.index(), StrictMath.log(one.valueMicros()) - logPoints));
         double factor = StrictMath.exp(logPoints) / chained.valueMicros();
-        return new Fixing(chained.epochDay(), chained.index(), Math.round(chained.valueMicros() * factor), chained.contributors(),
-                Math.round(chained.lowMicros() * factor), Math.round(chained.highMicros() * factor), chained.status(), chained.generated());
+        return new Fixing(
+                chained.epochDay(),
+                chained.index(),
+                Math.round(chained.valueMicros() * factor),
+                chained.contributors(),
+                Math.round(chained.lowMicros() * factor),
+                Math.round(chained.highMicros() * factor),
+                chained.status(),
+                chained.generated());
     }
 
     /** A sentence for each index that has left the range of its inputs, about the last such day. */
     public List<String> warnings() {
-        return lastDoubted.values().stream().map(row -> "a venue would hold the fixing of %s for %s at %s: %s"
-                .formatted(row.index(), row.date(), DecimalMicros.text(row.valueMicros()), row.doubt().orElseThrow())).toList();
+        return lastDoubted.values().stream()
+                .map(row -> "a venue would hold the fixing of %s for %s at %s: %s"
+                        .formatted(
+                                row.index(),
+                                row.date(),
+                                DecimalMicros.text(row.valueMicros()),
+                                row.doubt().orElseThrow()))
+                .toList();
     }
 
     @Override

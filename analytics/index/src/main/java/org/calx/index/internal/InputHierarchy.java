@@ -1,12 +1,12 @@
 package org.calx.index.internal;
 
-import org.calx.index.internal.RecentDeals.Voter;
-import org.calx.index.internal.RecentDeals.Deal;
-import org.calx.index.input.Observation;
-import org.calx.index.check.SeriesFigure;
-import org.calx.index.methodology.Fixing;
-import java.util.stream.Stream;
 import java.util.List;
+import java.util.stream.Stream;
+import org.calx.index.check.SeriesFigure;
+import org.calx.index.input.Observation;
+import org.calx.index.internal.RecentDeals.Deal;
+import org.calx.index.internal.RecentDeals.Voter;
+import org.calx.index.methodology.Fixing;
 
 /** One index under {@code calx-4}: trades take their weight first, firm offers take theirs from the rest, and quotes keep what is left. */
 final class InputHierarchy {
@@ -39,13 +39,21 @@ final class InputHierarchy {
         boolean isQuoted = tradeWeight + offerWeight < MAJORITY;
         Fixing.Status firmStatus = tradeWeight < offerWeight ? Fixing.Status.EXECUTABLE : Fixing.Status.TRADES;
         long costGpuHours = Stream.of(costGpuHours(traded, tradeWeight), costGpuHours(offered, offerWeight))
-                .filter(hours -> hours > 0).min(Long::compare).orElse(0L);
+                .filter(hours -> hours > 0)
+                .min(Long::compare)
+                .orElse(0L);
         return new Weighed(
-                new Fixing(quoted.epochDay(), quoted.index(), Math.round(quoted.valueMicros() * factor),
+                new Fixing(
+                        quoted.epochDay(),
+                        quoted.index(),
+                        Math.round(quoted.valueMicros() * factor),
                         isQuoted ? quoted.contributors() : Math.max(traded.sellers(), offered.sellers()),
-                        Math.round(quoted.lowMicros() * factor), Math.round(quoted.highMicros() * factor),
-                        isQuoted ? quoted.status() : firmStatus, quoted.generated()),
-                new FixingEvidence.Weights(traded.count(), tradeWeight == 0 ? 0 : tradedMicros, tradeWeight, offerWeight, costGpuHours));
+                        Math.round(quoted.lowMicros() * factor),
+                        Math.round(quoted.highMicros() * factor),
+                        isQuoted ? quoted.status() : firmStatus,
+                        quoted.generated()),
+                new FixingEvidence.Weights(
+                        traded.count(), tradeWeight == 0 ? 0 : tradedMicros, tradeWeight, offerWeight, costGpuHours));
     }
 
     private static long costGpuHours(Votes votes, double weight) {
@@ -55,16 +63,32 @@ final class InputHierarchy {
     /** Nothing settles on a generated fixing, so simulated deals stay out of a real one. */
     private void add(Fixing quoted, List<SeriesFigure> figures, List<RentalRow> rentals) {
         for (RentalRow rental : rentals) {
-            if (rental.approved() && RentalRow.ON_DEMAND.equals(rental.term()) && (quoted.generated() || !rental.generated())) {
-                trades.add(new Deal(quoted.epochDay(), Voter.BUYER, rental.buyer(), rental.provider(), rental.priceMicros(), rental.gpuHours()));
+            if (rental.approved()
+                    && RentalRow.ON_DEMAND.equals(rental.term())
+                    && (quoted.generated() || !rental.generated())) {
+                trades.add(new Deal(
+                        quoted.epochDay(),
+                        Voter.BUYER,
+                        rental.buyer(),
+                        rental.provider(),
+                        rental.priceMicros(),
+                        rental.gpuHours()));
             }
         }
         for (SeriesFigure figure : figures) {
-            if (figure.key().kind() != Observation.Kind.LIST && figure.gpuHoursMicros() > 0
-                    && !OWN_TRADES.equals(figure.key().source()) && (quoted.generated() || !figure.generated())) {
+            if (figure.key().kind() != Observation.Kind.LIST
+                    && figure.gpuHoursMicros() > 0
+                    && !OWN_TRADES.equals(figure.key().source())
+                    && (quoted.generated() || !figure.generated())) {
                 boolean isTrade = figure.key().kind() == Observation.Kind.TRADE;
-                (isTrade ? trades : offers).add(new Deal(quoted.epochDay(), isTrade ? Voter.CONTRIBUTOR : Voter.OFFERER,
-                        figure.group(), figure.group(), figure.priceMicros(), figure.gpuHoursMicros() / 1e6));
+                (isTrade ? trades : offers)
+                        .add(new Deal(
+                                quoted.epochDay(),
+                                isTrade ? Voter.CONTRIBUTOR : Voter.OFFERER,
+                                figure.group(),
+                                figure.group(),
+                                figure.priceMicros(),
+                                figure.gpuHoursMicros() / 1e6));
             }
         }
     }

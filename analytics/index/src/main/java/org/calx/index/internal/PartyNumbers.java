@@ -1,14 +1,14 @@
 package org.calx.index.internal;
 
-import org.calx.support.AtomicFile;
-import org.calx.api.internal.file.StrictFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
+import org.calx.support.AtomicFile;
 
 /** Numbers parties in the order of their first rental, so that published inputs can be compared across days and still name no account. */
 final class PartyNumbers {
@@ -23,6 +23,8 @@ final class PartyNumbers {
         if (aliases.size() > known.size()) {
             AtomicFile.write(file, String.join("\n", aliases.keySet()) + "\n", AtomicFile.Sync.FULL);
         }
-        return rentals.stream().map(row -> row.withParties(aliases.get(row.buyer()), aliases.get(row.provider()))).toList();
+        return rentals.stream()
+                .map(row -> row.withParties(aliases.get(row.buyer()), aliases.get(row.provider())))
+                .toList();
     }
 }

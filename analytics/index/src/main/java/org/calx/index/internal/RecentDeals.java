@@ -1,10 +1,10 @@
 package org.calx.index.internal;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
-import java.util.TreeMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** One index's trades or firm offers of the last days. Each party votes with the prices of its latest day. */
 final class RecentDeals {
@@ -37,7 +37,8 @@ final class RecentDeals {
 
     /** Deals come in the order of their days. */
     void add(Deal deal) {
-        byParty.computeIfAbsent(deal.voter + " " + deal.party, _ -> new ArrayList<>()).add(deal);
+        byParty.computeIfAbsent(deal.voter + " " + deal.party, _ -> new ArrayList<>())
+                .add(deal);
     }
 
     Votes votesOn(int epochDay) {
@@ -48,7 +49,8 @@ final class RecentDeals {
 
     private Stream<Votes.Vote> votesOf(List<Deal> deals) {
         Deal last = deals.getLast();
-        List<Deal> latest = deals.stream().filter(deal -> deal.epochDay == last.epochDay).toList();
+        List<Deal> latest =
+                deals.stream().filter(deal -> deal.epochDay == last.epochDay).toList();
         double gpuHours = deals.stream().mapToDouble(Deal::gpuHours).sum();
         double latestGpuHours = latest.stream().mapToDouble(Deal::gpuHours).sum();
         double votes = last.voter.maxVotes * Math.min(1, gpuHours / last.voter.fullGpuHours);

@@ -90,19 +90,19 @@ public final class RentalBlend {
     }
 
     /** A day's rentals by index. */
-public Map<String, List<RentalRow>> on(int epochDay) {
+    public Map<String, List<RentalRow>> on(int epochDay) {
         Map<String, List<RentalRow>> byIndex = new HashMap<>();
         for (RentalRow rental : byDate.getOrDefault(LocalDate.ofEpochDay(epochDay), List.of())) {
             rental.indices().forEach(index -> byIndex.computeIfAbsent(index, _ -> new ArrayList<>())
                     .add(rental));
         }
         return byIndex;
-}
+    }
 
-/** A day's result with the capped rentals of {@code calx-3}. */
-public DayResult apply(int epochDay, DayResult quoted) {
-Map<String, List<RentalRow>> byIndex = rules.prefersTrades() ? Map.of() : on(epochDay);
-List<Fixing> fixings = new ArrayList<>();
+    /** A day's result with the capped rentals of {@code calx-3}. */
+    public DayResult apply(int epochDay, DayResult quoted) {
+        Map<String, List<RentalRow>> byIndex = rules.prefersTrades() ? Map.of() : on(epochDay);
+        List<Fixing> fixings = new ArrayList<>();
         for (Fixing fixing : quoted.fixings()) {
             fixings.add(byIndex.containsKey(fixing.index()) ? blend(fixing, byIndex.get(fixing.index())) : fixing);
         }
@@ -139,7 +139,8 @@ List<Fixing> fixings = new ArrayList<>();
 
     /** Writes the {@link RentalReport}, if the methodology caps rentals. */
     public void writeReport(Path folder) throws IOException {
-        if (rules.blendsRentals() && !rules.prefersTrades()) { report.write(folder);
+        if (rules.blendsRentals() && !rules.prefersTrades()) {
+            report.write(folder);
         }
     }
 }

@@ -1,11 +1,9 @@
 package org.calx.index.internal;
 
-import java.util.Optional;
-import org.calx.index.methodology.Methodology;
-import java.time.Duration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -14,9 +12,11 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.index.input.InputException;
+import org.calx.index.methodology.Methodology;
 import org.calx.index.print.PrintState;
 import org.calx.support.AtomicFile;
 
@@ -26,19 +26,19 @@ import org.calx.support.AtomicFile;
  */
 public final class RentalFiles {
     /** How often the running day's rentals are read for the indicative index. Each change adds a run to the signed log. */
-private static final Duration INDICATIVE_INTERVAL = Duration.ofMinutes(15);
+    private static final Duration INDICATIVE_INTERVAL = Duration.ofMinutes(15);
 
-private final boolean isMetered;
-private final Path folder;
+    private final boolean isMetered;
+    private final Path folder;
     private final Path lastFinalFile;
     private Instant nextRead = Instant.MIN;
 
-private RentalSource source = RentalSource.NONE;
+    private RentalSource source = RentalSource.NONE;
     private volatile List<String> divergences = List.of();
 
     /** Creates the folder only once there is a source. */
     public RentalFiles(Path folder, Methodology rules) {
-isMetered = rules.prefersTrades();
+        isMetered = rules.prefersTrades();
         this.folder = folder;
         lastFinalFile = folder.resolve("last-final-date");
     }
@@ -54,8 +54,10 @@ isMetered = rules.prefersTrades();
      * @return whether a file has changed
      */
     public boolean update(Instant now, ZoneId zone, boolean isRunDue) throws IOException {
-        if (!source.hasChanged() && !isRunDue && (!isMetered || now.isBefore(nextRead))) { return false; }
-nextRead = now.plus(INDICATIVE_INTERVAL);
+        if (!source.hasChanged() && !isRunDue && (!isMetered || now.isBefore(nextRead))) {
+            return false;
+        }
+        nextRead = now.plus(INDICATIVE_INTERVAL);
         LocalDate last = lastDue(now, zone);
         if (!StrictFiles.exists(lastFinalFile)) {
             if (RentalSource.NONE.equals(source)) {
@@ -65,20 +67,22 @@ nextRead = now.plus(INDICATIVE_INTERVAL);
         }
         LocalDate first = lastFinal().plusDays(1);
         if (!isMetered) {
-return replace(first, last, source.read(first, last, zone));
-}
-LocalDate running = last.plusDays(1);
-Optional<List<RentalRow>> metered = source.readMetered(first, running, zone);
-// While a service is silent the rows stay, because the fixing would jump to the list prices without them.
-if (metered.isEmpty()) {
-return false;
-}
-List<RentalRow> rentals = metered.get().stream().filter(row -> row.approved() || row.date().isBefore(running)).toList();
-return replace(first, running, PartyNumbers.replaceNames(rentals, folder.resolveSibling("rental-parties.txt")));
-}
+            return replace(first, last, source.read(first, last, zone));
+        }
+        LocalDate running = last.plusDays(1);
+        Optional<List<RentalRow>> metered = source.readMetered(first, running, zone);
+        // While a service is silent the rows stay, because the fixing would jump to the list prices without them.
+        if (metered.isEmpty()) {
+            return false;
+        }
+        List<RentalRow> rentals = metered.get().stream()
+                .filter(row -> row.approved() || row.date().isBefore(running))
+                .toList();
+        return replace(first, running, PartyNumbers.replaceNames(rentals, folder.resolveSibling("rental-parties.txt")));
+    }
 
-private boolean replace(LocalDate first, LocalDate last, List<RentalRow> rentals) throws IOException {
-boolean hasChanged = false;
+    private boolean replace(LocalDate first, LocalDate last, List<RentalRow> rentals) throws IOException {
+        boolean hasChanged = false;
         for (YearMonth month = YearMonth.from(first); !month.atDay(1).isAfter(last); month = month.plusMonths(1)) {
             hasChanged |= replaceFrom(first, month, rentals);
         }

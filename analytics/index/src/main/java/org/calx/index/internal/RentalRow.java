@@ -109,19 +109,31 @@ public record RentalRow(
     }
 
     RentalRow withParties(String newBuyer, String newProvider) {
-return new RentalRow(date, id, newBuyer, newProvider, region, model, term, currency, priceMicros, gpuHoursMicros, approved, generated);
-}
+        return new RentalRow(
+                date,
+                id,
+                newBuyer,
+                newProvider,
+                region,
+                model,
+                term,
+                currency,
+                priceMicros,
+                gpuHoursMicros,
+                approved,
+                generated);
+    }
 
-double gpuHours() {
+    double gpuHours() {
         return gpuHoursMicros / 1e6;
     }
 
     /** The model's index, and those of the rental's regions. */
     Stream<String> indices() {
-return indices(model, region, currency);
-}
+        return indices(model, region, currency);
+    }
 
-static Stream<String> indices(String model, String region, String currency) {
+    static Stream<String> indices(String model, String region, String currency) {
         return Stream.concat(Stream.of(""), Places.regionsOf(region).stream())
                 .map(place -> IndexName.ofRegion(model, place, currency));
     }

@@ -1,9 +1,9 @@
 package org.calx.index.internal;
 
-import java.util.Optional;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 
 /** Where a running index gets its venue's rentals. */
 @FunctionalInterface

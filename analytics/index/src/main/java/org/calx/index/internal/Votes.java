@@ -1,9 +1,9 @@
 package org.calx.index.internal;
 
-import java.util.stream.Collectors;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The prices of one level of the hierarchy of inputs, each weighed by the independent parties behind it. The constants belong to
@@ -30,7 +30,11 @@ final class Votes {
         Map<String, Double> bySeller = cast.stream().collect(Collectors.toMap(Vote::seller, Vote::count, Double::sum));
         double all = cast.stream().mapToDouble(Vote::count).sum();
         byPrice = cast.stream()
-                .map(vote -> new Vote(vote.seller, vote.priceMicros, vote.count * Math.min(1, all / bySeller.get(vote.seller) - 1), vote.dailyGpuHours))
+                .map(vote -> new Vote(
+                        vote.seller,
+                        vote.priceMicros,
+                        vote.count * Math.min(1, all / bySeller.get(vote.seller) - 1),
+                        vote.dailyGpuHours))
                 .filter(vote -> vote.count > ROUNDING)
                 .sorted(Comparator.comparingLong(Vote::priceMicros))
                 .toList();
@@ -58,13 +62,22 @@ final class Votes {
 
     /** The weighted median. If the votes are split in half, it is the price between the halves that is nearest to the given one. */
     long medianMicros(long nearMicros) {
-        return byPrice.isEmpty() ? nearMicros : Math.clamp(nearMicros, half(byPrice).getLast().priceMicros, half(byPrice.reversed()).getLast().priceMicros);
+        return byPrice.isEmpty()
+                ? nearMicros
+                : Math.clamp(
+                        nearMicros,
+                        half(byPrice).getLast().priceMicros,
+                        half(byPrice.reversed()).getLast().priceMicros);
     }
 
     /** The fewest GPU-hours a day that carry half of the votes, and so must be mispriced to move the median. */
     double decidingGpuHours() {
-        return half(byPrice.stream().sorted(Comparator.comparingDouble(vote -> vote.dailyGpuHours / vote.count)).toList())
-                .stream().mapToDouble(Vote::dailyGpuHours).sum();
+        return half(byPrice.stream()
+                        .sorted(Comparator.comparingDouble(vote -> vote.dailyGpuHours / vote.count))
+                        .toList())
+                .stream()
+                .mapToDouble(Vote::dailyGpuHours)
+                .sum();
     }
 
     private List<Vote> half(List<Vote> ordered) {

@@ -19,7 +19,7 @@ final class Chain {
     private final Methodology rules;
     private final Map<String, Double> excessByProvider = new HashMap<>();
     private final FixedBase base;
-private long valueMicros;
+    private long valueMicros;
     private int daysWithout;
     private int daysByModel;
     private double standardError;
@@ -29,7 +29,7 @@ private long valueMicros;
     Chain(String index, Methodology rules) {
         this.index = index;
         this.rules = rules;
-base = new FixedBase(rules);
+        base = new FixedBase(rules);
     }
 
     boolean hasBegun() {
@@ -55,10 +55,10 @@ base = new FixedBase(rules);
             return Optional.empty();
         }
         double logLevel = StrictMath.log(panel.level(rules));
-if (rules.prefersTrades()) {
-double logValue = base.logValue(listed, hasBegun() ? StrictMath.log(valueMicros) : logLevel);
-return Optional.of(observed(epochDay, logValue, panel, status));
-}
+        if (rules.prefersTrades()) {
+            double logValue = base.logValue(listed, hasBegun() ? StrictMath.log(valueMicros) : logLevel);
+            return Optional.of(observed(epochDay, logValue, panel, status));
+        }
         if (!hasBegun()) {
             return Optional.of(observed(epochDay, logLevel, panel, status));
         }

@@ -30,8 +30,8 @@ final class ChainEngine implements IndexEngine {
     private final Map<String, Set<String>> lastGroups = new TreeMap<>();
     private final Set<String> quotedIndices = new HashSet<>();
 
-/** The day's panels without adjustments, which earlier listings could have influenced. */
-private Map<String, Panels> listed = Map.of();
+    /** The day's panels without adjustments, which earlier listings could have influenced. */
+    private Map<String, Panels> listed = Map.of();
 
     ChainEngine(Methodology rules, Normalisation normalisation, Decisions decisions) {
         this.decisions = decisions;
@@ -44,8 +44,11 @@ private Map<String, Panels> listed = Map.of();
     public DayResult day(int epochDay, List<SeriesFigure> figures) {
         Optional<HedonicFit> estimate = normalisation.estimate(epochDay);
         Map<String, Panels> panels = PanelBuilder.build(figures, normalisation::factor, rules.monthTrades());
-        listed = rules.prefersTrades() ? PanelBuilder.build(figures, (_, _) -> 1, rules.monthTrades()) : panels;
-DayResult result = new DayResult(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), estimate);
+        listed = rules.prefersTrades()
+                ? PanelBuilder.build(
+                        figures.stream().map(FixedBase::afterBreak).toList(), (_, _) -> 1, rules.monthTrades())
+                : panels;
+        DayResult result = new DayResult(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), estimate);
         TreeMap<String, Fixing> observed = new TreeMap<>();
         panels.forEach((index, kinds) -> {
             Chain chain = benchmarks.computeIfAbsent(index, name -> new Chain(name, rules));
@@ -85,9 +88,10 @@ DayResult result = new DayResult(new ArrayList<>(), new ArrayList<>(), new Array
                 continue;
             }
             if (step.status() == Status.EXECUTABLE && rules.prefersTrades()) {
-continue;
-}
-Optional<Fixing> fixing = chain.observe(epochDay, step.panel(), listed(index, step.status()), step.status());
+                continue;
+            }
+            Optional<Fixing> fixing =
+                    chain.observe(epochDay, step.panel(), listed(index, step.status()), step.status());
             if (fixing.isPresent()) {
                 addWeights(epochDay, index, step.panel(), result);
                 addChanges(epochDay, index, step.panel(), result);
@@ -117,8 +121,9 @@ Optional<Fixing> fixing = chain.observe(epochDay, step.panel(), listed(index, st
         }
     }
 
-    private Optional<Fixing> observeFamily(int epochDay, String index, Status status, Optional<Panel> panel, DayResult result) {
-String name = index + (status == Status.TRADES ? IndexName.TRADE : IndexName.QUOTE);
+    private Optional<Fixing> observeFamily(
+            int epochDay, String index, Status status, Optional<Panel> panel, DayResult result) {
+        String name = index + (status == Status.TRADES ? IndexName.TRADE : IndexName.QUOTE);
         Chain chain = families.computeIfAbsent(name, _ -> new Chain(name, rules));
         Optional<Fixing> fixing = panel.flatMap(one -> chain.observe(epochDay, one, listed(index, status), status));
         fixing.ifPresent(result.fixings()::add);
@@ -126,15 +131,16 @@ String name = index + (status == Status.TRADES ? IndexName.TRADE : IndexName.QUO
     }
 
     private Panel listed(String index, Status status) {
-Panels kinds = listed.get(index);
-return (status == Status.TRADES ? Waterfall.trades(kinds) : Waterfall.quotes(kinds)).orElseThrow();
-}
+        Panels kinds = listed.get(index);
+        return (status == Status.TRADES ? Waterfall.trades(kinds) : Waterfall.quotes(kinds)).orElseThrow();
+    }
 
-private void addWeights(int epochDay, String index, Panel panel, DayResult result) {
+    private void addWeights(int epochDay, String index, Panel panel, DayResult result) {
         // What moves the fixing is what is matched; before there is a match, the level's panel.
         Panel matched = panel.matched();
-        List<Contribution> moving =
-                rules.prefersTrades() || matched.groups() < rules.fewestContributors() ? panel.contributions() : matched.contributions();
+        List<Contribution> moving = rules.prefersTrades() || matched.groups() < rules.fewestContributors()
+                ? panel.contributions()
+                : matched.contributions();
         double[] weights = GroupWeights.of(moving, rules);
         for (int at = 0; at < weights.length; at++) {
             Contribution one = moving.get(at);

@@ -1,9 +1,13 @@
 package org.calx.index.methodology;
 
-import java.util.DoubleSummaryStatistics;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.calx.index.check.SeriesFigure;
+import org.calx.index.internal.OfferSources;
 
 /**
  * The value of a panel under {@code calx-4}. Each provider keeps the premium over the index with which it first appeared. So the same
@@ -12,6 +16,9 @@ import java.util.Map;
 final class FixedBase {
     /** Above one owner's weight in the smallest panel, so that no owner counts beyond the others. */
     private static final double WINSOR_SHARE = 0.25;
+
+    /** How a collector marks the rows after a correction that the operator has declared. */
+    private static final Pattern DECLARED_BREAK = Pattern.compile(OfferSources.VIA + ".*(/\\d{4}-\\d\\d-\\d\\d)$");
 
     private final Methodology rules;
     private final Map<String, Double> logPremiums = new HashMap<>();
@@ -27,16 +34,38 @@ final class FixedBase {
      * @param logFallback the value at which new providers join if too few known ones are left
      */
     double logValue(Panel panel, double logFallback) {
-        DoubleSummaryStatistics range = panel.contributions().stream().mapToDouble(FixedBase::logPrice).summaryStatistics();
-        Panel known = new Panel(panel.contributions().stream().filter(one -> logPremiums.containsKey(one.provider())).toList());
-        double joinsAt = Math.clamp(known.groups() < rules.fewestContributors() ? logFallback : mean(known), range.getMin(), range.getMax());
+        DoubleSummaryStatistics range =
+                panel.contributions().stream().mapToDouble(FixedBase::logPrice).summaryStatistics();
+        Panel known = new Panel(panel.contributions().stream()
+                .filter(one -> logPremiums.containsKey(one.provider()))
+                .toList());
+        double joinsAt = Math.clamp(
+                known.groups() < rules.fewestContributors() ? logFallback : mean(known),
+                range.getMin(),
+                range.getMax());
         panel.contributions().forEach(one -> logPremiums.putIfAbsent(one.provider(), logPrice(one) - joinsAt));
         return Math.clamp(mean(panel), range.getMin(), range.getMax());
     }
 
+    /** After a declared correction, a provider joins again under another name, so that the step is no move. */
+    static SeriesFigure afterBreak(SeriesFigure figure) {
+        Matcher date = DECLARED_BREAK.matcher(figure.key().source());
+        return date.find()
+                ? new SeriesFigure(
+                        figure.key().ofProvider(figure.key().provider() + date.group(1)),
+                        figure.group(),
+                        figure.priceMicros(),
+                        figure.gpuHoursMicros(),
+                        figure.logMove(),
+                        figure.generated())
+                : figure;
+    }
+
     private double mean(Panel panel) {
         double[] weights = GroupWeights.of(panel.contributions(), rules);
-        double[] values = panel.contributions().stream().mapToDouble(one -> logPrice(one) - logPremiums.get(one.provider())).toArray();
+        double[] values = panel.contributions().stream()
+                .mapToDouble(one -> logPrice(one) - logPremiums.get(one.provider()))
+                .toArray();
         double median = new WeightedSample(values, weights).median();
         Arrays.setAll(values, at -> Math.clamp(values[at], median - rules.moveLimit(), median + rules.moveLimit()));
         return new WeightedSample(values, weights).winsorisedMean(WINSOR_SHARE);

@@ -41,7 +41,7 @@ public final class GroupWeights {
      */
     static double[] of(double[] volumes, int[] groups, int count, Methodology rules) {
         // A listed volume costs nothing to claim, so it buys no weight from calx-4 on.
-boolean byVolume = !rules.prefersTrades() && Arrays.stream(volumes).allMatch(volume -> volume > 0);
+        boolean byVolume = !rules.prefersTrades() && Arrays.stream(volumes).allMatch(volume -> volume > 0);
         double[] weights = new double[count];
         double[] insideGroups = new double[count];
         for (int at = 0; at < volumes.length; at++) {

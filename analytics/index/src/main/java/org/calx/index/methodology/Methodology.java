@@ -116,7 +116,8 @@ public record Methodology(
     public static final Methodology CALX_3_FEW = CALX_2.variant("calx-3-few", 1);
 
     /** Trades, then firm offers, take the weight from list prices as independent parties join. New venues use it. */
-    public static final Methodology CALX_4 = new Methodology("calx-4", FIRST_DAY, Aggregation.MATCHED_CHAIN, true, 5, 0.05, 0.20, 0.30, 8, 0.12, 0, 0, 3, 5, true);
+    public static final Methodology CALX_4 = new Methodology(
+            "calx-4", FIRST_DAY, Aggregation.MATCHED_CHAIN, true, 5, 0.05, 0.20, 0.30, 8, 0.12, 0, 0, 3, 5, true);
 
     /** {@code calx-4} where one contributor of quotes is enough. */
     public static final Methodology CALX_4_FEW = CALX_4.variant("calx-4-few", 1);
@@ -130,8 +131,8 @@ public record Methodology(
     /** What is avoided: the mean by volume. */
     public static final Methodology PLAIN_VWAP = plain("plain-vwap", Aggregation.PLAIN_VWAP);
 
-    private static final List<Methodology> ALL =
-            List.of(CALX_1, CALX_2, CALX_1_FEW, PLAIN_MEDIAN, PLAIN_MEAN, PLAIN_VWAP, CALX_3, CALX_3_FEW, CALX_4, CALX_4_FEW);
+    private static final List<Methodology> ALL = List.of(
+            CALX_1, CALX_2, CALX_1_FEW, PLAIN_MEDIAN, PLAIN_MEAN, PLAIN_VWAP, CALX_3, CALX_3_FEW, CALX_4, CALX_4_FEW);
 
     private Methodology variant(String variantName, int minContributors) {
         return new Methodology(

@@ -1,6 +1,5 @@
 package org.calx.index.push;
 
-import org.calx.index.internal.FixingEvidence;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.time.LocalDate;
 import java.util.List;
+import org.calx.index.internal.FixingEvidence;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.run.IndexRun;
 import org.calx.index.run.Publication;
@@ -35,7 +35,9 @@ final class LastRun {
             text.append("\n" + Publication.sha256(input) + " " + input);
         }
         String[] noted = Files.exists(note) ? Files.readString(note).split(" ") : new String[0];
-        if (Files.exists(out.resolve(FixingEvidence.FILE)) && noted.length == 2 && noted[0].equals(digest(text, rules))) {
+        if (Files.exists(out.resolve(FixingEvidence.FILE))
+                && noted.length == 2
+                && noted[0].equals(digest(text, rules))) {
             return LocalDate.parse(noted[1]);
         }
         Files.deleteIfExists(note);

@@ -1,7 +1,5 @@
 package org.calx.index.run;
 
-import org.calx.index.methodology.DayResult;
-import org.calx.index.internal.FixingWeigher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +15,9 @@ import org.calx.index.input.InputException;
 import org.calx.index.input.ObservationReader;
 import org.calx.index.input.RowLog;
 import org.calx.index.input.SideInputs;
+import org.calx.index.internal.FixingWeigher;
 import org.calx.index.internal.RentalBlend;
+import org.calx.index.methodology.DayResult;
 import org.calx.index.methodology.Methodology;
 
 /** Reads all inputs, then computes day by day, so that memory holds a day and not the input. */
@@ -51,7 +51,7 @@ public final class IndexRun {
         try (RowLog log = new RowLog(out, inputs).warningTo(warnings);
                 DayStore store = new DayStore();
                 FixingWeigher weigher = new FixingWeigher(rules, out);
-FixingWriter writer = new FixingWriter(out)) {
+                FixingWriter writer = new FixingWriter(out)) {
             RentalBlend rentals = new RentalBlend(rules, log);
             long rows = ObservationReader.read(inputs, rules.blendsRentals(), log, row -> {
                 if (rentals.admits(row)) {
@@ -80,12 +80,12 @@ FixingWriter writer = new FixingWriter(out)) {
             for (int day = first; day <= last; day++) {
                 writer.writeRates(rates.subMap(LocalDate.ofEpochDay(day), LocalDate.ofEpochDay(day + 1L)));
                 DayResult quoted = rentals.apply(day, engine.day(day, store.take(day)));
-writer.write(weigher.apply(quoted, engine.figures(), rentals.on(day)));
+                writer.write(weigher.apply(quoted, engine.figures(), rentals.on(day)));
                 writer.writeBreaks(day, engine.brokenSources());
             }
             writer.writeRates(rates.tailMap(LocalDate.ofEpochDay(last + 1L)));
             rentals.writeReport(out);
-weigher.warnings().forEach(warnings);
+            weigher.warnings().forEach(warnings);
             if (rules.checked()) {
                 decisions.refuseUnused();
             }

@@ -1,6 +1,5 @@
 package org.calx.index.run;
 
-import org.calx.index.internal.FixingEvidence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.index.internal.FixingEvidence;
 import org.calx.index.internal.RentalReport;
 import org.calx.index.methodology.IndexName;
 import org.calx.index.methodology.Methodology;
@@ -83,9 +83,9 @@ public record Verification(List<String> faults, long prints, String publicKey) {
                 files.add(RentalReport.FILE);
             }
             if (rules.prefersTrades()) {
-files.add(FixingEvidence.FILE);
-}
-for (String file : files) {
+                files.add(FixingEvidence.FILE);
+            }
+            for (String file : files) {
                 if (!Files.exists(folder.resolve(file))
                         || Files.mismatch(folder.resolve(file), again.resolve(file)) >= 0) {
                     faults.add(file + " is not what the inputs give");

@@ -1,22 +1,24 @@
 package org.calx.index.run;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.RepeatedTest;
-import org.calx.report.Seeds;
-import org.calx.index.internal.FixingEvidence;
-import org.calx.index.methodology.Methodology;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.within;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.IntStream;
-import java.util.Random;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.calx.index.internal.FixingEvidence;
+import org.calx.index.methodology.Methodology;
+import org.calx.report.Seeds;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code calx-4} on simulated prices. Unless a test says otherwise, seven clouds list 2.50. */
 class HierarchyTest {
@@ -26,7 +28,8 @@ class HierarchyTest {
     Path folder;
 
     private final Market market = new Market();
-    private final List<String> rentals = new ArrayList<>(List.of("date,rental,buyer,provider,region,model,term,currency,price,gpu_hours,approved,generated"));
+    private final List<String> rentals = new ArrayList<>(
+            List.of("date,rental,buyer,provider,region,model,term,currency,price,gpu_hours,approved,generated"));
 
     @ParameterizedTest
     @CsvSource({
@@ -34,11 +37,13 @@ class HierarchyTest {
         "5, 5, 24, 1, 2.5", "10, 5, 24, 1, 3.125", "20, 4, 24, 1, 3.75", "20, 2, 24, 1, 3.75",
         "20, 4, 12, 1, 3.125", "20, 1, 24, 1, 2.5", "500, 50, 9000, 0, 2.5", "1, 1, 900000, 1, 2.5"
     })
-    void weightGrowsWithIndependentRenters(int buyers, int sellers, int hours, int approved, double fixing) throws IOException {
+    void weightGrowsWithIndependentRenters(int buyers, int sellers, int hours, int approved, double fixing)
+            throws IOException {
         list(7);
         IntStream.range(0, buyers).forEach(buyer -> rent(1, buyer, buyer % sellers, 3.75, hours, approved));
         Map<String, String[]> fixings = compute(Methodology.CALX_4);
-        assertThat(IntStream.of(0, 1, 7, 8).mapToObj(day -> Market.value(fixings, day))).containsExactly(2.5, fixing, fixing, 2.5);
+        assertThat(IntStream.of(0, 1, 7, 8).mapToObj(day -> Market.value(fixings, day)))
+                .containsExactly(2.5, fixing, fixing, 2.5);
     }
 
     @Test
@@ -48,7 +53,8 @@ class HierarchyTest {
         rent(2, 10, 2, 7, 100_000, 1);
         IntStream.range(0, 5).forEach(half -> rent(3, 2 * half, 0, 0.10, 168, 1));
         Map<String, String[]> fixings = compute(Methodology.CALX_4);
-        assertThat(IntStream.of(1, 2, 3).mapToObj(day -> Market.value(fixings, day))).containsOnly(3.125);
+        assertThat(IntStream.of(1, 2, 3).mapToObj(day -> Market.value(fixings, day)))
+                .containsOnly(3.125);
         // Five buyers with 24 hours a day each decide half of the fixing.
         assertThat(evidence(1).weights().costGpuHours()).isEqualTo(240);
     }
@@ -56,26 +62,44 @@ class HierarchyTest {
     @Test
     void tradesRankAboveFirmOffersAndThoseAboveLists() throws IOException {
         list(7);
-        IntStream.range(0, 10).forEach(owner -> IntStream.of(1, 2, 3).forEach(day -> market.row(day, "executable", "e" + owner, "US", 1, "on-demand", "USD", "gpu-hour", "3", "120", "desk")));
+        IntStream.range(0, 10).forEach(owner -> IntStream.of(1, 2, 3)
+                .forEach(day -> market.row(
+                        day, "executable", "e" + owner, "US", 1, "on-demand", "USD", "gpu-hour", "3", "120", "desk")));
         IntStream.range(0, 3).forEach(owner -> market.trade(2, "t" + owner, 4, 240, false));
         IntStream.range(0, 5).forEach(owner -> market.trade(3, "t" + owner, 4, 240, false));
         Map<String, String[]> fixings = compute(Methodology.CALX_4);
         // Three contributors have nine votes, which weigh 0.4.
-        assertThat(IntStream.of(1, 2, 3).mapToObj(day -> Market.value(fixings, day) + " " + Market.status(fixings, day)))
+        assertThat(IntStream.of(1, 2, 3)
+                        .mapToObj(day -> Market.value(fixings, day) + " " + Market.status(fixings, day)))
                 .containsExactly("3.0 executable", "3.4 executable", "4.0 trades");
     }
 
     @Test
     void relistingMovesNothingAndIsDoubtedUnderEarlierRules() throws IOException {
         list(6);
-        IntStream.range(0, DAYS).forEach(day -> offer(day, 6, "US", 1 + day / 3, List.of(2.5, 2.8, 3.14).get(day % 3)));
+        IntStream.range(0, DAYS)
+                .forEach(day ->
+                        offer(day, 6, "US", 1 + day / 3, List.of(2.5, 2.8, 3.14).get(day % 3)));
         Map<String, String[]> fixings = compute(Methodology.CALX_4);
-        assertThat(IntStream.range(0, DAYS).mapToObj(day -> Market.value(fixings, day))).containsOnly(2.5);
+        assertThat(IntStream.range(0, DAYS).mapToObj(day -> Market.value(fixings, day)))
+                .containsOnly(2.5);
         for (Methodology rules : List.of(Methodology.CALX_1, Methodology.CALX_2, Methodology.CALX_3)) {
             compute(rules);
             assertThat(evidence(0).doubt()).isEmpty();
             assertThat(evidence(DAYS - 1).doubt()).as(rules.name()).isPresent();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"feed via:/2026-03-03, 2.5", "feed via:other-page, 2.656"})
+    void onlyADeclaredCorrectionIsNoMove(String source, double fixing) throws IOException {
+        list(5);
+        for (int owner = 5; owner < 10; owner++) {
+            offer(0, owner, "US", 1, 2.5);
+            market.row(1, "list", "p" + owner, "US", 1, "on-demand", "USD", "gpu-hour", "2.822", "", source);
+        }
+        // Half of the owners rise, which gives the root of 2.5 times 2.822.
+        assertThat(Market.value(compute(Methodology.CALX_4), 1)).isCloseTo(fixing, within(0.0005));
     }
 
     @RepeatedTest(20)
@@ -86,25 +110,44 @@ class HierarchyTest {
                 if (day % (2 * DAYS) == 0 && owner < 7) {
                     offer(day, owner, "US", 1, 2.2 + owner / 10.0);
                 } else if (day % (2 * DAYS) != 0 && random.nextInt(3) > 0) {
-                    offer(day, owner, random.nextBoolean() ? "US" : "DE", 1 << random.nextInt(4), random.nextInt(180, 340) / 100.0);
+                    offer(
+                            day,
+                            owner,
+                            random.nextBoolean() ? "US" : "DE",
+                            1 << random.nextInt(4),
+                            random.nextInt(180, 340) / 100.0);
                 }
             }
         }
         Map<String, String[]> fixings = compute(Methodology.CALX_4);
         assertThat(Market.value(fixings, 2 * DAYS)).isEqualTo(Market.value(fixings, 0));
-        assertThat(FixingEvidence.read(folder.resolve("out"), Market.DAY)).allMatch(row -> row.doubt().isEmpty());
+        assertThat(FixingEvidence.read(folder.resolve("out"), Market.DAY))
+                .allMatch(row -> row.doubt().isEmpty());
     }
 
     private void list(int owners) {
-        IntStream.range(0, DAYS).forEach(day -> IntStream.range(0, owners).forEach(owner -> offer(day, owner, "US", 1, 2.5)));
+        IntStream.range(0, DAYS)
+                .forEach(day -> IntStream.range(0, owners).forEach(owner -> offer(day, owner, "US", 1, 2.5)));
     }
 
     private void offer(int day, int owner, String region, int gpus, double price) {
-        market.row(day, "list", "p" + owner, region, gpus, "on-demand", "USD", "gpu-hour", Double.toString(price), "", "p" + owner);
+        market.row(
+                day,
+                "list",
+                "p" + owner,
+                region,
+                gpus,
+                "on-demand",
+                "USD",
+                "gpu-hour",
+                Double.toString(price),
+                "",
+                "p" + owner);
     }
 
     private void rent(int day, int buyer, int seller, double price, int hours, int approved) {
-        rentals.add("%s,%d,b%d,s%d,US,H100,on-demand,USD,%s,%d,%d,0".formatted(Market.DAY.plusDays(day), rentals.size(), buyer, seller, price, hours, approved));
+        rentals.add("%s,%d,b%d,s%d,US,H100,on-demand,USD,%s,%d,%d,0"
+                .formatted(Market.DAY.plusDays(day), rentals.size(), buyer, seller, price, hours, approved));
     }
 
     private Map<String, String[]> compute(Methodology rules) throws IOException {
@@ -113,6 +156,7 @@ class HierarchyTest {
     }
 
     private FixingEvidence evidence(int day) throws IOException {
-        return FixingEvidence.read(folder.resolve("out"), Market.DAY.plusDays(day)).getFirst();
+        return FixingEvidence.read(folder.resolve("out"), Market.DAY.plusDays(day))
+                .getFirst();
     }
 }

@@ -1,9 +1,9 @@
 package org.calx.grid.internal;
 
-import java.util.Map;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,9 +30,9 @@ public record Rentals(Grid grid) {
     public static final String MONTH = "1m";
 
     /** Starts after more than a day, and is shorter than a month. */
-static final String FORWARD = "forward";
+    static final String FORWARD = "forward";
 
-static final long DAY_S = Duration.ofDays(1).toSeconds();
+    static final long DAY_S = Duration.ofDays(1).toSeconds();
     static final long MIN_MONTH_S = 28 * DAY_S;
     private static final long MAX_MONTH_S = 31 * DAY_S;
     private static final int PAGE_SIZE = 500;
@@ -54,7 +54,9 @@ static final long DAY_S = Duration.ofDays(1).toSeconds();
 
     /** A page of the GPU rentals between unrelated parties. */
     public RentalPage page(RentalQuery query) {
-if (query.metered().orElse(false)) { return meteredPage(query); }
+        if (query.metered().orElse(false)) {
+            return meteredPage(query);
+        }
         List<Agreement> agreements = select(query, PAGE_SIZE);
         return new RentalPage(
                 delivered(agreements, grid.nowS())
@@ -66,33 +68,62 @@ if (query.metered().orElse(false)) { return meteredPage(query); }
     }
 
     private RentalPage meteredPage(RentalQuery query) {
-List<Long> ids = runningIds(query.fromS(), query.toS()).filter(id -> id > query.afterLeaseId()).limit(PAGE_SIZE).toList();
-return new RentalPage(
-ids.stream().flatMap(id -> grid.leases.find(id).stream())
- .flatMap(lease -> metered(lease, query.fromS(), query.toS()).stream()).toList(),
-ids.size() < PAGE_SIZE ? Optional.empty() : Optional.of(ids.getLast()));
-}
+        List<Long> ids = runningIds(query.fromS(), query.toS())
+                .filter(id -> id > query.afterLeaseId())
+                .limit(PAGE_SIZE)
+                .toList();
+        return new RentalPage(
+                ids.stream()
+                        .flatMap(id -> grid.leases.find(id).stream())
+                        .flatMap(lease -> metered(lease, query.fromS(), query.toS()).stream())
+                        .toList(),
+                ids.size() < PAGE_SIZE ? Optional.empty() : Optional.of(ids.getLast()));
+    }
 
-/** The leases that may have run in a period, in ascending order. */
-Stream<Long> runningIds(long fromS, long toS) {
-return Stream.concat(
-grid.leases.open().stream().filter(lease -> lease.startS < toS && lease.endS > fromS).map(lease -> lease.id),
-grid.sql().query("SELECT DISTINCT lease FROM charge WHERE booked_s >= ? AND to_s > ? AND from_s < ?", row -> row.getLong(1), fromS, fromS, toS).stream())
-.distinct().sorted();
-}
+    /** The leases that may have run in a period, in ascending order. */
+    Stream<Long> runningIds(long fromS, long toS) {
+        return Stream.concat(
+                        grid.leases.open().stream()
+                                .filter(lease -> lease.startS < toS && lease.endS > fromS)
+                                .map(lease -> lease.id),
+                        grid
+                                .sql()
+                                .query(
+                                        "SELECT DISTINCT lease FROM charge WHERE booked_s >= ? AND to_s > ? AND from_s < ?",
+                                        row -> row.getLong(1),
+                                        fromS,
+                                        fromS,
+                                        toS)
+                                .stream())
+                .distinct()
+                .sorted();
+    }
 
-/** A first sale of GPUs between unrelated parties, with its metered hours of a period and the price of the last of them. */
-Optional<Rental> metered(Lease lease, long fromS, long toS) {
-long gpuS = lease.usedUnitS(fromS, toS);
-Map.Entry<Long, Long> price = lease.pricesMicros.lowerEntry(Math.min(Math.min(toS, lease.endS), grid.nowS()));
-if (gpuS == 0 || price == null || price.getValue() == 0 || !isFirstSale(lease) || lease.dispute != null || Enrolment.CPU.equals(lease.model)) {
-return Optional.empty();
-}
-return grid.sql().query("SELECT agreed_s, length_s FROM rental WHERE lease = ?", row -> new Agreement(lease.id, row.getLong(1), row.getLong(2)), lease.id)
-.stream().map(agreement -> rental(agreement, lease, price.getValue(), gpuS)).filter(rental -> rental.isAtArmsLength(grid.relations)).findFirst();
-}
+    /** A first sale of GPUs between unrelated parties, with its metered hours of a period and the price of the last of them. */
+    Optional<Rental> metered(Lease lease, long fromS, long toS) {
+        long gpuS = lease.usedUnitS(fromS, toS);
+        Map.Entry<Long, Long> price = lease.pricesMicros.lowerEntry(Math.min(Math.min(toS, lease.endS), grid.nowS()));
+        if (gpuS == 0
+                || price == null
+                || price.getValue() == 0
+                || !isFirstSale(lease)
+                || lease.dispute != null
+                || Enrolment.CPU.equals(lease.model)) {
+            return Optional.empty();
+        }
+        return grid
+                .sql()
+                .query(
+                        "SELECT agreed_s, length_s FROM rental WHERE lease = ?",
+                        row -> new Agreement(lease.id, row.getLong(1), row.getLong(2)),
+                        lease.id)
+                .stream()
+                .map(agreement -> rental(agreement, lease, price.getValue(), gpuS))
+                .filter(rental -> rental.isAtArmsLength(grid.relations))
+                .findFirst();
+    }
 
-/** A UTC day's rentals between unrelated parties, with the hours of that day. */
+    /** A UTC day's rentals between unrelated parties, with the hours of that day. */
     public List<Rental> ofDay(LocalDate date) {
         long fromS = date.toEpochDay() * DAY_S;
         return delivered(select(new RentalQuery(fromS, fromS + DAY_S, 0), Integer.MAX_VALUE), fromS + DAY_S)
@@ -124,18 +155,22 @@ return grid.sql().query("SELECT agreed_s, length_s FROM rental WHERE lease = ?",
     }
 
     private Rental rental(Agreement agreement, Lease lease, long untilS) {
-        
+
         long endS = Math.min(Math.min(lease.endS, untilS), lease.startS + Math.min(lengthS(agreement, lease), DAY_S));
         long priceMicros = lease.pricesMicros.firstEntry().getValue();
-        return rental(agreement, lease, priceMicros, lease.usedUnitS(lease.startS, endS) - creditedMicros(lease) * Amounts.HOUR_S / priceMicros);
-}
+        return rental(
+                agreement,
+                lease,
+                priceMicros,
+                lease.usedUnitS(lease.startS, endS) - creditedMicros(lease) * Amounts.HOUR_S / priceMicros);
+    }
 
-private static long lengthS(Agreement agreement, Lease lease) {
-return agreement.lengthS() == 0 ? lease.endS - lease.startS : agreement.lengthS();
-}
+    private static long lengthS(Agreement agreement, Lease lease) {
+        return agreement.lengthS() == 0 ? lease.endS - lease.startS : agreement.lengthS();
+    }
 
-private Rental rental(Agreement agreement, Lease lease, long priceMicros, long gpuS) {
-Cluster cluster = grid.cluster(lease.clusterAt(lease.startS));
+    private Rental rental(Agreement agreement, Lease lease, long priceMicros, long gpuS) {
+        Cluster cluster = grid.cluster(lease.clusterAt(lease.startS));
         return new Rental(
                 lease.id,
                 agreement.agreedS(),

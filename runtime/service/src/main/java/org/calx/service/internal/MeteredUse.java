@@ -1,17 +1,21 @@
 package org.calx.service.internal;
 
-import org.calx.service.method.Field;
 import java.util.List;
+import org.calx.service.method.Field;
 
 /** Metered GPU hours and their rent. */
 public record MeteredUse(
-        @Field("The last 90 days of unrelated parties' rentals that are shorter than a month and not spot.") List<RentDay> days,
-        @Field("All use of the last 24 hours; empty for one account.") List<RegionUse> regions) {
+        @Field("The last 90 days of unrelated parties' rentals that are shorter than a month and not spot.")
+        List<RentDay> days,
+
+        @Field("All use of the last 24 hours; empty for one account.")
+        List<RegionUse> regions) {
     /** No use. */
     public static final MeteredUse NONE = new MeteredUse(List.of(), List.of());
 
     /** Names whose rentals count. */
-    public record Query(@Field("The buyer or seller; 0 for all.") int accountId) {}
+    public record Query(
+            @Field("The buyer or seller; 0 for all.") int accountId) {}
 
     /** One model's UTC day in a region. */
     public record RentDay(

@@ -90,9 +90,10 @@ public final class SharedFacts {
             "grid", "lease_months", Set.of("analytics"), new LeaseMonths.Query(1), new LeaseMonths(List.of()));
 
     /** What the venue's customers, or one of them, have paid for metered GPU hours. */
-public static final Fact<MeteredUse.Query, MeteredUse> METERED_USE = new Fact<>("grid", "metered_use", Set.of("analytics"), new MeteredUse.Query(0), MeteredUse.NONE);
+    public static final Fact<MeteredUse.Query, MeteredUse> METERED_USE =
+            new Fact<>("grid", "metered_use", Set.of("analytics"), new MeteredUse.Query(0), MeteredUse.NONE);
 
-/** Machines' grades, for credentials. */
+    /** Machines' grades, for credentials. */
     public static final Fact<GradedNodes.Query, GradedNodes> GRADED_NODES = new Fact<>(
             "grid",
             "graded_nodes",
@@ -121,7 +122,9 @@ public static final Fact<MeteredUse.Query, MeteredUse> METERED_USE = new Fact<>(
             MACHINES,
             LEASE_REVENUE,
             USER_BUDGET,
-            LEASE_MONTHS, METERED_USE, GRADED_NODES,
+            LEASE_MONTHS,
+            METERED_USE,
+            GRADED_NODES,
             CAPACITY,
             RENTED_STAKE,
             FINANCED_STAKE,
@@ -198,12 +201,14 @@ public static final Fact<MeteredUse.Query, MeteredUse> METERED_USE = new Fact<>(
             @Field("The period's start.") long fromS,
             @Field("The period's end, exclusive.") long toS,
             @Field("From the last page; 0 for the first.") long afterLeaseId,
-@Field("Selects by metered hours instead, and gives those of the period with their latest price.") Optional<Boolean> metered) {
-/** Selects by the time of agreement. */
-public RentalQuery(long fromS, long toS, long afterLeaseId) {
-this(fromS, toS, afterLeaseId, Optional.empty());
-}
-}
+
+            @Field("Selects by metered hours instead, and gives those of the period with their latest price.")
+            Optional<Boolean> metered) {
+        /** Selects by the time of agreement. */
+        public RentalQuery(long fromS, long toS, long afterLeaseId) {
+            this(fromS, toS, afterLeaseId, Optional.empty());
+        }
+    }
 
     /** Rentals in the order of their leases. */
     public record RentalPage(

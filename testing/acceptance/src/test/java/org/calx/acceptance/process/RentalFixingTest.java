@@ -1,10 +1,10 @@
 package org.calx.acceptance.process;
 
-import java.nio.file.StandardOpenOption;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -65,8 +65,9 @@ class RentalFixingTest {
         venue = InstalledVenue.ofCheckout(folder);
         venue.init(
                 "--hours always --start 2026-09-01T08:00:00Z --processes " + processes + " --prices " + listPrices());
-        Files.writeString(folder.resolve("v/venue.conf"), "services.index.methodology = calx-3\n", StandardOpenOption.APPEND);
-venue.up();
+        Files.writeString(
+                folder.resolve("v/venue.conf"), "services.index.methodology = calx-3\n", StandardOpenOption.APPEND);
+        venue.up();
         IntStream.rangeClosed(1, 2 * PAIRS).forEach(account -> venue.operate("account open --name customer" + account));
         IntStream.rangeClosed(1, PAIRS).forEach(this::rent);
         clusters.forEach(SimulatedCluster::tick);

@@ -106,11 +106,14 @@ final class Risks {
                     "An implausible fixing is published without review.",
                     "services.index.review { window = 20h, compute-factor = 3, power-factor = 4 }");
         }
-        if (Readiness.isEnabled(file, "index") && !file.text("services.index.methodology", "").startsWith("calx-4")) {
-edit("methodology", "The index follows list prices, not rents, and one source can lift it by relisting. Open contracts keep it; docs/quant/benchmarks.md says how to change it once there are none.",
-"services.index { methodology = calx-4, rentals = true, review.min-position-lots = 200 }");
-}
-boolean hasFeed = file.has("services.index.collectors")
+        if (Readiness.isEnabled(file, "index")
+                && !file.text("services.index.methodology", "").startsWith("calx-4")) {
+            edit(
+                    "methodology",
+                    "The index follows list prices, not rents, and one source can lift it by relisting. Open contracts keep it; docs/quant/benchmarks.md says how to change it once there are none.",
+                    "services.index { methodology = calx-4, rentals = true, review.min-position-lots = 200 }");
+        }
+        boolean hasFeed = file.has("services.index.collectors")
                 || file.has("services.index.push-keys")
                 || hasFiles(folder.prices());
         if (!Readiness.isEnabled(file, "index") || !hasFeed) {

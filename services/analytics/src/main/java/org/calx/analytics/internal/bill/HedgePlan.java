@@ -1,9 +1,9 @@
 package org.calx.analytics.internal.bill;
 
-import java.util.stream.Stream;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.service.method.Field;
 
 /** The futures that fix the price of a bill's GPUs for the months ahead. */
@@ -14,16 +14,25 @@ public record HedgePlan(
         @Field("What was left out or assumed.") List<String> notes) {
 
     /** The products that it hedges with. */
-public List<String> products() {
-return hedges.stream().flatMap(hedge -> hedge.product().stream()).distinct().toList();
-}
+    public List<String> products() {
+        return hedges.stream()
+                .flatMap(hedge -> hedge.product().stream())
+                .distinct()
+                .toList();
+    }
 
-/** The same plan with a venue's warnings among its notes. */
-public HedgePlan withWarnings(List<IndexTracking> tracking) {
-return new HedgePlan(usage, hedges, orders, Stream.concat(notes.stream(), tracking.stream().flatMap(each -> each.advice().stream())).distinct().toList());
-}
+    /** The same plan with a venue's warnings among its notes. */
+    public HedgePlan withWarnings(List<IndexTracking> tracking) {
+        return new HedgePlan(
+                usage,
+                hedges,
+                orders,
+                Stream.concat(notes.stream(), tracking.stream().flatMap(each -> each.advice().stream()))
+                        .distinct()
+                        .toList());
+    }
 
-/** One model's month in the bill. */
+    /** One model's month in the bill. */
     public record BilledMonth(
             @Field("The GPU model.") String model,
             @Field("Such as `2026-10`.") String month,

@@ -35,7 +35,7 @@ public record Planner(List<Futures> products, YearMonth first, int months, int c
     private static final int MIN_CHANGES = 5;
     private static final int MAX_RATIO = 5;
     private static final double MIN_EXPLAINED = 0.8;
-private static final double BASIS_MOVE = 0.1;
+    private static final double BASIS_MOVE = 0.1;
     private static final long DAY_HOURS = Duration.ofDays(1).toHours();
 
     /**
@@ -121,8 +121,9 @@ private static final double BASIS_MOVE = 0.1;
         Optional<Regression> fit = product.filter(each -> each.currency.equals(used.currency()))
                 .flatMap(each -> regress(prices, each.index));
         note(used, product, fit).ifPresent(notes::add);
-product.filter(each -> each.currency.equals(used.currency()) && followsPoorly(prices, each.index, fit))
- .ifPresent(_ -> notes.add(used.model() + ": the index has not followed your rents." + IndexTracking.ALTERNATIVE));
+        product.filter(each -> each.currency.equals(used.currency()) && followsPoorly(prices, each.index, fit))
+                .ifPresent(_ -> notes.add(
+                        used.model() + ": the index has not followed your rents." + IndexTracking.ALTERNATIVE));
         double ratio = fit.map(line -> Math.clamp(line.slope(), 0, MAX_RATIO)).orElse(product.isPresent() ? 1.0 : 0);
         BigDecimal price = used.price().orElseThrow();
         double hours = gpus * plannedMonths().mapToLong(Planner::hoursOf).sum();
@@ -140,11 +141,15 @@ product.filter(each -> each.currency.equals(used.currency()) && followsPoorly(pr
     }
 
     /** An index that stands still gives no regression, so the prices themselves are compared then. */
-private static boolean followsPoorly(Map<YearMonth, Double> prices, Map<YearMonth, Double> index, Optional<Regression> fit) {
-return fit.map(line -> line.slope() <= 0 || line.rSquared() < MIN_EXPLAINED).orElseGet(() -> RentTracking.of(prices, index).filter(RentTracking::poor).isPresent());
-}
+    private static boolean followsPoorly(
+            Map<YearMonth, Double> prices, Map<YearMonth, Double> index, Optional<Regression> fit) {
+        return fit.map(line -> line.slope() <= 0 || line.rSquared() < MIN_EXPLAINED)
+                .orElseGet(() -> RentTracking.of(prices, index)
+                        .filter(RentTracking::poor)
+                        .isPresent());
+    }
 
-/** A month without any GPUs is taken for one whose bill is missing. */
+    /** A month without any GPUs is taken for one whose bill is missing. */
     private static long billedDays(CloudBill bill, LocalDate from) {
         Set<String> billed = bill.usage().stream().map(GpuUsage::month).collect(Collectors.toSet());
         return Math.max(

@@ -1,7 +1,5 @@
 package org.calx.analytics.internal.book;
 
-import org.calx.analytics.internal.bill.IndexTracking;
-import java.util.function.BiFunction;
 import static org.calx.service.ServiceMethods.command;
 import static org.calx.service.ServiceMethods.query;
 
@@ -15,8 +13,10 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.calx.analytics.internal.bill.CloudBill;
 import org.calx.analytics.internal.bill.HedgePlan;
+import org.calx.analytics.internal.bill.IndexTracking;
 import org.calx.analytics.internal.book.BookShapes.BillTicket;
 import org.calx.analytics.internal.book.BookShapes.BookBills;
 import org.calx.analytics.internal.book.BookShapes.BookDay;
@@ -65,7 +65,7 @@ public final class Desk {
 
     private final ServiceRuntime runtime;
     private final LeaseCache leases;
-private final BiFunction<String, Integer, IndexTracking> tracking;
+    private final BiFunction<String, Integer, IndexTracking> tracking;
     private final Deque<Integer> due = new ArrayDeque<>();
     private long nowNs;
     private long roundNs;
@@ -79,8 +79,12 @@ private final BiFunction<String, Integer, IndexTracking> tracking;
      * @param grid empty on a venue without a compute market
      * @param tracking by product and account
      */
-    public Desk(ServiceRuntime runtime, ServiceApi api, Optional<FactClient<LeaseMonths.Query, LeaseMonths>> grid, BiFunction<String, Integer, IndexTracking> tracking) {
-this.tracking = tracking;
+    public Desk(
+            ServiceRuntime runtime,
+            ServiceApi api,
+            Optional<FactClient<LeaseMonths.Query, LeaseMonths>> grid,
+            BiFunction<String, Integer, IndexTracking> tracking) {
+        this.tracking = tracking;
         this.runtime = runtime;
         leases = new LeaseCache(grid);
         ServiceMethods<Transaction> methods = new ServiceMethods<>(runtime, api, runtime::transact);
@@ -193,9 +197,12 @@ this.tracking = tracking;
 
     private HedgePlan plan(Caller caller, PlanRequest request) {
         CloudBill bill = BookEdits.sum(request.bills());
-        HedgePlan plan = new BookView(runtime, caller.accountId()).planner(bill, request.months(), request.coverPercent())
+        HedgePlan plan = new BookView(runtime, caller.accountId())
+                .planner(bill, request.months(), request.coverPercent())
                 .plan(bill);
-return plan.withWarnings(plan.products().stream().map(product -> tracking.apply(product, caller.accountId())).toList());
+        return plan.withWarnings(plan.products().stream()
+                .map(product -> tracking.apply(product, caller.accountId()))
+                .toList());
     }
 
     private HedgeBook book(Transaction sql, int accountId) {

@@ -1,6 +1,5 @@
 package org.calx.venue.internal.fixing;
 
-import org.calx.model.ProductParameters;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.calx.app.config.ConfigFile;
 import org.calx.index.internal.PowerSource;
+import org.calx.model.ProductParameters;
 
 /**
  * What a venue requires of its fixings.
@@ -28,7 +28,12 @@ public record FixingRules(Map<String, PowerSource> sources, Optional<Review> rev
      * @param expiryWindow the window of the fixing of a month's last business date, which then need not wait for the next day
      * @param minPositionLots position limits follow the cost of moving a fixing down to this; 0 if they do not follow it
      */
-    public record Review(Duration window, double computeFactor, double powerFactor, Optional<Duration> expiryWindow, int minPositionLots) {
+    public record Review(
+            Duration window,
+            double computeFactor,
+            double powerFactor,
+            Optional<Duration> expiryWindow,
+            int minPositionLots) {
         /** The window is under a day, so that a punctual GPU fixing becomes final together with its print. */
         public static final Review DEFAULT = new Review(Duration.ofHours(20), 3, 4, Optional.empty(), 0);
 
@@ -45,12 +50,14 @@ public record FixingRules(Map<String, PowerSource> sources, Optional<Review> rev
             if (!file.has(place)) {
                 return Optional.empty();
             }
-            file.refuseUnknown(place, Set.of("window", "compute-factor", "power-factor", "expiry-window", "min-position-lots"));
+            file.refuseUnknown(
+                    place, Set.of("window", "compute-factor", "power-factor", "expiry-window", "min-position-lots"));
             return Optional.of(new Review(
                     file.duration(place + ".window", Duration.ZERO, MAX_WINDOW, DEFAULT.window),
                     file.number(place + ".compute-factor", MIN_FACTOR, MAX_FACTOR, DEFAULT.computeFactor),
                     file.number(place + ".power-factor", MIN_FACTOR, MAX_FACTOR, DEFAULT.powerFactor),
-                    Optional.ofNullable(file.duration(place + ".expiry-window", Duration.ZERO, MAX_WINDOW, null)), file.whole(place + ".min-position-lots", 1, (int) ProductParameters.MAX_LOTS, 0)));
+                    Optional.ofNullable(file.duration(place + ".expiry-window", Duration.ZERO, MAX_WINDOW, null)),
+                    file.whole(place + ".min-position-lots", 1, (int) ProductParameters.MAX_LOTS, 0)));
         }
     }
 

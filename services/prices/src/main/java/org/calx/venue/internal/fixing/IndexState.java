@@ -1,28 +1,28 @@
 package org.calx.venue.internal.fixing;
 
-import java.util.function.LongSupplier;
-import org.calx.model.ProductParameters;
-import org.calx.model.ProtocolVersion;
-import org.calx.view.PublishedFixing;
-import org.calx.model.Fixing;
-import org.calx.view.Listings;
-import org.calx.view.ProductView;
-import org.calx.model.ClearingOrder.PublishIndexState;
-import org.calx.index.internal.DayEvidence;
-import org.calx.index.venue.IndexValues;
-import org.calx.index.venue.IndexValue;
-import org.calx.index.internal.FixingEvidence;
-import org.calx.index.venue.DueFixings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.stream.Collectors;
-import java.util.Optional;
 import java.util.HashMap;
-import java.util.Set;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.calx.index.internal.DayEvidence;
+import org.calx.index.internal.FixingEvidence;
+import org.calx.index.venue.DueFixings;
+import org.calx.index.venue.IndexValue;
+import org.calx.index.venue.IndexValues;
+import org.calx.model.ClearingOrder.PublishIndexState;
+import org.calx.model.Fixing;
+import org.calx.model.ProductParameters;
+import org.calx.model.ProtocolVersion;
+import org.calx.view.Listings;
+import org.calx.view.ProductView;
+import org.calx.view.PublishedFixing;
 
 /**
  * What the index's last run says beside its prints: the indicative values, the position limits, and the fixings to hold. Immutable.
@@ -31,7 +31,8 @@ import java.util.List;
  * @param values those of the last days, including days without a fixing
  * @param evidence by benchmark, oldest first and up to today; without other administrators' benchmarks
  */
-public record IndexState(LocalDate today, DueFixings values, Map<String, List<FixingEvidence>> evidence, DueFixings.Terms terms) {
+public record IndexState(
+        LocalDate today, DueFixings values, Map<String, List<FixingEvidence>> evidence, DueFixings.Terms terms) {
     private static final int MAX_AGE_DAYS = 7;
     private static final double MONTH_DAYS = 365.0 / 12;
     private static final int LIMIT_STEP_LOTS = 10;
@@ -41,28 +42,40 @@ public record IndexState(LocalDate today, DueFixings values, Map<String, List<Fi
      *
      * @param outside the benchmarks that other administrators fix
      */
-    public static IndexState read(Path folder, Instant now, DueFixings.Terms terms, boolean takesGenerated, Set<String> outside) throws IOException {
+    public static IndexState read(
+            Path folder, Instant now, DueFixings.Terms terms, boolean takesGenerated, Set<String> outside)
+            throws IOException {
         LocalDate today = LocalDate.ofInstant(now, terms.printZone());
         List<IndexValue> recent = IndexValues.ofFixings(folder, takesGenerated).stream()
-                .filter(value -> value.date().isAfter(today.minusDays(MAX_AGE_DAYS)) && !outside.contains(value.index())).toList();
-        return new IndexState(today, new DueFixings(recent, now, (_, _) -> true, terms),
+                .filter(value ->
+                        value.date().isAfter(today.minusDays(MAX_AGE_DAYS)) && !outside.contains(value.index()))
+                .toList();
+        return new IndexState(
+                today,
+                new DueFixings(recent, now, (_, _) -> true, terms),
                 FixingEvidence.read(folder, today.minusDays(DueFixings.MAX_DAYS_BEHIND + MAX_AGE_DAYS)).stream()
                         .filter(row -> !row.date().isAfter(today) && !outside.contains(row.index()))
-                        .collect(Collectors.groupingBy(FixingEvidence::index)), terms);
+                        .collect(Collectors.groupingBy(FixingEvidence::index)),
+                terms);
     }
 
     /** The days on which each benchmark is outside the range of its inputs. */
     public Map<String, DayEvidence> doubts() {
         Map<String, DayEvidence> doubts = new HashMap<>();
         evidence.forEach((index, rows) -> rows.forEach(row -> row.doubt()
-                .ifPresent(reason -> doubts.computeIfAbsent(index, _ -> new DayEvidence(terms.printZone())).addDoubt(row.date(), reason))));
+                .ifPresent(reason -> doubts.computeIfAbsent(index, _ -> new DayEvidence(terms.printZone()))
+                        .addDoubt(row.date(), reason))));
         return doubts;
     }
 
     /** The weight of trades and firm offers in each benchmark that has recent prices. */
     public Map<String, Double> firmShares() {
-        return evidence.values().stream().map(List::getLast).filter(row -> row.date().isAfter(today.minusDays(MAX_AGE_DAYS)))
-                .collect(Collectors.toMap(FixingEvidence::index, row -> row.weights().trades() + row.weights().offers()));
+        return evidence.values().stream()
+                .map(List::getLast)
+                .filter(row -> row.date().isAfter(today.minusDays(MAX_AGE_DAYS)))
+                .collect(Collectors.toMap(
+                        FixingEvidence::index,
+                        row -> row.weights().trades() + row.weights().offers()));
     }
 
     /**
@@ -70,39 +83,53 @@ public record IndexState(LocalDate today, DueFixings values, Map<String, List<Fi
      *
      * @param stakedHours the GPU-hours of a month in contracts, loans, swaps and insurance, which a moved fixing pays too
      */
-    public Optional<PublishIndexState> due(ProductView product, Listings listings, FixingRules.Review rules, LongSupplier stakedHours) {
+    public Optional<PublishIndexState> due(
+            ProductView product, Listings listings, FixingRules.Review rules, LongSupplier stakedHours) {
         Optional<Fixing> last = product.fixings.last().map(PublishedFixing::fixing);
         if (last.isEmpty() || !product.follows(ProtocolVersion.KEPT_PROMISES)) {
             return Optional.empty();
         }
-        List<FixingEvidence> rows = evidence.getOrDefault(terms.underlyings().apply(product.spec).benchmark(), List.of());
-        Optional<Fixing> indicative = rows.isEmpty() ? Optional.empty() : indicative(product, rows.getLast(), last.get(), rules);
+        List<FixingEvidence> rows =
+                evidence.getOrDefault(terms.underlyings().apply(product.spec).benchmark(), List.of());
+        Optional<Fixing> indicative =
+                rows.isEmpty() ? Optional.empty() : indicative(product, rows.getLast(), last.get(), rules);
         long micros = indicative.map(Fixing::priceMicros).orElse(0L);
-        long limitLots = rows.reversed().stream().filter(row -> row.date().toEpochDay() <= last.get().day()).findFirst()
-                .map(row -> limitLots(row, product, listings, rules.minPositionLots(), stakedHours)).orElse(0L);
-        return micros == product.indicativeMicros() && limitLots == product.indexState().limitLots()
+        long limitLots = rows.reversed().stream()
+                .filter(row -> row.date().toEpochDay() <= last.get().day())
+                .findFirst()
+                .map(row -> limitLots(row, product, listings, rules.minPositionLots(), stakedHours))
+                .orElse(0L);
+        return micros == product.indicativeMicros()
+                        && limitLots == product.indexState().limitLots()
                 ? Optional.empty()
-                : Optional.of(new PublishIndexState(product.spec.productId(), indicative.map(Fixing::day).orElse(0), micros, limitLots));
+                : Optional.of(new PublishIndexState(
+                        product.spec.productId(), indicative.map(Fixing::day).orElse(0), micros, limitLots));
     }
 
     /** Makers trade on it, so a value that would be held or that only stands in is left out. */
-    private Optional<Fixing> indicative(ProductView product, FixingEvidence newest, Fixing last, FixingRules.Review rules) {
+    private Optional<Fixing> indicative(
+            ProductView product, FixingEvidence newest, Fixing last, FixingRules.Review rules) {
         return values.computed(product, Math.toIntExact(newest.date().toEpochDay()))
                 .filter(value -> value.day() > last.day() && value.priceMicros() != last.priceMicros())
                 .filter(value -> value.contributors() > 0 && newest.doubt().isEmpty())
-                .filter(value -> Plausibility.ofCompute(value.priceMicros(), last.priceMicros(), rules.computeFactor()).isEmpty());
+                .filter(value -> Plausibility.ofCompute(value.priceMicros(), last.priceMicros(), rules.computeFactor())
+                        .isEmpty());
     }
 
     /** The position that gains as much from a moved month as the mispriced hours cost; 0 for no limit. */
-    private static long limitLots(FixingEvidence row, ProductView product, Listings listings, int minLots, LongSupplier stakedHours) {
+    private static long limitLots(
+            FixingEvidence row, ProductView product, Listings listings, int minLots, LongSupplier stakedHours) {
         if (minLots == 0 || row.weights().costGpuHours() == 0) {
             return 0;
         }
         long freeHours = (long) (row.weights().costGpuHours() * MONTH_DAYS) - stakedHours.getAsLong();
-return listings.live().stream().filter(each -> each.product == product && (each.isWholeMonth() || product.spec.isPerpetual()))
-                .mapToLong(each -> each.spec.unitsPerLot()).filter(hours -> hours > 0)
+        return listings.live().stream()
+                .filter(each -> each.product == product && (each.isWholeMonth() || product.spec.isPerpetual()))
+                .mapToLong(each -> each.spec.unitsPerLot())
+                .filter(hours -> hours > 0)
                 .map(hours -> freeHours / hours)
                 .map(lots -> Math.clamp(lots - lots % LIMIT_STEP_LOTS, minLots, ProductParameters.MAX_LOTS))
-                .min().orElse(0);
+                .min()
+                .orElse(0);
     }
 }

@@ -1,8 +1,5 @@
 package org.calx.venue.internal.fixing;
 
-import org.calx.index.print.PrintState;
-import java.util.function.Function;
-import java.util.TreeMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.internal.env.Environment;
@@ -20,6 +19,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.index.internal.RentalFiles;
 import org.calx.index.internal.RentalRow;
 import org.calx.index.internal.RentalSource;
+import org.calx.index.print.PrintState;
 import org.calx.service.Problem;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.PartyRegister;
@@ -65,7 +65,8 @@ public final class VenueRentals implements RentalSource {
     @Override
     public List<RentalRow> read(LocalDate first, LocalDate last, ZoneId zone) {
         List<Rental> rentals = fetch(
-                false, first.atStartOfDay(zone).toEpochSecond(),
+                false,
+                first.atStartOfDay(zone).toEpochSecond(),
                 last.plusDays(1).atStartOfDay(zone).toEpochSecond());
         register.refresh(Environment.nanoTime());
         Set<Integer> approved = approvedParties();
@@ -75,39 +76,58 @@ public final class VenueRentals implements RentalSource {
             if (register.isCurrent() && rental.isAtArmsLength(register)) {
                 LocalDate date = LocalDate.ofInstant(Instant.ofEpochSecond(rental.agreedS()), zone);
                 Map<Integer, String> aliases = aliasesByDate.computeIfAbsent(date, _ -> new HashMap<>());
-rows.add(row(rental, date, "", approved, accountId -> alias(aliases, accountId)));
+                rows.add(row(rental, date, "", approved, accountId -> alias(aliases, accountId)));
             }
         }
         return rows;
     }
 
     @Override
-public Optional<List<RentalRow>> readMetered(LocalDate first, LocalDate last, ZoneId zone) {
-Map<LocalDate, List<Rental>> byDate = new TreeMap<>();
-for (LocalDate date = first; !date.isAfter(last); date = date.plusDays(1)) {
-byDate.put(date, fetch(true, printS(date.minusDays(1), zone), printS(date, zone)));
-if (failedNs != null) { return Optional.empty(); }
-}
-register.refresh(Environment.nanoTime());
-Set<Integer> approved = approvedParties();
-if (failedNs != null || !register.isCurrent()) { return Optional.empty(); }
-List<RentalRow> rows = new ArrayList<>();
-byDate.forEach((date, rentals) -> rentals.stream().filter(rental -> rental.isAtArmsLength(register))
- .forEach(rental -> rows.add(row(rental, date, "/" + date, approved, accountId -> "account " + register.partyOf(accountId)))));
-return Optional.of(rows);
-}
+    public Optional<List<RentalRow>> readMetered(LocalDate first, LocalDate last, ZoneId zone) {
+        Map<LocalDate, List<Rental>> byDate = new TreeMap<>();
+        for (LocalDate date = first; !date.isAfter(last); date = date.plusDays(1)) {
+            byDate.put(date, fetch(true, printS(date.minusDays(1), zone), printS(date, zone)));
+            if (failedNs != null) {
+                return Optional.empty();
+            }
+        }
+        register.refresh(Environment.nanoTime());
+        Set<Integer> approved = approvedParties();
+        if (failedNs != null || !register.isCurrent()) {
+            return Optional.empty();
+        }
+        List<RentalRow> rows = new ArrayList<>();
+        byDate.forEach((date, rentals) -> rentals.stream()
+                .filter(rental -> rental.isAtArmsLength(register))
+                .forEach(rental -> rows.add(row(
+                        rental, date, "/" + date, approved, accountId -> "account " + register.partyOf(accountId)))));
+        return Optional.of(rows);
+    }
 
-private static long printS(LocalDate date, ZoneId zone) {
-return PrintState.nextHour(date.atStartOfDay(zone).toInstant(), zone).getEpochSecond();
-}
+    private static long printS(LocalDate date, ZoneId zone) {
+        return PrintState.nextHour(date.atStartOfDay(zone).toInstant(), zone).getEpochSecond();
+    }
 
-private RentalRow row(Rental rental, LocalDate date, String idSuffix, Set<Integer> approved, Function<Integer, String> names) {
-return new RentalRow(date, rental.leaseId() + idSuffix, names.apply(rental.buyers().getFirst()), names.apply(rental.providers().getFirst()),
-rental.region(), rental.model(), rental.term(), rental.currency(), rental.priceMicros(), rental.gpuSeconds() * MICROS / HOUR_S,
-Stream.concat(rental.buyers().stream(), rental.providers().stream()).map(register::partyOf).allMatch(approved::contains), rental.simulated());
-}
+    private RentalRow row(
+            Rental rental, LocalDate date, String idSuffix, Set<Integer> approved, Function<Integer, String> names) {
+        return new RentalRow(
+                date,
+                rental.leaseId() + idSuffix,
+                names.apply(rental.buyers().getFirst()),
+                names.apply(rental.providers().getFirst()),
+                rental.region(),
+                rental.model(),
+                rental.term(),
+                rental.currency(),
+                rental.priceMicros(),
+                rental.gpuSeconds() * MICROS / HOUR_S,
+                Stream.concat(rental.buyers().stream(), rental.providers().stream())
+                        .map(register::partyOf)
+                        .allMatch(approved::contains),
+                rental.simulated());
+    }
 
-/** What the operator must know of an index's rentals: divergences to review, and services that do not answer. */
+    /** What the operator must know of an index's rentals: divergences to review, and services that do not answer. */
     public static Stream<Problem> problemsOf(RentalFiles rentals) {
         return Stream.concat(
                 rentals.divergences().stream().map(text -> new Problem(Problem.Kind.DECISION_NEEDED, text)),
@@ -136,7 +156,10 @@ Stream.concat(rental.buyers().stream(), rental.providers().stream()).map(registe
         List<Rental> rentals = new ArrayList<>();
         Optional<Long> after = Optional.of(0L);
         while (after.isPresent()) {
-            Optional<RentalPage> page = grid.read(new RentalQuery(fromS, toS, after.get(), Optional.of(true).filter(_ -> isMetered)), Environment.nanoTime())
+            Optional<RentalPage> page = grid.read(
+                            new RentalQuery(
+                                    fromS, toS, after.get(), Optional.of(true).filter(_ -> isMetered)),
+                            Environment.nanoTime())
                     .join();
             if (page.isEmpty()) {
                 failedNs = Environment.nanoTime();

@@ -1,30 +1,31 @@
 package org.calx.acceptance.simulator.venue.machines;
 
-import org.calx.acceptance.simulator.venue.story.Journal;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.calx.acceptance.simulator.venue.story.Check;
-import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.Customer;
+import org.calx.acceptance.simulator.venue.story.Journal;
 import org.calx.acceptance.simulator.venue.story.Setup;
+import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.index.input.ObservationCsv;
-import tools.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.AfterEach;
-import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
-import static org.assertj.core.api.Assertions.within;
-import static org.assertj.core.api.Assertions.assertThat;
-import tools.jackson.databind.JsonNode;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import java.nio.charset.StandardCharsets;
-import java.math.BigDecimal;
-import java.nio.file.Path;
-import java.time.ZoneOffset;
-import java.time.LocalDate;
-import java.util.stream.IntStream;
-import java.util.Base64;
-import java.util.Set;
-import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A venue of {@code calx init} with simulated prices and machines. Six clouds list 2.50 throughout, and a seventh keeps raising its price
@@ -56,14 +57,24 @@ class RisingRentsTest {
         hedge(20);
         assertThat(tracking().has("warning")).isFalse();
         // 80 GPUs ran for 8 hours, and there are 128.
-        assertThat(world.staff().read("public/analytics.get_barometer", "").valueStream()
-                .filter(row -> "utilisation H100/DE".equals(row.get("measure").asString() + " " + row.get("scope").asString()))
-                .map(row -> row.get("value").asDouble())).singleElement(DOUBLE).isCloseTo(640.0 / (128 * 24), within(0.001));
+        assertThat(world.staff()
+                        .read("public/analytics.get_barometer", "")
+                        .valueStream()
+                        .filter(row -> "utilisation H100/DE"
+                                .equals(row.get("measure").asString() + " "
+                                        + row.get("scope").asString()))
+                        .map(row -> row.get("value").asDouble()))
+                .singleElement(DOUBLE)
+                .isCloseTo(640.0 / (128 * 24), within(0.001));
         raiseRents(72);
         moveTo(1, 17);
         assertThat(index().get("index_price").asDouble()).isEqualTo(2.5);
         assertThat(index().get("indicative_index_price").asDouble()).isEqualTo(3.75);
-        assertThat(renters.getLast().api().attempt("private/buy", FUTURE + ", 'amount': 201, 'price': 2.40").error()).hasMessage("POSITION_LIMIT");
+        assertThat(renters.getLast()
+                        .api()
+                        .attempt("private/buy", FUTURE + ", 'amount': 201, 'price': 2.40")
+                        .error())
+                .hasMessage("POSITION_LIMIT");
 
         clusters.all().forEach(cluster -> ask(cluster, 9));
         rent(approved("pusher"), 32, 24);
@@ -72,8 +83,11 @@ class RisingRentsTest {
         assertThat(tracking().at("/own/recovered").asDouble()).isEqualTo(1);
         moveTo(2, 21);
         assertThat(index().get("index_price").asDouble()).isEqualTo(3.75);
-        assertThat(world.staff().read("public/ticker", FUTURE).get("mark_price").asDouble()).isGreaterThan(2.5 + 0.8 * 1.25);
-        world.venue().calx("index", "verify", world.venue().folder().resolve("index/out")).orThrow();
+        assertThat(world.staff().read("public/ticker", FUTURE).get("mark_price").asDouble())
+                .isGreaterThan(2.5 + 0.8 * 1.25);
+        world.venue()
+                .calx("index", "verify", world.venue().folder().resolve("index/out"))
+                .orThrow();
     }
 
     @Test
@@ -85,7 +99,10 @@ class RisingRentsTest {
         moveTo(16, 10);
         renters.forEach(renter -> rent(renter, 4, 15 * 24));
         moveTo(32, 21);
-        assertThat(world.staff().read("public/get_last_settlements_by_instrument", FUTURE + ", 'type': 'delivery'").get("settlements")).isNotEmpty();
+        assertThat(world.staff()
+                        .read("public/get_last_settlements_by_instrument", FUTURE + ", 'type': 'delivery'")
+                        .get("settlements"))
+                .isNotEmpty();
         double recovered = (before - dealer.money("equity").doubleValue()) / EXTRA_RENT;
         System.out.println("share of the extra rent that the hedge has paid: " + recovered);
         assertThat(recovered).isBetween(0.8, 1.05);
@@ -105,7 +122,16 @@ class RisingRentsTest {
                 ChargePeriodStart,ChargePeriodEnd,ChargeCategory,BillingCurrency,BilledCost,EffectiveCost,ConsumedQuantity,ConsumedUnit,PricingQuantity,PricingUnit,ChargeDescription
                 2026-07-01T00:00:00Z,2026-08-01T00:00:00Z,Usage,USD,14880,14880,744,Hours,744,Hours,p5.48xlarge
                 """);
-        assertThat(world.venue().calx("hedge", "plan", bill, "--from", "2026-10", "--venue", world.venue().url()).orThrow())
+        assertThat(world.venue()
+                        .calx(
+                                "hedge",
+                                "plan",
+                                bill,
+                                "--from",
+                                "2026-10",
+                                "--venue",
+                                world.venue().url())
+                        .orThrow())
                 .contains("TRACKING ERROR", "has not followed this venue's rents");
     }
 
@@ -122,7 +148,12 @@ class RisingRentsTest {
         for (int day = -3; day < setup.days(); day++) {
             for (int cloud = 0; cloud < 7; cloud++) {
                 int step = cloud == 0 ? Math.max(0, day) : 0;
-                csv.append("%s,list,c%d,,US,H100,%d,on-demand,USD,gpu-hour,%s,,direct,0\n".formatted(FIRST.plusDays(day), cloud, 1 + step / 3, List.of(2.5, 2.8, 3.14).get(step % 3)));
+                csv.append("%s,list,c%d,,US,H100,%d,on-demand,USD,gpu-hour,%s,,direct,0\n"
+                        .formatted(
+                                FIRST.plusDays(day),
+                                cloud,
+                                1 + step / 3,
+                                List.of(2.5, 2.8, 3.14).get(step % 3)));
             }
         }
         setup.setPrices((_, _) -> new BigDecimal("2.50"));
@@ -144,8 +175,16 @@ class RisingRentsTest {
                 }
             }
         }));
-        IntStream.range(0, 4).forEach(each -> clusters.join(new Turn(world, approved("provider" + each), world.setup().random("rack" + each)), 4));
-        renters = IntStream.range(0, renterCount).mapToObj(each -> approved("renter" + each)).toList();
+        IntStream.range(0, 4)
+                .forEach(each -> clusters.join(
+                        new Turn(
+                                world,
+                                approved("provider" + each),
+                                world.setup().random("rack" + each)),
+                        4));
+        renters = IntStream.range(0, renterCount)
+                .mapToObj(each -> approved("renter" + each))
+                .toList();
         Customer dealer = approved("dealer");
         moveTo(0, 9);
         clusters.all().forEach(cluster -> ask(cluster, 2.5));
@@ -166,23 +205,50 @@ class RisingRentsTest {
         Customer customer = world.openAccount(name, Set.of());
         world.bank().deposit(customer, BigDecimal.valueOf(200_000));
         customer.allow("grid", BigDecimal.valueOf(100_000));
-        customer.api().call("private/supervision.submit_application", """
+        customer.api()
+                .call(
+                        "private/supervision.submit_application",
+                        """
                 'application': {'name': '%s Simulated', 'company': false, 'country': 'DE', 'birth_date': '1980-01-01',
                 'identifier': 'P%d', 'owners': [], 'bank_accounts': ['%s'], 'risk_disclosure_accepted': true,
-                'experience_years': 5, 'can_bear_losses': true}""", customer, customer.accountId(), customer.bankAccount());
-        customer.api().call("private/supervision.add_document", "'kind': 'identity', 'content': '%s'",
-                Base64.getEncoder().encodeToString("%PDF-1.4 simulated".getBytes(StandardCharsets.UTF_8)));
-        world.staff().call("private/supervision.decide_application", "'account_id': %d, 'revision': %s, 'state': 'approved', 'reason': 'reviewed'",
-                customer.accountId(), customer.api().call("private/supervision.complete_application", "").get("revision"));
+                'experience_years': 5, 'can_bear_losses': true}""",
+                        customer,
+                        customer.accountId(),
+                        customer.bankAccount());
+        customer.api()
+                .call(
+                        "private/supervision.add_document",
+                        "'kind': 'identity', 'content': '%s'",
+                        Base64.getEncoder().encodeToString("%PDF-1.4 simulated".getBytes(StandardCharsets.UTF_8)));
+        world.staff()
+                .call(
+                        "private/supervision.decide_application",
+                        "'account_id': %d, 'revision': %s, 'state': 'approved', 'reason': 'reviewed'",
+                        customer.accountId(),
+                        customer.api()
+                                .call("private/supervision.complete_application", "")
+                                .get("revision"));
         return customer;
     }
 
     private static void ask(Cluster cluster, double price) {
-        cluster.owner.api().call("private/grid.set_price", "'cluster_id': %s, 'price': {'model': 'H100', 'price': %s, 'dynamic': false, 'spare_nodes': 0}", cluster.id(), price);
+        cluster.owner
+                .api()
+                .call(
+                        "private/grid.set_price",
+                        "'cluster_id': %s, 'price': {'model': 'H100', 'price': %s, 'dynamic': false, 'spare_nodes': 0}",
+                        cluster.id(),
+                        price);
     }
 
     private void rent(Customer renter, int gpus, int hours) {
-        renter.api().call("private/grid.rent", "'model': 'H100', 'gpus': %d, 'hours': %d, 'request_id': 'r%d', 'max_price': 10", gpus, hours, ++requests);
+        renter.api()
+                .call(
+                        "private/grid.rent",
+                        "'model': 'H100', 'gpus': %d, 'hours': %d, 'request_id': 'r%d', 'max_price': 10",
+                        gpus,
+                        hours,
+                        ++requests);
     }
 
     private void moveTo(int day, int hour) {
