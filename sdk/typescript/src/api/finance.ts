@@ -12,7 +12,9 @@ export type Covenant = { ratio: "dscr" | "ltv" | "hedge"; limit: Decimal; window
 export type CovenantView = { covenant: Covenant; state: "untested" | "met" | "breached" | "uncured" | "waived"; value?: Decimal; cure_by_s?: number };
 export type CurrencyDeal = { id: number; state: "pending" | "open" | "done" | "rejected"; time_s: number; bought_currency: string; bought: Decimal; paid_currency: string; paid: Decimal; rate: Decimal; reason?: string };
 export type CurrencyQuote = { id: number; state: "pending" | "open" | "done" | "rejected"; own: boolean; currency: string; amount: Decimal; price_currency: string; rate: Decimal; expires_s: number; reason?: string };
+export type DefaultView = { id: number; account_id: number; stage: "occurred" | "declared" | "cured" | "ended"; cause?: "prepaid_hours" | "contracted_hours" | "delivery_bond" | "sold_rent" | "pledged_rent" | "loan" | "contract_security" | "clearing" | "damages"; since_s: number; claims: Array<EstateClaim>; waiting_for: Array<string> };
 export type DueInstalment = { due_s: number; interest: Decimal; principal: Decimal };
+export type EstateClaim = { rank: number; kind: "prepaid_hours" | "contracted_hours" | "delivery_bond" | "sold_rent" | "pledged_rent" | "loan" | "contract_security" | "clearing" | "damages"; id?: number; holder?: number; unpaid: Decimal; dividend: Decimal };
 export type FundDay = { date: string; nav: Decimal; benchmark: Decimal };
 export type FundView = { id: number; symbol: string; product: string; leverage: number; fee: Decimal; dealing_fee: Decimal; nav: Decimal; units: number; tracking_difference: Decimal; positions: Record<string, number>; history: Array<FundDay> };
 export type Holding = { symbol: string; units: number; redeeming: number; investing: Decimal; owed: Decimal };
@@ -25,7 +27,7 @@ export type LoanLien = { lien?: LedgerRecord };
 export type LoanTerms = { model: string; gpus: number; commitment: Decimal; rate: Decimal; months: number; running_cost: Decimal; life_months?: number; draw_days?: number; reserve_months?: number; sweep_share?: Decimal; grace_days?: number; hedge_lots?: number; hedge_line?: Decimal; covenants: Array<Covenant> };
 export type LoanView = { id: number; state: "requested" | "active" | "defaulted" | "repaid" | "foreclosed" | "cancelled"; borrower: number; lender?: number; pool_id?: number; terms: LoanTerms; gpus: number; grades: Array<string>; simulated: boolean; collateral_value?: Decimal; undrawn: Decimal; loan: ClaimView; line: ClaimView; instalment: Decimal; next_due_s?: number; reserve: Decimal; swept: Decimal; covenants: Array<CovenantView>; auction?: AuctionView };
 export type MachineView = { title_id: number; gpus: number; working_gpus: number; state: "working" | "ungraded" | "down" | "missing"; grade: string; grade_measured_s?: number; grade_expires_s: number };
-export type Movement = { id: number; purpose: "funding" | "draw" | "collection" | "cure" | "prepayment" | "interest" | "principal" | "hedge_line" | "bid" | "receivable_price" | "receivable_payment" | "premium" | "collateral" | "claim" | "units" | "creation" | "redemption" | "fee" | "distribution" | "return" | "unit_bid" | "swap"; document_id: number; from_account: number; to_account?: number; amount: Decimal; time_s: number; state: "sent" | "done" | "rejected"; reason?: string };
+export type Movement = { id: number; purpose: "funding" | "draw" | "collection" | "cure" | "prepayment" | "interest" | "principal" | "hedge_line" | "bid" | "receivable_price" | "receivable_payment" | "premium" | "collateral" | "claim" | "units" | "creation" | "redemption" | "fee" | "distribution" | "return" | "unit_bid" | "swap" | "estate"; document_id: number; from_account: number; to_account?: number; amount: Decimal; time_s: number; state: "sent" | "done" | "rejected"; reason?: string };
 export type OfferView = { id: number; symbol: string; seller: number; units: number; price: Decimal };
 export type PayoffQuote = { time_s: number; principal: Decimal; interest: Decimal; kept: Decimal; payoff: Decimal; schedule: Array<DueInstalment> };
 export type PolicyQuote = { premium: Decimal; collateral: Decimal };
@@ -37,6 +39,7 @@ export type PoolView = { id: number; sponsor: number; loan_ids: Array<number>; t
 export type ReceivableQuote = { buyer_rating: string; shortfall_share: Decimal; days: number; rate: Decimal; price: Decimal };
 export type ReceivableTerms = { delivery_id: number; face: Decimal };
 export type ReceivableView = { id: number; state: "pending" | "offered" | "active" | "ended" | "cancelled"; seller: number; investor?: number; terms: ReceivableTerms; quote: ReceivableQuote; price: Decimal; collected: Decimal; arrears: Decimal; written_off: Decimal };
+export type RegisteredClaim = { rank: number; kind: "prepaid_hours" | "contracted_hours" | "delivery_bond" | "sold_rent" | "pledged_rent" | "loan" | "contract_security" | "clearing" | "damages"; id?: number; in_force: boolean; holder?: number; pool_id?: number; title_ids: Array<number>; amount?: Decimal; end_s?: number };
 export type ResidualPut = { index: string; gpus: number; strike: Decimal; expiry: string };
 export type SignedContract = { statement: string; signature: string };
 export type SignedLease = { statement: string; signature: string };
@@ -97,6 +100,9 @@ export type Methods = {
   /** Lists the firm quotes, best rate first, and the account's latest own. */ 'private/finance.get_currency_quotes': { params: Record<string, never>; result: Array<CurrencyQuote> };
   /** Buys from a quote: both currencies move, or neither. */ 'private/finance.buy_currency': { params: { request_id: string; quote_id: number; amount: Decimal | number }; result: CurrencyDeal };
   /** Lists the account's latest exchanges of currencies, newest first. */ 'private/finance.get_currency_deals': { params: Record<string, never>; result: Array<CurrencyDeal> };
+  /** Lists every claim on some GPUs, their hours and their rent, by rank. */ 'private/finance.get_claims': { params: { loan_id?: number; receivable_id?: number; pool_id?: number; title_id?: number }; result: Array<RegisteredClaim> };
+  /** Lists the latest defaults of the account and of its debtors, with all claims in them. */ 'private/finance.get_defaults': { params: Record<string, never>; result: Array<DefaultView> };
+  /** Lists an account's defaults, newest first. */ 'private/finance.get_account_defaults': { params: { account_id: number }; result: Array<DefaultView> };
   /** Prices a lease's next rent. */ 'private/finance.quote_lease_receivable': { params: { lease: SignedLease; face: Decimal | number }; result: ReceivableQuote };
   /** Lists the account's sales and purchases of rent, and those on offer. */ 'private/finance.get_lease_receivables': { params: Record<string, never>; result: Array<LeaseReceivableView> };
   /** Offers a lease's next rent to investors. */ 'private/finance.offer_lease_receivable': { params: { request_id: string; terms: LeaseReceivableTerms; price?: Decimal | number }; result: LeaseReceivableView };

@@ -135,7 +135,7 @@ final class ContractMethods {
                         .errors(NOT_FOUND, WRONG_STATE),
                 (caller, id) -> {
                     FirmContract contract = ofParty(caller.accountId(), id);
-                    tenders.replacements().open(contract);
+                    tenders.testDamages(contract);
                     return views.view(contract, caller.accountId());
                 });
         methods.stored(

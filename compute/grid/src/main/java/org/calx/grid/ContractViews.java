@@ -108,8 +108,7 @@ record ContractViews(Grid grid, Tenders tenders) {
 
     private Optional<ReplacementView> replacement(FirmContract contract) {
         return Optional.ofNullable(contract.damagesTest)
-                .filter(test -> test.tenderId != 0
-                        || tenders.replacements().obstacle(contract).isEmpty())
+                .filter(test -> test.tenderId != 0 || tenders.canTestDamages(contract))
                 .map(test -> new ReplacementView(
                         test.terminatedS + DamagesTest.REQUEST_S,
                         unlessZero(test.tenderId),

@@ -21,7 +21,6 @@ import org.calx.grid.internal.Tender;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.ContractDamages;
 import org.calx.grid.money.Escrow;
-import org.calx.grid.money.RentAdjustments;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
@@ -165,7 +164,7 @@ public final class FirmContracts {
         if (contract.isUncured) {
             terminate(contract, ContractSide.PROVIDER, "the provider has not cured an outage");
         }
-        boolean isAdjusting = new RentAdjustments(grid, damages).advance(contract);
+        boolean isAdjusting = damages.adjustRent(contract);
         Optional<Month> unpaid = nextUnpaid(contract);
         if (!isAdjusting && unpaid.isEmpty() && parts(contract).findAny().isEmpty()) {
             if (!contract.buyer.isWaiting() && !contract.provider.isWaiting()) {

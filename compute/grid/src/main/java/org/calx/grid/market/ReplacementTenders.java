@@ -22,7 +22,7 @@ import org.calx.grid.state.Grid;
  * <p>Either party could have a friend answer. So a price lowers the damages only if the injured party can sign it with the difference
  * secured. It raises them only if it is signed and has had competition, and by no more than the defaulter's deposit.
  */
-public record ReplacementTenders(Grid grid, Tenders tenders) {
+record ReplacementTenders(Grid grid, Tenders tenders) {
     private static final int MIN_RIVALS = 2;
 
     /**
@@ -30,7 +30,7 @@ public record ReplacementTenders(Grid grid, Tenders tenders) {
      *
      * @throws ApiException if the damages cannot be tested
      */
-    public void open(FirmContract contract) {
+    void open(FirmContract contract) {
         DamagesTest test = contract.damagesTest;
         if (test != null && test.tenderId != 0) {
             return;
@@ -59,7 +59,7 @@ public record ReplacementTenders(Grid grid, Tenders tenders) {
     }
 
     /** Why no tender can be asked for now; empty if one can. */
-    public Optional<String> obstacle(FirmContract contract) {
+    Optional<String> obstacle(FirmContract contract) {
         if (contract.damagesTest == null
                 || !contract.isTendered()
                 || monthsLeft(contract).isEmpty()) {

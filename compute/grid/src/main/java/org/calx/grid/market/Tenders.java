@@ -171,8 +171,17 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         }
     }
 
-    /** The tenders that test damages. */
-    public ReplacementTenders replacements() {
+    /** Posts a replacement tender for a terminated contract. A repeat changes nothing. */
+    public void testDamages(FirmContract contract) {
+        replacements().open(contract);
+    }
+
+    /** Whether a party can ask for that now. */
+    public boolean canTestDamages(FirmContract contract) {
+        return replacements().obstacle(contract).isEmpty();
+    }
+
+    private ReplacementTenders replacements() {
         return new ReplacementTenders(grid, this);
     }
 

@@ -170,6 +170,11 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         }
     }
 
+    /** Pays the adjustments of rent at the index that are due, and returns whether any is still to come. */
+    public boolean adjustRent(FirmContract contract) {
+        return new RentAdjustments(grid, this).advance(contract);
+    }
+
     private LeaseDamages leaseDamages() {
         return new LeaseDamages(grid, escrow, bills);
     }

@@ -9,7 +9,7 @@ import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.state.Grid;
 
 /** Counts the delivered hours of contracts at the index, and pays the difference between their instalments and the month's mean. */
-public record RentAdjustments(Grid grid, ContractDamages damages) {
+record RentAdjustments(Grid grid, ContractDamages damages) {
     /** Spreads delivered unit-seconds, negative for a correction, evenly over an interval. */
     void count(FirmContract contract, long fromS, long toS, long unitS) {
         new IndexRent(grid, contract).pending().forEach(period -> {
@@ -29,7 +29,7 @@ public record RentAdjustments(Grid grid, ContractDamages damages) {
      *
      * @return whether any adjustment is still to come
      */
-    public boolean advance(FirmContract contract) {
+    boolean advance(FirmContract contract) {
         IndexRent rent = new IndexRent(grid, contract);
         ContractParts parts = new ContractParts(grid, contract);
         for (IndexRent.Period period : rent.pending().toList()) {

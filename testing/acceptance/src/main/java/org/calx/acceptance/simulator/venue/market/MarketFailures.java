@@ -7,10 +7,6 @@ import org.calx.acceptance.simulator.venue.story.KnownFailure;
 final class MarketFailures {
     static final List<KnownFailure> ALL = List.of(
             KnownFailure.of(
-                    "calx maker quotes futures around the mark, and so keeps it from following the index.",
-                    MarkWatch.CHECK,
-                    MarkWatch.BY_MAKER),
-            KnownFailure.of(
                     "A broker charges no stress margin, so one client can use up the funds that another needs to close.",
                     BrokerClients.CHECK,
                     BrokerClients.NO_FUNDS),
