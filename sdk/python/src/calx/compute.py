@@ -21,7 +21,7 @@ from calx.instances import Instances
 from calx.jobs import Jobs
 from calx.renting import is_unknown_method, own_quote
 from calx.request import R, Request
-from calx.ssh import Ssh, target_of
+from calx.ssh import Ssh, copy_between, remote_ends, target_of
 
 # How long a call waits for a venue that is restarting.
 _PATIENCE_S = 60
@@ -45,6 +45,8 @@ def main(arguments: list[str] | None = None) -> int:
         client_id, secret = login.key(options.url)
         if client_id is None and options.command not in ("prices", "templates", "ssh-config"):
             raise CalxError(f"run calx-compute login {options.url}, or set CLIENT_ID and CLIENT_SECRET to your API key")
+        if options.command == "cp" and (ends := remote_ends(options.paths)):
+            return copy_between([Ssh(options.url, end, options.identity, options.job) for end in ends], options.paths)
         if options.command in ("ssh", "ssh-config", "cp"):
             target = target_of(options.paths) if options.command == "cp" else options.lease
             if isinstance(target, str) and options.command != "ssh-config":

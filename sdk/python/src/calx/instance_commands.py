@@ -17,7 +17,7 @@ from calx.renting import allow
 
 COMMANDS = ("start", "stop", "delete", "instances", "templates", "renew")
 _GONE = ("failed", "expired", "deleted")
-_SPEC = ["template", "image", "tier", "region", "disk_gb", "keep_days", "ports", "budget", "idle_minutes"]
+_SPEC = ["template", "image", "tier", "region", "disk_gb", "keep_days", "ports", "volumes", "budget", "idle_minutes"]
 
 
 def target(text: str) -> int | str:
@@ -49,6 +49,7 @@ def add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     start("--region", help="only this region")
     start("--command", dest="script", help="a shell script that runs at each start; its end stops the instance")
     start("--port", type=int, action="append", dest="ports", help="a port that gets a URL")
+    start("--volume", action="append", dest="volumes", help="NAME:PATH or NAME:PATH:ro")
     start("--env", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
     start("--autostop", type=int, dest="idle_minutes", help="stop it after so many minutes without a connection")
     start("--wait", action="store_true", help="if the machines are taken or offline, start as soon as they are free")

@@ -95,6 +95,25 @@ class Instances:
             )
         return self.get(name)
 
+    def grow(self, name: str, disk_gb: int) -> grid.DiskView:
+        """Enlarges its disk, at the price of `get_disk_quote`."""
+        quote = self._client.send(grid.get_disk_quote(name=name, disk_gb=disk_gb))
+        allow(self._client, quote["allowance"])
+        request = grid.grow_disk(name=name, disk_gb=disk_gb, max_disk_per_day=quote["disk_per_day"])
+        return self._await_disk(self._client.send(request))
+
+    def save(self, name: str, *, release: bool = False) -> grid.DiskView:
+        """Saves its disk to the venue. With `release`, a stopped disk's rent then ends."""
+        return self._await_disk(self._client.send(grid.save_disk(name=name, release=release)))
+
+    def _await_disk(self, disk: grid.DiskView) -> grid.DiskView:
+        while disk["is_busy"] and "problem" not in disk:
+            time.sleep(_POLL_S)
+            disk = self._client.send(grid.get_disk(name=disk["name"]))
+        if "problem" in disk:
+            raise CalxError(f"{disk['name']}: {disk['problem']}")
+        return disk
+
     def delete(self, name: str) -> grid.InstanceView:
         """Stops an instance and deletes its disk."""
         return self._client.send(grid.delete_instance(name=name))

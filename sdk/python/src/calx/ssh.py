@@ -5,6 +5,7 @@ import re
 import signal
 import subprocess
 import sys
+import tempfile
 import threading
 from collections.abc import Sequence
 from pathlib import Path
@@ -121,6 +122,21 @@ def _is_configured(host: str) -> bool:
 def _print(block: bytes) -> None:
     sys.stdout.buffer.write(block)
     sys.stdout.buffer.flush()
+
+
+def remote_ends(paths: Sequence[str]) -> list[int | str]:
+    """The lease or instance of each path of a copy; empty if any path is local."""
+    ends = [found[1] for path in paths if (found := re.match(r"([a-z][a-z0-9-]*|[1-9][0-9]*):", path))]
+    return [int(end) if end.isdigit() else end for end in ends] if len(ends) == len(paths) > 1 else []
+
+
+def copy_between(ends: Sequence[Ssh], paths: Sequence[str]) -> int:
+    """Copies through this machine's memory, with an end for each path. Returns the exit code of `scp`."""
+    hosted = [f"{end.host}:{path.partition(':')[2]}" for end, path in zip(ends, paths, strict=True)]
+    with tempfile.TemporaryDirectory() as folder:
+        config = Path(folder, "config")
+        config.write_text("".join(f"{end.config()}\n" for end in ends), encoding="utf-8")
+        return subprocess.call(["scp", "-3rp", "-F", str(config), "--", *hosted])
 
 
 def target_of(paths: Sequence[str]) -> int | str:

@@ -1,6 +1,7 @@
 import { Body, Code, Columns, Empty, Loaded, Page, Panel, Stack, usePolled } from '../../kit';
 import css from './compute.module.css';
 import { InstanceCard, useEndpoints } from './InstanceCard';
+import { InstanceDisk } from './InstanceDisk';
 import { JobOutput } from './Jobs';
 import { NewInstance } from './NewInstance';
 import { ServedModels } from './ServedModels';
@@ -49,7 +50,8 @@ export function InstancePage({ name, currency }: { name: string; currency: strin
               <InstanceCard instance={instance} currency={currency} isOwnPage />
               {hasDisk(instance) && <Connect instance={instance} />}
             </Columns>
-            {instance.job_id !== undefined && (
+            {hasDisk(instance) && <InstanceDisk instance={instance} currency={currency} />}
+{instance.job_id !== undefined && (
               <Panel title={l.output}>
                 <Body>
                   <JobOutput key={instance.job_id} jobId={instance.job_id} />

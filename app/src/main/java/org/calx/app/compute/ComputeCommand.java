@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
             StartCommands.StartInstanceCommand.class,
             StartCommands.StopInstanceCommand.class,
             StartCommands.DeleteInstanceCommand.class,
+            DiskCommand.class,
             StartCommands.ListInstancesCommand.class,
             StartCommands.TemplatesCommand.class,
             BuyerCommands.RentCommand.class,

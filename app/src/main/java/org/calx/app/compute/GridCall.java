@@ -19,6 +19,7 @@ import org.calx.grid.cli.ServiceCommands;
 import org.calx.grid.cli.SshCommands;
 import org.calx.grid.cli.TeamCommands;
 import org.calx.grid.cli.Terminal;
+import org.calx.grid.cli.internal.DiskCommands;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.HttpRpc;
@@ -134,6 +135,10 @@ abstract class GridCall implements Callable<Integer> {
 
     BuyerClient client() {
         return new BuyerClient(rpc, PAUSE);
+    }
+
+    DiskCommands disks() {
+        return new DiskCommands(rpc, data, PAUSE, terminal());
     }
 
     JobCommands jobs() {

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.api.Instancing;
@@ -151,13 +153,17 @@ final class RunningCommands {
 
         /** The proxy gets the target as it was given, since an instance has a new lease after each start. */
         SshCommands ssh(long leaseId) {
+            return ssh(leaseId, target());
+        }
+
+        SshCommands ssh(long leaseId, String target) {
             Path key = SshCommands.identity(Optional.ofNullable(identity));
             Path launcher = Path.of(System.getProperty("calx.root", ""), "calx").toAbsolutePath();
             String calx = System.getProperty("calx.root") != null && Files.isRegularFile(launcher)
                     ? launcher.toString()
                     : "calx";
             List<String> proxy = new ArrayList<>(
-                    List.of(calx, "compute", "tunnel", target(), "--url", venue(), "--identity", key.toString()));
+                    List.of(calx, "compute", "tunnel", target, "--url", venue(), "--identity", key.toString()));
             job().ifPresent(id -> proxy.addAll(List.of("--job", id.toString())));
             return new SshCommands(leaseId, key, proxy);
         }
@@ -269,8 +275,10 @@ final class RunningCommands {
         }
     }
 
-    @Command(name = "cp", description = "Copy files and folders to or from a lease, with scp.")
+    @Command(name = "cp", description = "Copy files and folders to, from or between leases and instances, with scp.")
     static final class CopyCommand extends SshCall {
+        private static final String REMOTE = "(?s)(" + Instancing.NAME + "|[1-9]\\d{0,17}):.*";
+
         @Parameters(
                 arity = "2..*",
                 paramLabel = "PATH",
@@ -291,6 +299,10 @@ final class RunningCommands {
 
         @Override
         void run() {
+            if (paths.stream().allMatch(path -> path.matches(REMOTE))) {
+                copyBetween();
+                return;
+            }
             SshCommands ssh = ssh();
             String prefix = target() + ":";
             List<String> numbered = paths.stream()
@@ -300,9 +312,33 @@ final class RunningCommands {
                     || SshCommands.leaseOf(numbered) != ssh.leaseId()) {
                 throw new UserError(
                         ExitCode.USAGE,
-                        "a copy goes to or from one instance; write a local path with a colon as ./PATH");
+                        "with a local path, a copy goes to or from one instance; write a local path with a colon as ./PATH");
             }
             exec(ssh.copy(numbered));
+        }
+
+        /** The bytes pass through this machine's memory, so neither end gets a key to the other. */
+        private void copyBetween() {
+            Map<String, SshCommands> ends = new TreeMap<>();
+            List<String> hosted = paths.stream()
+                    .map(path -> path.split(":", 2))
+                    .map(parts -> ends.computeIfAbsent(parts[0], name -> ssh(leaseOf(name), name))
+                                    .host() + ":" + parts[1])
+                    .toList();
+            try {
+                Path config = Files.createTempFile("calx-ssh", ".conf");
+                try {
+                    Files.write(
+                            config,
+                            ends.values().stream().map(SshCommands::config).toList());
+                    exec(Stream.concat(Stream.of("scp", "-3rp", "-F", config.toString(), "--"), hosted.stream())
+                            .toList());
+                } finally {
+                    Files.delete(config);
+                }
+            } catch (IOException e) {
+                throw new UserError(ExitCode.FAILED, "cannot write a temporary file: " + e.getMessage(), e);
+            }
         }
     }
 

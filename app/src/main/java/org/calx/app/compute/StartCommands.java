@@ -11,6 +11,7 @@ import org.calx.app.UserError;
 import org.calx.grid.api.Instancing.InstanceSpec;
 import org.calx.grid.api.Instancing.StoragePrice;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Disks;
 import org.calx.grid.protocol.Enrolment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,7 +51,7 @@ final class StartCommands {
         @Option(
                 names = "--disk",
                 paramLabel = "GB",
-                description = "The size of a new disk (default: 20, or the template's).")
+                description = "The size of its disk, which can grow (default: 20, or the template's).")
         private Integer diskGb;
 
         @Option(
@@ -82,6 +83,12 @@ final class StartCommands {
 
         @Option(names = "--port", paramLabel = "PORT", description = "A port that gets a URL.")
         private List<Integer> ports;
+
+        @Option(
+                names = "--volume",
+                paramLabel = "NAME:PATH[:ro]",
+                description = "A volume and its folder; none for no volumes.")
+        private List<String> volumes;
 
         @Option(
                 names = "--env",
@@ -142,7 +149,9 @@ final class StartCommands {
                     Optional.ofNullable(budget),
                     Optional.ofNullable(idleMinutes),
                     isFilesOnly);
-            instances().start(spec, Optional.ofNullable(maxPrice), isWaiting, isDetached);
+            Optional<List<String>> mounts = Optional.ofNullable(List.of("none").equals(volumes) ? List.of() : volumes);
+            instances()
+                    .start(new Disks.InstanceSpec(spec, mounts), Optional.ofNullable(maxPrice), isWaiting, isDetached);
         }
     }
 

@@ -27,7 +27,7 @@ record Departure(Grid grid) {
                 .filter(cluster -> cluster.accountId == accountId)
                 .forEach(cluster -> found.add("cluster " + cluster.id));
         grid.instances.open().stream()
-                .filter(instance -> instance.accountId == accountId && instance.isKept())
+                .filter(instance -> instance.accountId == accountId && (instance.isKept() || instance.isSaved()))
                 .forEach(instance -> found.add("the instance whose disk is lease " + instance.diskLeaseId));
         grid.deployments.open().stream()
                 .filter(service -> service.accountId == accountId)
@@ -59,6 +59,7 @@ record Departure(Grid grid) {
         if (grid.accounts.get(accountId) != null) {
             grid.changed(grid.account(accountId)).volumes.clear();
             grid.account(accountId).volumeFirstJobs.clear();
+            grid.account(accountId).savedFolders.clear();
             grid.account(accountId).tokenRotations.clear();
         }
         for (long id : ids("job", accountId)) {

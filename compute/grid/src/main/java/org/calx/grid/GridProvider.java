@@ -176,6 +176,7 @@ public final class GridProvider implements ServiceProvider {
         new ServingMethods(service.services, methods).declare();
         new BatchMethods(service, methods).declare();
         new InstanceMethods(service, methods).declare();
+        new DiskMethods(service, methods).declare();
         new RenewalMethods(service, methods).declare();
         new DeliveryMethods(service, methods).declare();
         new TransferMethods(service, methods).declare();
@@ -235,6 +236,8 @@ public final class GridProvider implements ServiceProvider {
                         "stop_instance",
                         "set_instance_autostop",
                         "delete_instance",
+                        "delete_disk_copy",
+                        "delete_saved_folder",
                         "delete_volume",
                         "cancel_job",
                         "set_sharing",

@@ -150,6 +150,7 @@ final class GridService implements Service, AutoCloseable {
         plans = new Plans(grid, secrets::open);
         tasks = new TaskRunner(grid, jobs, new JobRentals(grid, matcher, leases), files, secrets);
         jobFiles = new JobFiles(grid, files);
+        grid.diskFiles = jobFiles.disks();
         idleLeases = new IdleLeases(grid, leases, tunnels);
         disputes = new Disputes(grid, metering, disputeDeadlineS);
         lifecycle = new Lifecycle(grid, leases, repairs, resales, settlement);
@@ -302,6 +303,7 @@ final class GridService implements Service, AutoCloseable {
         bookViews.publish(depthSubscribers);
         if (hasSkipped || nowS / FILES_EVERY_S != lastS / FILES_EVERY_S) {
             carbon.refresh();
+            new SavedFolders(grid).doWork();
             indexFeed.doWork();
         }
         if (nowS / Amounts.HOUR_S != lastS / Amounts.HOUR_S) {

@@ -37,6 +37,7 @@ import org.calx.grid.api.Instancing.StartInstance;
 import org.calx.grid.api.Instancing.StopInstance;
 import org.calx.grid.api.Instancing.StoragePrice;
 import org.calx.grid.api.Instancing.Template;
+import org.calx.grid.api.internal.Disks;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.instance.InstanceViews;
 import org.calx.grid.instance.Instances;
@@ -148,7 +149,7 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "get_instance_quote",
                                 READ,
                                 "Returns what starting an instance costs, and what limits it.",
-                                SPEC,
+                                new Disks.InstanceSpec(SPEC, Optional.empty()),
                                 new Quoted.InstanceQuote(
                                         new InstanceQuote(
                                                 "north-1",
@@ -172,19 +173,21 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                                 Optional.empty()),
                                         Quoted.EXAMPLE_PERCENT,
                                         Optional.empty()))
-                        .errors(WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
+                        .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, spec) -> new Quoted.InstanceQuote(
                         service.instances.quote(caller.accountId(), spec),
                         service.grid.commission.quoted(),
-                        service.instances.ownHours(caller.accountId(), spec)));
+                        service.instances.ownHours(caller.accountId(), spec.spec())));
         methods.stored(
                 command(
                                 "start_instance",
                                 RENT,
                                 "Creates an instance, or starts it again with its disk. It needs the quote's allowance.",
-                                new StartInstance(REQUEST, SPEC, Optional.of(PRICE), Optional.empty(), false),
+                                new Disks.StartInstance(
+                                        new StartInstance(REQUEST, SPEC, Optional.of(PRICE), Optional.empty(), false),
+                                        Optional.empty()),
                                 VIEW)
-                        .errors(WRONG_STATE, NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
+                        .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
                 (caller, request) -> view(service.instances.start(caller.accountId(), request)));
     }
 

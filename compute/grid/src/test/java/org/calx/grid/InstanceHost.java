@@ -32,20 +32,18 @@ final class InstanceHost {
     static final long STEP_S = 600;
 
     final SimulatedCluster cluster;
+    final List<String> features = new ArrayList<>(List.of(Syncing.IMAGE, Syncing.DISKS, Syncing.SSH));
     final Set<Long> disks = new HashSet<>();
     final Set<String> failedNodes = new HashSet<>();
 
     /** Whether it fails every job before its start, and still reports its disks. */
     boolean failsStarts;
 
-    /** At first those of a released agent. */
-    final List<String> features = new ArrayList<>(List.of(Syncing.IMAGE, Syncing.DISKS, Syncing.SSH));
-
     Plan plan = new Plan(List.of(), List.of());
 
     private final Market market;
     private final int clusterId;
-    private final String secret;
+    final String secret;
     private List<Storing.KeptDisk> kept = List.of();
     private long reportedS;
 

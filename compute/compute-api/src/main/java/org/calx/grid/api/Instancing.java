@@ -43,10 +43,13 @@ public final class Instancing {
             @Field(value = "The name of a template, for a new instance.", max = 30)
             Optional<String> template,
 
-            @Field(value = "Its OCI image. It cannot change.", max = 300)
+            @Field(value = "Its OCI image. It changes only with a released disk.", max = 300)
             Optional<String> image,
 
-            @Field(value = "The model, such as `H100`, or `CPU`. It cannot change.", min = 1, max = 30)
+            @Field(
+                    value = "The model, such as `H100`, or `CPU`. It changes only with a released disk.",
+                    min = 1,
+                    max = 30)
             Optional<String> model,
 
             @Field(value = "GPUs, or cores of the model `CPU`, on one node.", min = 1, max = 65_536)
@@ -55,14 +58,10 @@ public final class Instancing {
             @Field("`standard`, or `spot`, which can be preempted, and then waits for its node.")
             Optional<Tier> tier,
 
-            @Field(value = "Only this region. It cannot change.", max = 30)
+            @Field(value = "Only this region. It changes only with a released disk.", max = 30)
             Optional<String> region,
 
-            @Field(
-                    value = "The size of its disk, without the image. It cannot change.",
-                    unit = "GB",
-                    min = 1,
-                    max = 100_000)
+            @Field(value = "The size of its disk, without the image. It can grow.", unit = "GB", min = 1, max = 100_000)
             Optional<Integer> diskGb,
 
             @Field(

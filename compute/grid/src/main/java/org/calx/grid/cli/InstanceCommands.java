@@ -31,6 +31,7 @@ import org.calx.grid.api.Renewing.RenewalTerms;
 import org.calx.grid.api.Renewing.SetRenewal;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.internal.Disks;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
@@ -63,7 +64,13 @@ public final class InstanceCommands {
      * @param isDetached whether to return before it runs
      */
     public void start(InstanceSpec spec, Optional<BigDecimal> maxPrice, boolean isWaiting, boolean isDetached) {
-        Quoted.InstanceQuote quoted = client.call("get_instance_quote", spec, Quoted.InstanceQuote.class);
+        start(new Disks.InstanceSpec(spec, Optional.empty()), maxPrice, isWaiting, isDetached);
+    }
+
+    /** The same with volumes. */
+    public void start(Disks.InstanceSpec wanted, Optional<BigDecimal> maxPrice, boolean isWaiting, boolean isDetached) {
+        InstanceSpec spec = wanted.spec();
+        Quoted.InstanceQuote quoted = client.call("get_instance_quote", wanted, Quoted.InstanceQuote.class);
         InstanceQuote quote = quoted.quote();
         if (quote.obstacle().isPresent() && !isWaiting) {
             throw new UserError(
@@ -90,7 +97,9 @@ public final class InstanceCommands {
                     Optional.of(quote.diskPerDay()),
                     isWaiting);
             view = await(
-                    client.call("start_instance", request, InstanceView.class), each -> isDetached && !isPending(each));
+                    client.call(
+                            "start_instance", new Disks.StartInstance(request, wanted.volumes()), InstanceView.class),
+                    each -> isDetached && !isPending(each));
         } while (!isUp(view)
                 && view.message().orElse("").endsWith(RejectReason.ALLOWANCE_EXCEEDED.text())
                 && ++round < MAX_ALLOWANCE_ROUNDS);

@@ -37,7 +37,7 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
     }
 
     /** Shows what is about to happen, and asks. @throws UserError unless the answer is yes */
-    void confirm(String what, String question) {
+    public void confirm(String what, String question) {
         err.println(what);
         if (yes) {
             return;

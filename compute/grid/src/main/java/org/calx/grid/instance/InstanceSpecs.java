@@ -12,9 +12,12 @@ import org.calx.grid.api.Instancing;
 import org.calx.grid.api.Instancing.InstanceSpec;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Batching;
+import org.calx.grid.internal.DiskCopies;
 import org.calx.grid.internal.Hours;
 import org.calx.grid.job.Jobs;
 import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
@@ -26,6 +29,7 @@ record InstanceSpecs(Grid grid, Hours hours) {
     private static final int DEFAULT_DISK_GB = 20;
     private static final int DEFAULT_KEEP_DAYS = 7;
     private static final int MAX_PORT = 65_535;
+    private static final long GB = 1_000_000_000;
 
     /**
      * The instance as it would be started.
@@ -91,12 +95,34 @@ record InstanceSpecs(Grid grid, Hours hours) {
     /** The command that created an instance also starts it again. */
     private Instance again(Instance old, InstanceSpec spec) {
         Optional<Template> template = spec.template().map(this::template);
-        requireSame("image", old.image, spec.image().or(() -> template.map(Template::image)));
-        requireSame("model", old.model, spec.model().map(hours::offeredName));
-        requireSame("disk_gb", old.diskGb, spec.diskGb());
-        requireSame(
-                "region", grid.cluster(old.clusterId).region, spec.region().map(name -> name.toUpperCase(Locale.ROOT)));
-        Instance draft = ApiJson.MAPPER.treeToValue(ApiJson.MAPPER.valueToTree(old), Instance.class);
+        Optional<String> image =
+                spec.image().or(() -> template.map(Template::image)).map(InstanceSpecs::requireImage);
+        Optional<String> model = spec.model().map(hours::offeredName);
+        Instance draft = copy(old);
+        if (old.isSaved()) {
+            if (spec.filesOnly()) {
+                throw ApiException.invalid(
+                        "files_only",
+                        "is not needed for a saved disk: calx compute disk " + old.name + " --fetch FILE");
+            }
+            draft.image = image.orElse(old.image);
+            draft.model = model.orElse(old.model);
+            draft.wantedRegion = spec.region().orElse(old.wantedRegion);
+        } else {
+            requireSame(old, "image", old.image, image);
+            requireSame(old, "model", old.model, model);
+            requireSame(
+                    old,
+                    "region",
+                    grid.cluster(old.clusterId).region,
+                    spec.region().map(name -> name.toUpperCase(Locale.ROOT)));
+        }
+        draft.diskGb = spec.diskGb().orElse(old.diskGb);
+        if (old.isSaved() && draft.diskGb * GB < old.storage.copy.bytes()) {
+            throw ApiException.invalid(
+                    "disk_gb",
+                    "must be at least " + Math.ceilDiv(old.storage.copy.bytes(), GB) + " for its saved files");
+        }
         template.ifPresent(found -> {
             draft.command = found.command().orElse("");
             draft.ports = found.ports().orElse(List.of());
@@ -116,10 +142,21 @@ record InstanceSpecs(Grid grid, Hours hours) {
                                 + grid.templates.stream().map(Template::name).collect(Collectors.joining(", "))));
     }
 
-    private static <T> void requireSame(String param, T old, Optional<T> asked) {
+    static Instance copy(Instance instance) {
+        return ApiJson.MAPPER.treeToValue(ApiJson.MAPPER.valueToTree(instance), Instance.class);
+    }
+
+    static String releaseAdvice(Instance instance) {
+        return "stop it and run calx compute disk " + instance.name
+                + " --release, which keeps its files, and start it again";
+    }
+
+    private static <T> void requireSame(Instance instance, String param, T old, Optional<T> asked) {
         if (asked.filter(value -> !value.equals(old)).isPresent()) {
             throw ApiException.invalid(
-                    param, "must stay " + old + ", which the instance's disk was made for; or take another name");
+                    param,
+                    "must stay " + old + ", which the instance's disk was made for; to change that, "
+                            + releaseAdvice(instance));
         }
     }
 
@@ -149,6 +186,12 @@ record InstanceSpecs(Grid grid, Hours hours) {
         Set<String> needs = new TreeSet<>(Set.of(Syncing.IMAGE, Syncing.DISKS));
         if (!instance.isFilesOnly && !instance.ports.isEmpty()) {
             needs.add(Syncing.PORTS);
+        }
+        if (DiskCopies.needsRestore(instance)) {
+            needs.add(Saving.FEATURE);
+        }
+        if (!instance.isFilesOnly && !instance.storage.volumes.isEmpty()) {
+            needs.addAll(Set.of(Syncing.VOLUMES, Batching.SHARED_VOLUMES));
         }
         return needs;
     }

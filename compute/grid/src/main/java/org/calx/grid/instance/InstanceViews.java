@@ -1,8 +1,10 @@
 package org.calx.grid.instance;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Instancing.InstanceView;
+import org.calx.grid.internal.DiskCopies;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Accruals;
@@ -23,15 +25,18 @@ public record InstanceViews(Grid grid) {
         Lease disk = grid.leases.find(instance.diskLeaseId).orElseThrow();
         Optional<Lease> lease = Optional.ofNullable(grid.leases.get(instance.leaseId));
         Optional<Job> job = lease.flatMap(found -> found.jobs.stream().findFirst());
+        boolean isOnlySaved = instance.isSaved() && !instance.isKept();
         return new InstanceView(
                 instance.name,
                 job.filter(found -> found.state == JobState.RUNNING)
                         .map(_ -> InstanceState.RUNNING)
                         .orElse(instance.state),
-                trouble(instance)
-                        .or(() -> job.map(found -> found.message))
-                        .or(() -> lease.flatMap(Renewals::warning))
-                        .or(() -> Optional.ofNullable(instance.message)),
+                withNote(
+                        instance,
+                        trouble(instance)
+                                .or(() -> job.map(found -> found.message))
+                                .or(() -> lease.flatMap(Renewals::warning))
+                                .or(() -> Optional.ofNullable(instance.message))),
                 instance.image,
                 instance.model,
                 instance.units,
@@ -49,9 +54,9 @@ public record InstanceViews(Grid grid) {
                 instance.idleMinutes,
                 disk.id,
                 instance.diskGb,
-                Amounts.decimal(Instances.diskMicros(instance, InstanceRentals.DISK_STEP_S)),
+                Amounts.decimal(isOnlySaved ? 0 : Instances.diskMicros(instance, InstanceRentals.DISK_STEP_S)),
                 instance.keepDays,
-                disk.endS,
+                isOnlySaved ? instance.storage.copyDueS : disk.endS,
                 Amounts.decimal(instance.settledMicros
                         + instance.leaseIds.stream()
                                 .flatMap(id -> grid.leases.find(id).stream())
@@ -76,5 +81,11 @@ public record InstanceViews(Grid grid) {
         }
         return Optional.of("its provider cannot find its disk, which is not billed meanwhile")
                 .filter(_ -> instance.isDiskMissing);
+    }
+
+    /** The note comes first, since clients recognise a rejected hold by the end of the message. */
+    private Optional<String> withNote(Instance instance, Optional<String> message) {
+        return Stream.concat(new DiskCopies(grid).note(instance).stream(), message.stream())
+                .reduce((note, rest) -> note + "; " + rest);
     }
 }

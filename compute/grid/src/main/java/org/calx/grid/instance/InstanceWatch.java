@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.internal.DiskCopies;
 import org.calx.grid.internal.DiskGrace;
 import org.calx.grid.internal.DiskRent;
+import org.calx.grid.internal.DiskState;
 import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.internal.UnclaimedItem;
 import org.calx.grid.internal.WorkloadStates;
@@ -29,8 +32,6 @@ import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Ownership;
 import org.calx.model.RejectReason;
-import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 
 /** Moves instances on when their leases end or their nodes become free, keeps their disks paid ahead, and notifies their buyers. */
@@ -41,6 +42,9 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     /** How long an instance without a disk stays on the list, to say what happened. */
     private static final long LISTED_S = Duration.ofDays(30).toSeconds();
 
+    /** A disk whose warning comes later than this, as after an outage, is kept longer. */
+    private static final long MIN_WARNING_S = Duration.ofHours(6).toSeconds();
+
     private static final long RETRY_S = 60;
 
     /** How often a running instance's disk is recorded as shown. */
@@ -49,7 +53,8 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     /** Call it every second. It opens a transaction only if something is due. */
     public void doWork() {
         List<Runnable> due = grid.instances.open().stream()
-                .flatMap(instance -> step(instance).stream())
+                .flatMap(instance ->
+                        Stream.concat(new DiskCopies(grid).step(instance).stream(), step(instance).stream()))
                 .toList();
         if (!due.isEmpty()) {
             grid.transact(() -> {
@@ -63,7 +68,12 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     public void onHold(Escrow.Movement hold, RejectReason reason) {
         Lease lease = grid.leases.find(hold.reference()).orElseThrow();
         Instance instance = grid.instances.get(lease.instanceId);
-        if (lease.origin == Lease.Origin.DISK && lease.isLive() && (instance == null || !instance.isKept())) {
+        if (instance != null && instance.storage.growthLeaseId == lease.id) {
+            instances.changes.onGrowthHold(instance, lease);
+        }
+        if (lease.origin == Lease.Origin.DISK
+                && lease.isLive()
+                && (instance == null || !instance.isKept() || instance.diskLeaseId != lease.id)) {
             rentals.hours().end(lease, "the disk is deleted");
         } else if (instance != null) {
             instance.diskRetryS = reason == RejectReason.NONE ? 0 : instance.diskRetryS;
@@ -74,7 +84,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     private Optional<Runnable> step(Instance instance) {
         long nowS = grid.nowS();
         if (!instance.isKept()) {
-            return when(nowS - instance.goneS > LISTED_S, () -> grid.changed(instance)
+            return when(!instance.isSaved() && nowS - instance.goneS > LISTED_S, () -> grid.changed(instance)
                     .forget());
         }
         Lease disk = instances.disk(instance).orElse(null);
@@ -93,7 +103,9 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                             .or(() -> warning(instance, disk));
         }
         return warning(instance, disk)
-                .or(() -> instance.state == InstanceState.WAITING ? waited(instance) : Optional.empty());
+                .or(() -> instance.state == InstanceState.WAITING
+                        ? waited(instance)
+                        : instances.changes.releaseStep(instance));
     }
 
     private static Optional<Runnable> when(boolean isDue, Runnable work) {
@@ -141,6 +153,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                 && !new DiskGrace(grid).isProtecting(instance);
         return when(isNear && disk.pendingEndS == 0 && instance.warnedEndS != disk.endS, () -> {
             grid.changed(instance).warnedEndS = disk.endS;
+            instance.storage.isWarnedLate = disk.endS - grid.nowS() < MIN_WARNING_S;
             notify(instance, "disk_expiring", disk.endS);
         });
     }
@@ -195,13 +208,16 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         } catch (ApiException e) {
             return Optional.of(() -> stop(instance, e.param().orElse("") + " " + e.reason()));
         }
-        if (obstacle != null) {
-            return when(!obstacle.equals(instance.message), () -> grid.changed(instance).message = obstacle);
+        if (obstacle != null || instances.changes.seeksOwnHours(instance)) {
+            return instances.changes.waitStep(instance, obstacle);
         }
         return Optional.of(() -> launch(instance));
     }
 
     private void launch(Instance instance) {
+        if (instances.changes.awaitsVolume(instance)) {
+            return;
+        }
         // An earlier step of this round may have taken the machines.
         Optional<InstanceRentals.Place> place = instance.isPlaced()
                 ? Optional.of(rentals.home(instance, InstanceSpecs.needs(instance)))
@@ -227,7 +243,10 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                 && (job.state == JobState.FAILED || lease.endS - lease.startS >= Renewals.STEP_S);
         if (!instance.hasRun && !instance.hasDisk && !job.hasRun && job.exitCode == null) {
             instances.discard(instance, InstanceState.FAILED, reason);
-        } else if (job.isCutShort && lease.use.isInterrupted) {
+            if (instance.isSaved()) {
+                notify(instance, "disk_saved", instance.storage.copyDueS);
+            }
+        } else if (job.isCutShort && (lease.use.isInterrupted || instances.changes.isEvicted(instance, lease, job))) {
             instances.halt(instance, reason);
             instance.leftBudgetMicros = lease.renewal.budgetMicros - lease.valueMicros(lease.startS, lease.endS);
             instance.priceMicros = lease.renewal.priceMicros;
@@ -274,21 +293,15 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                 hasNodeLeft
                         ? "the node that had its disk has left the venue"
                         : "its disk was kept until " + Instant.ofEpochSecond(disk.endS) + ", and is deleted");
-        notify(instance, hasNodeLeft ? "disk_lost" : "disk_deleted", grid.nowS());
+        if (instance.isSaved()) {
+            notify(instance, "disk_saved", instance.storage.copyDueS);
+        } else {
+            notify(instance, hasNodeLeft ? "disk_lost" : "disk_deleted", grid.nowS());
+        }
     }
 
-    /** A notice holds no text of a customer's, so it names the lease of the disk. */
     private void notify(Instance instance, String state, long dueS) {
-        Notice notice = Notice.of(Notice.Topic.RENTAL_ENDING)
-                .about(instance.diskLeaseId)
-                .inState(state)
-                .by(dueS);
-        Notices.add(
-                grid.runtime,
-                grid.sql(),
-                instance.accountId,
-                "instance " + instance.id + " " + state + " " + instance.jobId + " " + dueS,
-                notice);
+        new DiskCopies(grid).notify(instance, state, dueS);
     }
 
     /** Takes what an agent has, and answers what it should keep and delete. A missing disk is never deleted, since it may come back. */
@@ -332,17 +345,21 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                         disk.endS,
                         Optional.of(instance.jobId).filter(id -> id != 0),
                         instance.hasDisk,
-                        disk.isLive()));
+                        disk.isLive() && instance.storage.growthLeaseId == 0));
     }
 
     private List<Storing.DeletedDisk> deleted(Cluster cluster, Set<Long> diskIds) {
         List<Storing.DeletedDisk> deleted = new ArrayList<>();
         for (long diskId : diskIds) {
-            Instance instance = grid.instances
-                    .find(diskId >> Instance.DISK_RANDOM_BITS)
-                    .filter(found -> found.diskId == diskId)
-                    .orElse(null);
-            if (instance == null) {
+            Optional<Instance> owner = grid.instances.find(diskId >> Instance.DISK_RANDOM_BITS);
+            Optional<DiskState.Former> former = owner.stream()
+                    .flatMap(found -> found.storage.formerDisks.stream())
+                    .filter(disk -> disk.diskId() == diskId && disk.clusterId() == cluster.id)
+                    .findFirst();
+            Instance instance = owner.filter(found -> found.diskId == diskId).orElse(null);
+            if (former.isPresent()) {
+                deleted.add(new Storing.DeletedDisk(diskId, former.get().leaseId()));
+            } else if (instance == null) {
                 if (grid.unclaimed.disk(cluster, diskId) == UnclaimedItem.State.DISCARDED) {
                     deleted.add(new Storing.DeletedDisk(diskId, 0));
                 }

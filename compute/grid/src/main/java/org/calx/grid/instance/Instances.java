@@ -1,6 +1,5 @@
 package org.calx.grid.instance;
 
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,9 +11,10 @@ import org.calx.grid.api.Instancing.InstanceQuote;
 import org.calx.grid.api.Instancing.InstanceSpec;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Instancing.StartInstance;
-import org.calx.grid.api.Renewing.RenewalTerms;
-import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.internal.Disks;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.internal.DiskActions;
+import org.calx.grid.internal.DiskCopies;
 import org.calx.grid.internal.DiskRent;
 import org.calx.grid.internal.FileVisits;
 import org.calx.grid.internal.WorkloadStates;
@@ -23,10 +23,7 @@ import org.calx.grid.job.Jobs;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.UserBudgets;
-import org.calx.grid.protocol.Syncing;
-import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
@@ -49,6 +46,8 @@ public final class Instances {
     private final Renewals renewals;
     private final Jobs jobs;
     private final JobSecrets secrets;
+    final DiskChanges changes;
+    private final InstanceCosts costs;
 
     /** Runs the instances of this grid. */
     public Instances(Grid grid, InstanceRentals rentals, Renewals renewals, Jobs jobs, JobSecrets secrets) {
@@ -57,7 +56,14 @@ public final class Instances {
         this.renewals = renewals;
         this.jobs = jobs;
         this.secrets = secrets;
+        changes = new DiskChanges(grid, this, rentals);
+        costs = new InstanceCosts(grid, this, rentals, renewals);
         specs = new InstanceSpecs(grid, rentals.hours());
+    }
+
+    /** What owners can do to their disks. */
+    public DiskActions disks() {
+        return changes;
     }
 
     /** An account's instances, oldest first. */
@@ -81,19 +87,24 @@ public final class Instances {
 
     /** What {@link #start} would cost. */
     public InstanceQuote quote(int accountId, InstanceSpec spec) {
-        Instance draft = draft(accountId, spec);
-        return quote(draft, place(draft));
+        return quote(accountId, new Disks.InstanceSpec(spec, Optional.empty()));
+    }
+
+    /** The same with volumes. */
+    public InstanceQuote quote(int accountId, Disks.InstanceSpec spec) {
+        Instance draft = draft(accountId, spec.spec(), spec.volumes());
+        return costs.quote(draft, place(draft));
     }
 
     /** The account's idle hours on which it would start. */
     public Optional<Quoted.OwnHours> ownHours(int accountId, InstanceSpec spec) {
-        return place(draft(accountId, spec)).ownHours();
+        return place(draft(accountId, spec, Optional.empty())).ownHours();
     }
 
-    private Instance draft(int accountId, InstanceSpec spec) {
+    private Instance draft(int accountId, InstanceSpec spec, Optional<List<String>> volumes) {
         Optional<Instance> known = find(accountId, spec.name());
-        known.filter(Instance::isKept).ifPresent(grid.ownership::requireEntry);
-        if (known.filter(old -> !old.isPlaced()).isPresent()
+        known.filter(old -> old.isKept() || old.isSaved()).ifPresent(grid.ownership::requireEntry);
+        if (known.filter(old -> !old.isPlaced() && !old.isSaved()).isPresent()
                 && spec.image().isEmpty()
                 && spec.template().isEmpty()) {
             throw GridErrors.WRONG_STATE.because(spec.name() + " has no disk: " + known.get().message
@@ -102,13 +113,16 @@ public final class Instances {
         if (known.flatMap(this::machines).isPresent()) {
             throw GridErrors.WRONG_STATE.because(spec.name() + " runs already; stop it first to change it");
         }
-        return specs.draft(accountId, spec, known.filter(Instance::isPlaced));
+        Instance draft = specs.draft(accountId, spec, known.filter(old -> old.isPlaced() || old.isSaved()));
+        draft.storage.volumes = volumes.orElse(draft.storage.volumes);
+        grid.diskFiles.requireVolumes(draft);
+        return draft;
     }
 
     /** Also gives a new draft its node and the price of its disk. */
     private InstanceRentals.Place place(Instance draft) {
-        if (draft.id != 0) {
-            return rentals.home(draft, InstanceSpecs.needs(draft));
+        if (draft.isPlaced()) {
+            return changes.place(draft);
         }
         InstanceRentals.Place place = rentals.find(draft, InstanceSpecs.needs(draft));
         draft.nodeId = place.node().id;
@@ -117,60 +131,27 @@ public final class Instances {
         return place;
     }
 
-    private InstanceQuote quote(Instance draft, InstanceRentals.Place place) {
-        Cluster cluster = place.node().cluster;
-        Quote first = place.quote();
-        RenewalTerms terms = draft.isFilesOnly
-                ? new RenewalTerms(first.price(), first.total(), BigDecimal.ONE)
-                : Renewals.terms(
-                        first,
-                        draft.units,
-                        renewals.priceMicros(cluster, draft.model, draft.tier, place.priceMicros()),
-                        Optional.ofNullable(draft.budgetMicros));
-        long paidS = disk(draft).map(lease -> lease.endS).orElse(grid.nowS());
-        long lastS = first.endS()
-                + terms.hours().multiply(BigDecimal.valueOf(Amounts.HOUR_S)).longValue();
-        return new InstanceQuote(
-                cluster.name,
-                cluster.region,
-                cluster.simulated,
-                cluster.features.contains(Syncing.NETWORK),
-                draft.image,
-                draft.model,
-                draft.isFilesOnly ? 0 : draft.units,
-                first.price(),
-                terms.price(),
-                terms.budget(),
-                terms.hours(),
-                draft.diskGb,
-                Amounts.decimal(diskMicros(draft, InstanceRentals.DISK_STEP_S)),
-                draft.keepDays,
-                Optional.of(InstanceRentals.offerEndS(grid, draft)).filter(endS -> endS != Long.MAX_VALUE),
-                Optional.of(Math.max(paidS, InstanceRentals.maxDiskEndS(grid, draft)))
-                        .filter(endS -> endS != Long.MAX_VALUE),
-                place.ownHours()
-                        .map(Quoted.OwnHours::held)
-                        .orElse(first.total())
-                        .add(Amounts.decimal(diskMicros(draft, rentals.diskEndS(draft, first.endS()) - paidS))),
-                terms.budget().add(Amounts.decimal(diskMicros(draft, rentals.diskEndS(draft, lastS) - paidS))),
-                place.obstacle());
-    }
-
     static long diskMicros(Instance instance, long seconds) {
         return Amounts.valueMicros(instance.diskPriceMicros, instance.diskGb, Math.max(0, seconds));
     }
 
     /** Creates an instance or starts it again. A repeated request changes nothing. */
     public Instance start(int accountId, StartInstance request) {
+        return start(accountId, new Disks.StartInstance(request, Optional.empty()));
+    }
+
+    /** The same with volumes. */
+    public Instance start(int accountId, Disks.StartInstance order) {
+        StartInstance request = order.start();
         String key = START_REQUEST + " " + request.requestId();
         Optional<Long> earlier = Requests.find(grid.sql(), accountId, key, START_REQUEST);
         if (earlier.isPresent()) {
             return grid.instances.owned(accountId, earlier.get());
         }
-        Instance draft = draft(accountId, request.spec());
+        Instance draft = draft(accountId, request.spec(), order.volumes());
         InstanceRentals.Place place = place(draft);
-        InstanceQuote quote = quote(draft, place);
-        require(request, draft, quote);
+        InstanceQuote quote = costs.quote(draft, place);
+        require(request, draft, place, quote);
         if (!draft.isFilesOnly) {
             draft.priceMicros = request.maxPrice()
                     .map(max -> Amounts.micros("max_price", max))
@@ -181,37 +162,44 @@ public final class Instances {
         secret.keySet().removeAll(request.spec().env().orElse(Map.of()).keySet());
         secret.putAll(request.spec().secrets().orElse(Map.of()));
         Instance instance = draft.id == 0 ? create(draft, place) : grid.changed(draft);
+        boolean mayLaunch = changes.prepareStart(instance, place);
         grid.ownership.noteMaker(instance);
         secrets.seal(instance, Jobs.environment(secret));
         Requests.remember(grid.sql(), accountId, key, START_REQUEST, instance.id);
         instance.leaseId = 0;
         new WorkloadStates(grid)
                 .move(instance, InstanceState.WAITING, place.obstacle().orElse(null));
-        if (place.obstacle().isEmpty()) {
+        if (mayLaunch) {
             launch(instance);
         }
         return instance;
     }
 
-    private void require(StartInstance request, Instance draft, InstanceQuote quote) {
+    private void require(StartInstance request, Instance draft, InstanceRentals.Place place, InstanceQuote quote) {
+        boolean mayWaitAtHome = request.isWaiting() && place.node().id != draft.nodeId;
         if (quote.obstacle().isPresent() && !request.isWaiting()) {
             throw GridErrors.NO_CAPACITY.because(quote.obstacle().get());
         }
         if (quote.obstacle().isEmpty()
-                && !place(draft).isPaid()
+                && !place.isPaid()
+                && !mayWaitAtHome
                 && request.maxPrice()
                         .filter(max -> max.compareTo(quote.price()) < 0)
                         .isPresent()) {
             throw GridErrors.NO_CAPACITY.because("the price is now " + quote.price());
         }
-        if (draft.id == 0
+        boolean isSameDisk = draft.isPlaced() && changes.asQuoted(draft, place.node()) == draft;
+        if (!isSameDisk
                 && request.maxDiskPerDay()
                         .filter(max -> max.compareTo(quote.diskPerDay()) < 0)
                         .isPresent()) {
             throw GridErrors.NO_CAPACITY.because("the disk now costs " + quote.diskPerDay() + " a day");
         }
         if (draft.id == 0
-                && of(draft.accountId).stream().filter(Instance::isKept).count() >= MAX_PER_ACCOUNT) {
+                && of(draft.accountId).stream()
+                                .filter(old -> old.isKept() || old.isSaved())
+                                .count()
+                        >= MAX_PER_ACCOUNT) {
             throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_PER_ACCOUNT + " instances");
         }
         if (draft.sealedSecrets != null
@@ -230,8 +218,9 @@ public final class Instances {
             grid.ownership.requireControl(waiting);
             delete(waiting);
         });
-        List<Instance> gone =
-                of(draft.accountId).stream().filter(old -> !old.isKept()).toList();
+        List<Instance> gone = of(draft.accountId).stream()
+                .filter(old -> !old.isKept() && !old.isSaved())
+                .toList();
         gone.stream()
                 .filter(old -> old.name.equals(draft.name) || gone.size() >= MAX_PER_ACCOUNT && old == gone.getFirst())
                 .forEach(old -> grid.changed(old).forget());
@@ -266,13 +255,15 @@ public final class Instances {
         job.setup = "";
         job.command = instance.isFilesOnly || instance.command.isBlank() ? IDLE : instance.command;
         job.env = instance.env;
-        job.image = instance.image;
+        job.image = DiskCopies.imageToPull(instance);
         job.needs = InstanceSpecs.needs(instance);
         job.nodes = 1;
         if (!instance.isFilesOnly && !instance.ports.isEmpty()) {
             Endpoints.publishInstance(job, instance.name, instance.ports);
         }
         lease.jobs.add(grid.jobs.add(job));
+        grid.diskFiles.mountVolumes(instance, job);
+        new DiskCopies(grid).onStart(instance);
         secrets.seal(job, secrets.open(instance).orElse(Map.of()));
         lease.idleLimitS = Duration.ofMinutes(instance.idleMinutes).toSeconds();
         if (!instance.isFilesOnly) {
@@ -363,6 +354,7 @@ public final class Instances {
     public void delete(Instance instance) {
         disk(instance).ifPresent(new UserBudgets(grid)::requireOwn);
         discard(instance, InstanceState.STOPPED, null);
+        new DiskCopies(grid).delete(instance);
         instance.forget();
     }
 
@@ -371,8 +363,9 @@ public final class Instances {
         halt(instance, reason);
         disk(instance).ifPresent(disk -> rentals.endDisk(instance, disk, "the disk is deleted"));
         new DiskRent(grid).close(instance, state == InstanceState.EXPIRED);
-        new WorkloadStates(grid).move(instance, state, reason);
+        new WorkloadStates(grid).move(instance, instance.storage.copy == null ? state : InstanceState.STOPPED, reason);
         instance.goneS = grid.nowS();
+        new DiskCopies(grid).onDiskGone(instance, reason);
     }
 
     /** The lease of its machines, unless that is over. */
@@ -387,25 +380,6 @@ public final class Instances {
 
     /** What an account's renewing leases, and its instances that run or wait, may still hold. */
     public long allowanceMicros(int accountId) {
-        Account account = grid.accounts.get(accountId);
-        long micros = account == null
-                ? 0
-                : account.leases.stream()
-                        .filter(lease -> lease.renewal != null || lease.instanceId != 0)
-                        .mapToLong(lease -> lease.pendingMicros + Renewals.leftMicros(lease))
-                        .sum();
-        for (Instance instance : of(accountId)) {
-            Optional<Lease> lease = machines(instance);
-            if (lease.isPresent() && disk(instance).isPresent()) {
-                long lastS = lease.get().endS + Renewals.STEP_S + Renewals.leftS(lease.get());
-                micros += diskMicros(
-                        instance,
-                        rentals.diskEndS(instance, lastS) - disk(instance).get().endS);
-            } else if (instance.state == InstanceState.WAITING) {
-                long budgetMicros = InstanceViews.budgetMicros(instance);
-                micros += budgetMicros + diskMicros(instance, instance.keepS() + Renewals.DEFAULT_BUDGET_S);
-            }
-        }
-        return micros;
+        return costs.allowanceMicros(accountId);
     }
 }

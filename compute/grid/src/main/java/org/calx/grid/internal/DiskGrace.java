@@ -30,6 +30,9 @@ public record DiskGrace(Grid grid) {
                 && (!canStart(node)
                         || node.hasMaintenance(grid.nowS(), grid.nowS() + 1)
                         || instance.isDiskMissing
+                        || instance.storage.isLeavingAnnounced
+                                && instance.storage.problem == null
+                                && new DiskCopies(grid).isSaveDue(instance)
                         || !grid.isActive(instance.accountId));
     }
 
@@ -48,7 +51,9 @@ public record DiskGrace(Grid grid) {
         if (instance == null || disk.pendingEndS > 0 || disk.endS - nowS > LAST_DAY_S) {
             return;
         }
-        if (isProtecting(instance) || isEligible(instance) && nowS - disk.endS > LATE_S) {
+        if (isProtecting(instance)
+                || isEligible(instance) && (nowS - disk.endS > LATE_S || instance.storage.isWarnedLate)) {
+            instance.storage.isWarnedLate = false;
             long endS = nowS + EXTENSION_S;
             grid.changed(instance).freeDiskS += endS - Math.max(nowS, disk.endS);
             if (disk.priceMicros() != 0) {

@@ -21,6 +21,9 @@ public final class LeaseUse {
     /** When that lease began. */
     public long placeStartS;
 
+    /** The end before which its holder has been warned that its working folder is wiped. */
+    public long warnedEndS;
+
     /** Whether its workload has accepted no price at which its node is on offer, and so ends with its account's own hours. */
     public boolean isOwnHoursOnly;
 

@@ -309,7 +309,7 @@ public final class FileStore implements DataHandler {
             KeptArchives.Reading reading = archives.read(space, archive);
             if (reading.isWhole()) {
                 retain(accountId, spaceName, reading.names());
-            } else if (spaceName.startsWith(VOLUME) || !storage.list(space).isEmpty()) {
+            } else if (!spaceName.startsWith(OUTPUTS) || !storage.list(space).isEmpty()) {
                 // Outputs of which nothing is left have expired.
                 archives.report(space, reading);
             }

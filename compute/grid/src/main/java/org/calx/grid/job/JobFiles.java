@@ -13,6 +13,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Tasks.JobStatus;
 import org.calx.grid.api.Tasks.Outputs;
 import org.calx.grid.api.Tasks.Ticket;
+import org.calx.grid.internal.DiskFiles;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
@@ -31,6 +32,11 @@ public record JobFiles(Grid grid, FileStore files) {
     /** The notes that mean a loss. All but the first are those of older agents. */
     private static final Pattern LOSS =
             Pattern.compile(Syncing.LOST + "|the venue did not take|the provider has room for");
+
+    /** The part of the store that keeps disks and working folders. */
+    public DiskFiles disks() {
+        return new StoredDisks(grid, files);
+    }
 
     /** Lets a buyer upload folders. */
     public Ticket uploadTicket(int accountId) {
@@ -275,7 +281,10 @@ public record JobFiles(Grid grid, FileStore files) {
                 .forEach(service -> busy.add(service.accountId));
         Set<String> open = grid.jobs.open().stream()
                 .map(job -> FileStore.outputsOf(job.id))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        grid.instances.open().stream()
+                .filter(instance -> instance.storage.copy != null)
+                .forEach(instance -> open.add(DiskFiles.spaceOf(instance)));
         Thread.ofVirtual().start(() -> files.prune(busy, open, Environment.now()));
     }
 }

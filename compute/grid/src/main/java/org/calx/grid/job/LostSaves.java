@@ -1,7 +1,11 @@
 package org.calx.grid.job;
 
+import org.calx.grid.internal.DiskCopies;
+import org.calx.grid.internal.DiskFiles;
+import org.calx.grid.internal.DiskState;
 import org.calx.grid.job.PieceStorage.Space;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Volume;
 
@@ -17,6 +21,10 @@ record LostSaves(Grid grid, KeptArchives archives) {
         }
         if (space.name().startsWith(FileStore.VOLUME)) {
             recoverVolume(space, space.name().substring(FileStore.VOLUME.length()));
+        } else if (space.name().startsWith(DiskFiles.DISK)) {
+            StoredDisks.owner(grid, space.accountId(), space.name())
+                    .filter(Instance::isOpen)
+                    .ifPresent(instance -> recoverDisk(space, instance));
         } else if (space.name().matches(FileStore.OUTPUTS + "\\d{1,18}")) {
             grid.jobs
                     .find(Long.parseLong(space.name().substring(FileStore.OUTPUTS.length())))
@@ -45,5 +53,14 @@ record LostSaves(Grid grid, KeptArchives archives) {
             job.archiveAttempt = job.startedAttempt;
             job.checkpointS = grid.nowS();
         });
+    }
+
+    private void recoverDisk(Space space, Instance instance) {
+        DiskState.Copy known = instance.storage.copy;
+        archives.newest(space, known == null ? null : known.archive())
+                .ifPresent(newest -> new DiskCopies(grid).recover(instance, newest.archive(), newest.bytes()));
+        if (known != null && known.equals(instance.storage.copy)) {
+            new DiskCopies(grid).recover(instance, known.archive(), known.bytes());
+        }
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.internal.DiskFiles;
 import org.calx.grid.internal.Owners;
 import org.calx.grid.internal.UnclaimedFiles;
 import org.calx.grid.internal.UnclaimedItem;
@@ -106,6 +107,10 @@ final class OwnedStorage implements PieceStorage, UnclaimedFiles {
 
     private boolean hasOwner(Grid grid, Space space) {
         String name = unstamped(space).name();
+        if (name.startsWith(DiskFiles.DISK)
+                && StoredDisks.owner(grid, space.accountId(), name).isEmpty()) {
+            return false;
+        }
         return hasAccount(grid, space)
                 && (!name.matches(FileStore.OUTPUTS + "\\d{1,18}")
                         || grid.sql()

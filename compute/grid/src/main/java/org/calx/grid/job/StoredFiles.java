@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.grid.api.internal.Storage.StorageView;
 import org.calx.grid.api.internal.Storage.StoredOutputs;
+import org.calx.grid.internal.DiskFiles;
 import org.calx.grid.state.Grid;
 
 /** Shows customers what they store at the venue, and deletes their uploads. */
@@ -30,7 +31,8 @@ public record StoredFiles(Grid grid, FileStore files) {
                 spaces.getOrDefault(FileStore.FOLDERS, 0L) + new Folders(grid).bytes(accountId),
                 outputs.stream().mapToLong(StoredOutputs::bytes).sum(),
                 spaces.entrySet().stream()
-                        .filter(space -> space.getKey().startsWith(FileStore.VOLUME))
+                        .filter(space -> Stream.of(FileStore.VOLUME, DiskFiles.DISK, DiskFiles.FOLDER)
+                                .anyMatch(space.getKey()::startsWith))
                         .mapToLong(Map.Entry::getValue)
                         .sum(),
                 outputs.stream().limit(MAX_LISTED_OUTPUTS).toList());

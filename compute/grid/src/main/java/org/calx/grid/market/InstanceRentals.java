@@ -199,7 +199,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
     }
 
     /** A node's disks, running or stopped, get as much space as its jobs. One that states none is left to refuse for itself. */
-    private long freeGb(Node node) {
+    public long freeGb(Node node) {
         long spaceMib = node.share().diskMib() * node.spec.units();
         long soldGb = grid.instances.open().stream()
                 .filter(each -> each.isPlaced() && each.nodeId == node.id)
@@ -328,25 +328,24 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         long endS = diskEndS(instance, place.quote().endS());
         instance.diskId =
                 instance.id << Instance.DISK_RANDOM_BITS | Environment.random().nextInt(1 << Instance.DISK_RANDOM_BITS);
+        instance.diskLeaseId =
+                rentDisk(instance, Long.toString(instance.diskId), instance.diskGb, instance.diskPriceMicros, endS).id;
+    }
+
+    /** Asks the exchange to hold the rent of a disk on an instance's node, at a price for a GB and an hour. */
+    public Lease rentDisk(Instance instance, String requestId, int sizeGb, long priceMicros, long endS) {
         Node node = grid.nodes.get(instance.nodeId);
         Want want = new Want(
-                Lease.DISK_MODEL,
-                instance.diskGb,
-                grid.nowS(),
-                endS,
-                Tier.STANDARD,
-                GradeClass.C,
-                null,
-                Long.MAX_VALUE);
-        Placement placement = Placement.on(node, instance.diskGb, want.fromS(), endS);
+                Lease.DISK_MODEL, sizeGb, grid.nowS(), endS, Tier.STANDARD, GradeClass.C, null, Long.MAX_VALUE);
+        Placement placement = Placement.on(node, sizeGb, want.fromS(), endS);
         Lease disk = leases.rent(
                 instance.accountId,
-                Long.toString(instance.diskId),
+                requestId,
                 Lease.Origin.DISK,
-                () -> new Match(want, node.cluster, List.of(placement), instance.diskPriceMicros, null));
+                () -> new Match(want, node.cluster, List.of(placement), priceMicros, null));
         disk.instanceId = instance.id;
-        instance.diskLeaseId = disk.id;
         instance.leaseIds.add(disk.id);
+        return disk;
     }
 
     /** Ends the lease of an instance's disk, unless the exchange has yet to hold its rent. */

@@ -15,6 +15,7 @@ import org.calx.api.internal.env.Environment;
 import org.calx.fleet.health.Reading;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Selling.JoinToken;
+import org.calx.grid.internal.DiskCopies;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.Grade;
 import org.calx.grid.protocol.Enrolment.Join;
@@ -336,10 +337,13 @@ public final class Registry {
                     "node " + node.spec.name() + " has lease " + node.bookings.getFirst().lease.id);
         });
         for (Instance instance : grid.instances.open()) {
-            if (instance.isPlaced() && nodes.contains(grid.nodes.get(instance.nodeId))) {
+            if (instance.isPlaced()
+                    && nodes.contains(grid.nodes.get(instance.nodeId))
+                    && !new DiskCopies(grid).isConfirmed(instance)) {
                 throw GridErrors.WRONG_STATE.because(
                         "node " + grid.nodes.get(instance.nodeId).spec.name() + " keeps a buyer's disk under lease "
-                                + instance.diskLeaseId + "; unlist it, and remove it when that lease has ended");
+                                + instance.diskLeaseId
+                                + "; unlist it, and remove it when the disk is saved or that lease has ended");
             }
         }
         for (Node node : nodes) {

@@ -1,12 +1,15 @@
 package org.calx.grid.state;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.CloseOut;
+import org.calx.grid.internal.DiskFiles;
 import org.calx.grid.internal.IdleFloor;
 import org.calx.grid.internal.ProviderRecord;
 import org.calx.grid.internal.SoldRent;
@@ -69,6 +72,9 @@ public final class Account extends Document {
 
     /** The job that created each volume, whose owner and sharing apply to it. Volumes of earlier releases have none. */
     public Map<String, Long> volumeFirstJobs = new TreeMap<>();
+
+    /** The working folders that its leases have left, oldest first. */
+    public List<DiskFiles.Folder> savedFolders = new ArrayList<>();
 
     /** When its volumes above the quota are deleted, in seconds since 1970; 0 while none are. */
     public long volumesDueS;

@@ -20,6 +20,7 @@ import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.CardCredit;
 import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.DefaultImages;
+import org.calx.grid.internal.DiskFiles;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.HedgeRequest;
 import org.calx.grid.internal.Owners;
@@ -61,6 +62,9 @@ public final class Grid {
 
     /** The starting points for instances. */
     public List<Template> templates = List.of();
+
+    /** Where disks and working folders are saved. The service sets it. */
+    public DiskFiles diskFiles;
 
     public final Settings settings;
     public final CountryBars bars;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.DiskState;
 
 /** A buyer's named container. One lease pays for its disk throughout, and each start is a job on a lease of its own. */
 public final class Instance extends Document {
@@ -65,6 +66,9 @@ public final class Instance extends Document {
 
     public int keepDays;
 
+    /** Its copy at the venue, and its volumes. */
+    public DiskState storage = new DiskState();
+
     /** Whether its provider has ever reported the disk. */
     public boolean hasDisk;
 
@@ -114,6 +118,11 @@ public final class Instance extends Document {
         return isKept() && jobId != 0;
     }
 
+    /** Whether its files are only in its copy at the venue. */
+    public boolean isSaved() {
+        return !isPlaced() && storage.copy != null;
+    }
+
     /** For how long the disk is kept after a stop. */
     public long keepS() {
         return Duration.ofDays(keepDays).toSeconds();
@@ -125,6 +134,7 @@ public final class Instance extends Document {
         command = "";
         env = Map.of();
         sealedSecrets = null;
+        storage.volumes = List.of();
     }
 
     @Override

@@ -43,6 +43,7 @@ final class Agent implements AutoCloseable {
     private final InstanceDisks disks;
     private final Deliveries deliveries;
     private final Outputs outputs;
+    private final WorkingFolders folders;
     private final Sessions sessions;
     private List<String> features;
     private Set<String> unproven = Set.of();
@@ -71,7 +72,8 @@ final class Agent implements AutoCloseable {
         stamps = new Stamps(folder, engine, journal);
         link = venue.stampedBy(stamps);
         nodes = new Nodes(engine, probe, journal, folder, heartbeatS);
-        disks = new InstanceDisks(engine, link, journal.meter());
+        disks = new InstanceDisks(engine, link, journal.meter(), folder);
+        folders = new WorkingFolders(engine, link, stamps, folder);
         jobs = new Jobs(engine, link, folder, disks);
         holdings = new Holdings(engine, journal, folder);
         deliveries = new Deliveries(engine, journal, holdings);
@@ -86,6 +88,7 @@ final class Agent implements AutoCloseable {
     public void close() {
         jobs.close();
         outputs.close();
+        folders.close();
         sessions.close();
     }
 
@@ -135,6 +138,7 @@ final class Agent implements AutoCloseable {
             steps.attempt("report health", () -> nodes.report(link));
             steps.attempt("read the accounting", this::reconcile);
         }
+        steps.attempt("save working folders", () -> folders.upload(nowS));
         if (nowS - usageS >= heartbeatS) {
             steps.attempt("report usage", this::reportUsage);
         }
@@ -163,7 +167,7 @@ final class Agent implements AutoCloseable {
 
     private void fetchPlan() {
         features = features == null
-                ? Outputs.features(engine.features()).stream()
+                ? Outputs.features(engine).stream()
                         .filter(feature -> !unproven.contains(feature))
                         .toList()
                 : features;
@@ -321,6 +325,9 @@ final class Agent implements AutoCloseable {
     }
 
     private void release(long leaseId, List<Run> runs) {
+        if (!folders.pack(leaseId, runs)) {
+            return;
+        }
         runs.stream()
                 .filter(run -> run.job().leaseId() == leaseId
                         && journal.attempts().containsKey(run.job().name()))

@@ -5,10 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.JobKey;
 
@@ -48,6 +52,17 @@ final class Background implements AutoCloseable {
                     : new ToolException("cannot move the files of " + job.name() + ": " + task.exceptionNow());
         }
         return task.isDone();
+    }
+
+    /** Waits for a step's end, for at most this long. {@link #advance} then gives its outcome. */
+    void await(JobKey job, long maxMs) {
+        try {
+            Waits.get(tasks.get(job), maxMs, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException leftToAdvance) {
+            // It has failed, or goes on.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Forgets a step that is done, so that the next call starts another. */

@@ -1,9 +1,10 @@
 package org.calx.provider.agent;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.Storing.DiskPlan;
@@ -14,6 +15,7 @@ import org.calx.grid.protocol.Work.Metering;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.Job;
+import org.calx.provider.internal.PortableDisks;
 
 /** Keeps, meters and deletes the disks of buyers' instances. A disk is deleted only when the venue names it. */
 final class InstanceDisks {
@@ -26,13 +28,16 @@ final class InstanceDisks {
     private final Engine engine;
     private final Link link;
     private final Meter meter;
+    private final Steps steps = new Steps();
+    private final Optional<DiskTransfers> transfers;
     private List<KeptDisk> kept = List.of();
-    private Set<Long> present = Set.of();
+    private Map<Long, Long> sizesBytes = Map.of();
     private boolean isStale;
     private long syncedS;
     private long meteredS;
 
-    InstanceDisks(Engine engine, Link link, Meter meter) {
+    InstanceDisks(Engine engine, Link link, Meter meter, Path agentFolder) {
+        transfers = engine.portableDisks().map(portable -> new DiskTransfers(portable, link, agentFolder));
         this.engine = engine;
         this.link = link;
         this.meter = meter;
@@ -48,8 +53,9 @@ final class InstanceDisks {
             return;
         }
         isStale = true;
-        present = engine.disks().stream().map(Engine.StoredDisk::diskId).collect(Collectors.toSet());
-        List<Long> reported = new ArrayList<>(present);
+        sizesBytes = engine.disks().stream()
+                .collect(Collectors.toMap(Engine.StoredDisk::diskId, Engine.StoredDisk::sizeBytes));
+        List<Long> reported = new ArrayList<>(sizesBytes.keySet());
         // The venue names as deleted only what it hears of, but must not take a lost disk that it keeps for present.
         engine.diskRemains().stream()
                 .filter(id -> syncedS != 0 && kept.stream().noneMatch(disk -> disk.diskId() == id))
@@ -65,13 +71,38 @@ final class InstanceDisks {
             // An older venue has no instances.
             plan = new DiskPlan(List.of(), List.of());
         }
+        closeReplacedLeases(plan.kept(), nowS);
         kept = plan.kept();
+        transfers.ifPresent(each -> each.sync(!kept.isEmpty()));
         isStale = false;
         syncedS = nowS;
         meter(nowS);
         plan.deleted().stream()
                 .filter(disk -> engine.deleteDisk(disk.diskId()))
                 .forEach(disk -> meter.close(disk.leaseId(), nowS));
+        engine.portableDisks().ifPresent(this::grow);
+        transfers.ifPresent(each -> each.save(nowS));
+    }
+
+    /** A disk that grows gets a new lease. */
+    private void closeReplacedLeases(List<KeptDisk> next, long nowS) {
+        Map<Long, Long> leaseIds = next.stream().collect(Collectors.toMap(KeptDisk::diskId, KeptDisk::leaseId));
+        kept.stream()
+                .filter(disk -> leaseIds.getOrDefault(disk.diskId(), disk.leaseId()) != disk.leaseId())
+                .forEach(disk -> meter.close(disk.leaseId(), nowS));
+    }
+
+    private void grow(PortableDisks portable) {
+        for (KeptDisk disk : kept) {
+            if (sizesBytes.getOrDefault(disk.diskId(), Long.MAX_VALUE) < disk.sizeGb() * GB) {
+                steps.attempt("grow disk " + disk.diskId(), () -> portable.grow(disk.diskId(), disk.sizeGb() * GB));
+            }
+        }
+    }
+
+    /** Ends its transfers, which the next agent resumes. */
+    void close() {
+        transfers.ifPresent(DiskTransfers::close);
     }
 
     /** Meters the disks that the last {@link #sync} found, if that is due. */
@@ -79,8 +110,9 @@ final class InstanceDisks {
         boolean isDue = Math.abs(nowS - meteredS) >= METER_EVERY_S;
         meteredS = isDue ? nowS : meteredS;
         for (KeptDisk disk : kept) {
-            if (isDue && present.contains(disk.diskId())) {
-                List<Slot> slots = List.of(new Slot(disk.node(), disk.sizeGb()));
+            if (isDue && sizesBytes.containsKey(disk.diskId())) {
+                int sizeGb = (int) Math.min(disk.sizeGb(), sizesBytes.get(disk.diskId()) / GB);
+                List<Slot> slots = List.of(new Slot(disk.node(), sizeGb));
                 Assignment lease =
                         new Assignment(disk.leaseId(), "", "", slots, 0, disk.endS(), false, Metering.RESERVATION);
                 meter.reservation(lease, nowS, _ -> Optional.empty());
@@ -103,7 +135,16 @@ final class InstanceDisks {
     /** {@link Engine#submit} on a disk, once that is paid for. */
     boolean submit(Assignment lease, Job job, String image, KeptDisk disk) {
         return disk.isPaid()
+                && hasCopy(disk.diskId())
                 && engine.submit(
                         lease, job, image, new Engine.DiskOrder(disk.diskId(), disk.sizeGb() * GB, disk.mustExist()));
+    }
+
+    /** Whether a disk needs no saved copy, or the engine has that. */
+    private boolean hasCopy(long diskId) {
+        return sizesBytes.containsKey(diskId)
+                || transfers
+                        .flatMap(each -> each.restore(diskId).map(each::fetch))
+                        .orElse(true);
     }
 }

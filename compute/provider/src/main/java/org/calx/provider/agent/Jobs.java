@@ -131,6 +131,7 @@ final class Jobs implements AutoCloseable {
     @Override
     public void close() {
         fetching.close();
+        disks.close();
     }
 
     private boolean download(JobOrder order, Path file) {

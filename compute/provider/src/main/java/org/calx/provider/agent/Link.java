@@ -67,7 +67,7 @@ record Link(Rpc rpc, DataLink data, String secret, long clusterId, SigningKey ke
         return uploads(data.with(() -> moveVolume(job, volume, Optional.empty())));
     }
 
-    private static Archives uploads(DataLink.Session session) {
+    static Archives uploads(DataLink.Session session) {
         return new Archives(session, Link::pause, _ -> {}, MAX_UPLOAD_TRIES);
     }
 

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.grid.protocol.internal.Saving;
 import org.calx.provider.Disk;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
@@ -53,10 +54,14 @@ final class Outputs implements AutoCloseable {
             List<Syncing.Mount> volumes, String outputsTo, S3Login login, boolean isAtVenue, String addressing) {}
 
     /** An engine's features, and what the agent makes of them. */
-    static List<String> features(Set<String> ofEngine) {
+    static List<String> features(Engine engine) {
+        Set<String> ofEngine = engine.features();
         List<String> features = new ArrayList<>(ofEngine);
         if (ofEngine.contains(Syncing.VOLUMES)) {
             features.add(Batching.SHARED_VOLUMES);
+        }
+        if (ofEngine.contains(Syncing.DISKS) && engine.portableDisks().isPresent()) {
+            features.add(Saving.FEATURE);
         }
         return features;
     }

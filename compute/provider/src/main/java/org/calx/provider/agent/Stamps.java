@@ -47,6 +47,11 @@ final class Stamps {
         return Stamping.stampedId(job.jobId(), known.attempts().getOrDefault(job.name(), 0));
     }
 
+    /** The id under which a lease's working folder is sent. */
+    long idOfLease(long leaseId) {
+        return Stamping.stampedId(leaseId, known.leases().getOrDefault(leaseId, 0));
+    }
+
     /** The leases in the engine whose numbers now mean others. */
     Set<Long> replaced() {
         return replaced;

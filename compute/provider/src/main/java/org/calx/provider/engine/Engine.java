@@ -10,6 +10,7 @@ import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Check;
 import org.calx.provider.ToolException;
+import org.calx.provider.internal.PortableDisks;
 
 /**
  * What holds leases and runs jobs: this machine, Slurm or Kubernetes.
@@ -237,5 +238,10 @@ public interface Engine {
      */
     default SocketChannel connect(JobKey job, int port) throws IOException {
         throw new IOException("this cluster opens no ports of jobs");
+    }
+
+    /** With the feature {@code disks}: how its disks grow and move, if they can. */
+    default Optional<PortableDisks> portableDisks() {
+        return Optional.empty();
     }
 }

@@ -88,9 +88,13 @@ final class Scripts {
             exit $status
             """;
 
-    /** Writes the outputs, or the volume at the path that follows, as a tar archive, and what is missing to standard error. Half a checkpoint must not replace a whole one. While the job runs, {@code --running=FINGERPRINT} comes before that path. */
+    /** Writes the outputs, or the volume at the path that follows, as a tar archive, and what is missing to standard error. Half a checkpoint must not replace a whole one. While the job runs, {@code --running=FINGERPRINT} comes before that path. With {@code --folder=MAX_BYTES} it writes the whole working folder. */
     static final String PACK = FolderScripts.CHECKPOINT + """
-            case $2 in --running=*)
+            case $2 in --folder=*)
+                [ -n "$(find . ! -type d ! -path './.calx-re*' ! -path './.calx-folders/*' ! -path './.calx-volumes/*' 2>&1 | head -n 1)" ] || exit 0
+                [ "$(du -sxB1 . 2>/dev/null | cut -f1)" -le "${2#*=}" ] || { echo "it is too large" >&2; exit 3; }
+                exec tar -cf - --sparse .
+            ;; --running=*)
               [ "$(cat .calx-restored 2>/dev/null)" = "$(cat "$1/attempt")" ] || exit 0
               running=yes known=${2#*=}
               [ -z "$3" ] || { cd "./$3" && checkpoint .; exit 75; }

@@ -119,6 +119,10 @@ abstract class AgentTestBase {
         assertThat(engine.held()).containsExactly(lease.leaseId());
     }
 
+    String gridConfig() {
+        return "dispute-window = 0s, silence-timeout = 1d";
+    }
+
     Engine engine(Tools tools) {
         return new LocalEngine(
                 tools, folder.resolve("leases"), new Machine(Machine.detect(1).cores(), List.of(), 128, 100));
@@ -156,7 +160,7 @@ abstract class AgentTestBase {
         GridProvider grid = new GridProvider(() -> now);
         store = Store.sqlite(folder.resolve("grid.db"));
         store.migrate("grid", grid.migrations());
-        Path config = Files.writeString(folder.resolve("grid.conf"), "dispute-window = 0s, silence-timeout = 1d");
+        Path config = Files.writeString(folder.resolve("grid.conf"), gridConfig());
         Standby.Timing timing = Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false);
         runtime = new ServiceRuntime(
                 Connection.of(venue.exchange, venue.exchange::feed), GRID, null, timing, grid.detail());

@@ -71,7 +71,7 @@ final class MailTexts {
                         "Spot lease {id} was preempted\nIts machines went to a standard lease. You are not billed for time without machines.",
                         "竞价租约 {id} 已被抢占\n其机器已分配给标准租约。没有机器的时间不计费。");
             case MAINTENANCE -> maintenance(state);
-            case RENTAL_ENDING -> rental(state);
+            case RENTAL_ENDING -> DiskTexts.of(state).orElseGet(() -> rental(state));
             case CONTRACT -> ContractTexts.of(state);
             case CARD -> card(state);
             case CASH -> AccountTexts.cash(state);

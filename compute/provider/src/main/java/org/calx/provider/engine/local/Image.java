@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.calx.grid.protocol.internal.Saving;
 import org.calx.provider.Disk;
 import org.calx.provider.engine.InvalidJobException;
 import tools.jackson.databind.JsonNode;
@@ -21,8 +22,16 @@ import tools.jackson.databind.JsonNode;
  * @param layers their folders, the top one first
  * @param user its {@code USER}, such as {@code app} or {@code 1000:100}
  * @param home empty if the image names none for that user
+ * @param digest that of its manifest, if it has one
  */
-record Image(List<Path> layers, Map<String, String> env, String user, int uid, int gid, String home) {
+record Image(
+        List<Path> layers,
+        Map<String, String> env,
+        String user,
+        int uid,
+        int gid,
+        String home,
+        Optional<String> digest) {
     private static final int MAX_TABLE_BYTES = 1 << 20;
     private static final String NUMBER = "\\d{1,10}";
 
@@ -56,7 +65,13 @@ record Image(List<Path> layers, Map<String, String> env, String user, int uid, i
                 ? id(names[1], row(layers, "etc/group", names[1]).map(row -> row[2]))
                 : account.map(row -> id(row[3], Optional.empty())).orElse(0);
         String home = env.getOrDefault("HOME", account.map(row -> row[5]).orElse(""));
-        return new Image(layers, env, user, uid, gid, home);
+        // Podman has the first field, and Docker only the second.
+        String digest = inspected
+                .path("Digest")
+                .asString(inspected.at("/RepoDigests/0").asString(""))
+                .replaceFirst(".*@", "");
+        return new Image(
+                layers, env, user, uid, gid, home, Optional.of(digest).filter(text -> text.matches(Saving.DIGEST)));
     }
 
     private static int id(String name, Optional<String> listed) {

@@ -68,15 +68,13 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
      *
      * @param wanted of an existing disk, only the job counts
      * @param promisedBytes what other leases may write to their own disks
+     * @return false while it is being filled from a saved copy
      * @throws InvalidJobException if a new disk could take the space of leases or of other disks, running or stopped
      */
-    void attach(long diskId, Label wanted, long promisedBytes) {
+    boolean attach(long diskId, Label wanted, long promisedBytes) {
         Optional<Label> before = label(diskId);
         if (before.isEmpty()) {
-            long growthBytes = list().stream()
-                    .mapToLong(disk -> Math.max(0, disk.sizeBytes() - disk.usedBytes()))
-                    .sum();
-            long roomBytes = Math.max(0, Disk.freeBytes(folder()) - promisedBytes - growthBytes);
+            long roomBytes = roomBytes(promisedBytes);
             if (wanted.sizeBytes() < MIN_SIZE_BYTES || wanted.sizeBytes() > roomBytes) {
                 throw new InvalidJobException(
                         "a disk of " + wanted.sizeBytes() / MIB + " MiB does not fit: the node takes "
@@ -84,7 +82,8 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
             }
         }
         before.ifPresent(label -> containers.stop(label.job()));
-        Label label = before.orElse(wanted);
+        before.filter(old -> old.sizeBytes() < wanted.sizeBytes()).ifPresent(_ -> growBetweenJobs(diskId));
+        Label label = label(diskId).orElse(wanted);
         Disk.folder(folder(), "rwx------");
         Disk.save(
                 Disk.folder(home(diskId), "rwx------").resolve("label.json"),
@@ -92,6 +91,54 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
         if (label.imageId() != null && !Files.exists(volume(diskId).image())) {
             containers.pin(pinName(diskId), label.imageId());
         }
+        return archives().prepare(diskId);
+    }
+
+    private long roomBytes(long promisedBytes) {
+        long growthBytes = list().stream()
+                .mapToLong(disk -> Math.max(0, disk.sizeBytes() - disk.usedBytes()))
+                .sum();
+        return Math.max(0, Disk.freeBytes(folder()) - promisedBytes - growthBytes);
+    }
+
+    DiskArchives archives() {
+        return new DiskArchives(tools, containers, this);
+    }
+
+    /** The label changes last, so that a growth that was cut short is repeated, and is not billed. */
+    void grow(long diskId, long sizeBytes) {
+        Label label = label(diskId).orElseThrow();
+        if (sizeBytes <= label.sizeBytes()) {
+            return;
+        }
+        if (sizeBytes - label.sizeBytes() > roomBytes(0)) {
+            throw new ToolException(
+                    "disk " + diskId + " cannot grow to " + sizeBytes / MIB + " MiB; make room in " + folder());
+        }
+        volume(diskId).grow(sizeBytes);
+        Disk.save(
+                home(diskId).resolve("label.json"), new Label(label.tenant(), sizeBytes, label.imageId(), label.job()));
+    }
+
+    /** Finishes a growth that the kernel has refused while the disk was mounted. */
+    private void growBetweenJobs(long diskId) {
+        long fileBytes = volume(diskId).image().toFile().length();
+        try {
+            if (fileBytes > label(diskId).orElseThrow().sizeBytes()) {
+                volume(diskId).unmount();
+                grow(diskId, fileBytes);
+            }
+        } catch (ToolException stillInUse) {
+            // The job gets the old size. The agent logs its own tries.
+        }
+    }
+
+    /** Unmounts a disk, unless the release of its last job's lease is still to do that. */
+    void unmountIfIdle(long diskId) {
+        readableLabel(diskId)
+                .filter(label ->
+                        !Disk.exists(leases.resolve(Long.toString(label.job().leaseId()))))
+                .ifPresent(_ -> volume(diskId).unmount());
     }
 
     /** Mounts a disk if need be. Empty if it has been deleted. */
@@ -140,7 +187,8 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
 
     private boolean isIntact(long diskId) {
         return readableLabel(diskId)
-                .filter(label -> volume(diskId).isIntact(label.sizeBytes()))
+                .filter(label -> volume(diskId).isIntact(label.sizeBytes())
+                        && !archives().isBeingFilled(diskId))
                 .isPresent();
     }
 
@@ -151,6 +199,7 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
             return false;
         }
         label.ifPresent(found -> containers.stop(found.job()));
+        archives().unmount(diskId);
         volume(diskId).unmount();
         if (label.map(found -> found.imageId() != null).orElseGet(containers::isInstalled)
                 && Files.exists(containers.store())) {
@@ -161,7 +210,7 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
         return true;
     }
 
-    private boolean isAttached(Label label) {
+    boolean isAttached(Label label) {
         JobKey job = label.job();
         return new LocalRun(job, leases.resolve(Long.toString(job.leaseId())).resolve(job.name())).isRunning();
     }
@@ -178,7 +227,7 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
         return "disk-" + diskId;
     }
 
-    private Path home(long diskId) {
+    Path home(long diskId) {
         return folder().resolve(Long.toString(diskId));
     }
 

@@ -31,6 +31,24 @@ record LeaseDisk(Tools tools, Path folder) {
         mount(bytes, "has_journal", ",discard");
     }
 
+    /** Enlarges the file and its file system. A mounted one needs the capability {@code CAP_SYS_RESOURCE}. */
+    void grow(long bytes) {
+        String file = image().toString();
+        tools.run("truncate", "-s", ">" + bytes, file);
+        // A layer may still use a file system that is no longer mounted at the folder.
+        String device = tools.run("losetup", "--noheadings", "--output", "NAME", "--associated", file)
+                .strip();
+        if (device.isEmpty()) {
+            // It ends with 1 after a repair. What it cannot repair, resize2fs rejects.
+            tools.attempt(List.of("e2fsck", "-fp", file), "");
+        } else {
+            tools.run("losetup", "--set-capacity", device);
+        }
+        tools.run("resize2fs", device.isEmpty() ? file : device);
+        // It cuts a file to whole blocks, which would look like damage.
+        tools.run("truncate", "-s", ">" + bytes, file);
+    }
+
     Path image() {
         return folder.resolveSibling("disk.img");
     }

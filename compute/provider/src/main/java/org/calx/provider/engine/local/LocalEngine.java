@@ -7,19 +7,14 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.calx.grid.protocol.Benchmark;
 import org.calx.grid.protocol.Enrolment;
-import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
-import org.calx.grid.protocol.internal.Drawing;
 import org.calx.provider.Check;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -32,7 +27,7 @@ import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Scratch;
 import org.calx.provider.engine.Trial;
 import org.calx.provider.engine.local.LastingDisks.Label;
-import org.calx.provider.internal.OpenSsh;
+import org.calx.provider.internal.PortableDisks;
 
 /**
  * Rents out this machine. Each lease gets its own cores, memory limit, user id and scratch file system, and runs each job
@@ -92,26 +87,7 @@ public final class LocalEngine implements Engine {
 
     @Override
     public Set<String> features() {
-        Set<String> features =
-                new HashSet<>(Set.of(Syncing.FILES, Syncing.RANKS, Syncing.S3, Syncing.VOLUMES, Syncing.PARTS));
-        features.addAll(Set.of(Drawing.FEATURE, Drawing.RESIZE));
-        Map.of(
-                        Syncing.IMAGE,
-                        LocalChecks.images(tools, containers, machine).status() == Check.Status.PASS,
-                        Benchmark.IMAGE_FEATURE,
-                        images.hasGradeImage(),
-                        GpuReset.FEATURE,
-                        reset.isAvailable(),
-                        Syncing.SSH,
-                        root && new OpenSsh(tools, folder.getParent()).isUsable(),
-                        Syncing.NETWORK,
-                        blocked != null,
-                        Syncing.DISKS,
-                        root && diskBytes > 0,
-                        Syncing.PORTS,
-                        root)
-                .forEach((feature, isOffered) -> features.addAll(isOffered ? Set.of(feature) : Set.of()));
-        return features;
+        return new LocalFeatures(tools, machine, images, reset, folder).list(diskBytes, blocked != null);
     }
 
     @Override
@@ -248,10 +224,10 @@ public final class LocalEngine implements Engine {
         }
         if (disk != null) {
             long sizeBytes = disk.sizeBytes() > 0 ? disk.sizeBytes() : diskBytes / machine.units() * wanted;
-            disks.attach(
-                    disk.diskId(),
-                    new Label(lease.tenant(), sizeBytes, imageId, job.key()),
-                    diskBytes / machine.units() * (machine.units() - all.size()));
+            long promisedBytes = diskBytes / machine.units() * (machine.units() - all.size());
+            if (!disks.attach(disk.diskId(), new Label(lease.tenant(), sizeBytes, imageId, job.key()), promisedBytes)) {
+                return false;
+            }
             run.assignDisk(disk.diskId());
         }
         tenancy.start(job, run, free.subList(0, wanted), imageId);
@@ -266,6 +242,11 @@ public final class LocalEngine implements Engine {
     @Override
     public List<Long> diskRemains() {
         return disks.remains();
+    }
+
+    @Override
+    public Optional<PortableDisks> portableDisks() {
+        return Optional.of(disks.archives());
     }
 
     @Override

@@ -264,12 +264,12 @@ public final class GridApi {
         return Request.of("public/grid.get_templates", new TypeReference<List<Template>>() {});
     }
 
-    /** Returns what starting an instance costs, and what limits it. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only. */
+    /** Returns what starting an instance costs, and what limits it. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, volumes. */
     public static Request<InstanceQuote> getInstanceQuote(String name) {
         return Request.of("private/grid.get_instance_quote", InstanceQuote.class).with("name", name);
     }
 
-    /** Creates an instance, or starts it again with its disk. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, max_price, max_disk_per_day, is_waiting. */
+    /** Creates an instance, or starts it again with its disk. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, max_price, max_disk_per_day, is_waiting, volumes. */
     public static Request<InstanceView> startInstance(String requestId, String name) {
         return Request.of("private/grid.start_instance", InstanceView.class).with("request_id", requestId).with("name", name);
     }
@@ -307,6 +307,61 @@ public final class GridApi {
     /** Reports the instances' disks that the cluster has, and returns which to keep and delete. */
     public static Request<DiskPlan> agentSyncDisks(String secret, List<Long> present) {
         return Request.of("public/grid.agent_sync_disks", DiskPlan.class).with("secret", secret).with("present", present);
+    }
+
+    /** Returns an instance's disk, and its copy at the venue. */
+    public static Request<DiskView> getDisk(String name) {
+        return Request.of("private/grid.get_disk", DiskView.class).with("name", name);
+    }
+
+    /** Returns what a larger disk costs. Optional: max_disk_per_day. */
+    public static Request<DiskQuote> getDiskQuote(String name, long diskGb) {
+        return Request.of("private/grid.get_disk_quote", DiskQuote.class).with("name", name).with("disk_gb", diskGb);
+    }
+
+    /** Enlarges an instance's disk, also while it runs. Optional: max_disk_per_day. */
+    public static Request<DiskView> growDisk(String name, long diskGb) {
+        return Request.of("private/grid.grow_disk", DiskView.class).with("name", name).with("disk_gb", diskGb);
+    }
+
+    /** Saves an instance's disk to the venue, in place of its last copy. Optional: release. */
+    public static Request<DiskView> saveDisk(String name) {
+        return Request.of("private/grid.save_disk", DiskView.class).with("name", name);
+    }
+
+    /** Stops an instance and deletes its disk, so that it starts from its copy. */
+    public static Request<DiskView> revertDisk(String name) {
+        return Request.of("private/grid.revert_disk", DiskView.class).with("name", name);
+    }
+
+    /** Deletes the copy of a disk that its provider still has. */
+    public static Request<DiskView> deleteDiskCopy(String name) {
+        return Request.of("private/grid.delete_disk_copy", DiskView.class).with("name", name);
+    }
+
+    /** Lists the working folders that the account's leases have left, newest first. */
+    public static Request<List<SavedFolder>> getSavedFolders() {
+        return Request.of("private/grid.get_saved_folders", new TypeReference<List<SavedFolder>>() {});
+    }
+
+    /** Deletes what is saved of a lease's working folder. */
+    public static Request<LeaseId> deleteSavedFolder(long leaseId) {
+        return Request.of("private/grid.delete_saved_folder", LeaseId.class).with("lease_id", leaseId);
+    }
+
+    /** Saves the working folder of a lease that has left the cluster. Optional: archive. */
+    public static Request<FolderRoom> agentSaveFolder(String secret, long leaseId, long jobId, boolean isLost) {
+        return Request.of("public/grid.agent_save_folder", FolderRoom.class).with("secret", secret).with("lease_id", leaseId).with("job_id", jobId).with("is_lost", isLost);
+    }
+
+    /** Returns the disks that the cluster is to save and restore. */
+    public static Request<DiskTransfers> agentGetDiskTransfers(String secret) {
+        return Request.of("public/grid.agent_get_disk_transfers", DiskTransfers.class).with("secret", secret);
+    }
+
+    /** Returns a ticket for a disk's copy, and takes the result of a save. Optional: archive, image_digest, problem. */
+    public static Request<Ticket> agentMoveDisk(String secret, long diskId, long version) {
+        return Request.of("public/grid.agent_move_disk", Ticket.class).with("secret", secret).with("disk_id", diskId).with("version", version);
     }
 
     /** Returns the terms on which a job file's lease can renew. Optional: lease_id, hours, env, secrets, budget. */

@@ -36,7 +36,7 @@ final class AgentProcess {
 
     private static final long MAX_UNREPORTED_S = 6 * Draws.HOUR_S;
     private static final Set<String> PROGRESS =
-            Set.of("public/grid.agent_report_job", "public/grid.agent_report_outputs");
+            Set.of("public/grid.agent_report_job", "public/grid.agent_report_outputs", "public/grid.agent_move_disk");
 
     private final World world;
     private final Cluster cluster;

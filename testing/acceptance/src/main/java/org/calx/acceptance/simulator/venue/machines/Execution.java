@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.state.Digests;
 import org.calx.provider.Disk;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
@@ -14,6 +15,8 @@ import org.calx.provider.engine.Run;
 
 /** One run of a program, as it really happened. Folders and their archives are lines of text. */
 final class Execution {
+    private static final String RUNNING = "--running=";
+    private static final int FINGERPRINT_CHARS = 32;
     private static final int CHECKPOINTS = 4;
     private static final String PROGRESS = "worked ";
 
@@ -121,5 +124,15 @@ final class Execution {
         return Stream.concat(foundInVolumes.get(name).stream(), Stream.of(program.mark()))
                 .distinct()
                 .toList();
+    }
+
+    /** What a packer with these arguments prints of it. */
+    Process pack(List<String> command, long nowS) {
+        boolean isCheckpoint = command.stream().anyMatch(word -> word.startsWith(RUNNING));
+        String last = command.getLast();
+        String archive = String.join("\n", foundInVolumes.containsKey(last) ? volume(last) : outputs(nowS));
+        String fingerprint = Digests.hex(archive).substring(0, FINGERPRINT_CHARS);
+        return new EndedProcess(
+                command.contains(RUNNING + fingerprint) ? "" : archive, isCheckpoint ? fingerprint : "");
     }
 }

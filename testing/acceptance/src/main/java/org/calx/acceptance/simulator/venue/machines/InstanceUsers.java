@@ -30,6 +30,15 @@ final class InstanceUsers {
                         "set_instance_autostop",
                         "open_port",
                         "rotate_endpoint_token"),
+                actions.of(
+                        "instance-disk",
+                        0.2,
+                        InstanceUsers::changeDisk,
+                        "grow_disk",
+                        "save_disk",
+                        "revert_disk",
+                        "delete_disk_copy"),
+                actions.of("saved-folder", 0.05, InstanceUsers::deleteFolder, "delete_saved_folder"),
                 actions.of("serve", 0.04, InstanceUsers::serve, "start_service"),
                 actions.of("serve-manage", 0.08, InstanceUsers::manageService, "set_service_budget", "delete_service"));
     }
@@ -69,17 +78,22 @@ final class InstanceUsers {
                 turn.chance(0.5));
         scene.awaitHolds();
         JsonNode instance = turn.read(GRID + "get_instance", NAME, program.name());
-        scene.deals
-                .of(instance.get("disk_lease_id").asLong())
-                .quoted(
-                        quote.get("disk_per_day")
-                                .decimalValue()
-                                .divide(
-                                        BigDecimal.valueOf(
-                                                24 * quote.get("disk_gb").asLong()),
-                                        9,
-                                        RoundingMode.UP),
-                        null);
+        // One that moves still has the disk of an earlier quote.
+        if (instance.get("provider").equals(quote.get("provider"))
+                        && instance.get("disk_per_day").equals(quote.get("disk_per_day"))
+                || !"waiting".equals(instance.get("state").asString())) {
+            scene.deals
+                    .of(instance.get("disk_lease_id").asLong())
+                    .quoted(
+                            quote.get("disk_per_day")
+                                    .decimalValue()
+                                    .divide(
+                                            BigDecimal.valueOf(
+                                                    24 * quote.get("disk_gb").asLong()),
+                                            9,
+                                            RoundingMode.UP),
+                            null);
+        }
         if (instance.hasNonNull("lease_id")) {
             Deal deal = scene.deals.of(instance.get("lease_id").asLong());
             deal.prices.add(instance.get("price").decimalValue());
@@ -149,6 +163,31 @@ final class InstanceUsers {
                 end(scene, owner, instance, "delete_instance");
             }
         });
+    }
+
+    private static void changeDisk(Scene scene, Turn turn) {
+        withInstance(scene, turn, (owner, instance) -> {
+            String name = NAME.formatted(instance.get("name").asString());
+            boolean isStopped = "stopped".equals(instance.get("state").asString());
+            if (turn.chance(0.25)) {
+                String growth = name + ", 'disk_gb': "
+                        + (instance.get("disk_gb").asInt() + turn.random().nextInt(1, 50));
+                JsonNode quote = owner.call(GRID + "get_disk_quote", growth);
+                scene.allow(owner, quote.get("allowance").decimalValue());
+                owner.call(GRID + "grow_disk", growth + ", 'max_disk_per_day': %s", quote.get("disk_per_day"));
+            } else if (owner.read(GRID + "get_disk", name).hasNonNull("copy") && turn.chance(0.5)) {
+                owner.call(GRID + (isStopped && turn.chance(0.6) ? "revert_disk" : "delete_disk_copy"), name);
+            } else {
+                owner.call(GRID + "save_disk", name + ", 'release': %s", isStopped && turn.chance(0.6));
+            }
+        });
+    }
+
+    private static void deleteFolder(Scene scene, Turn turn) {
+        scene.withFirst(
+                turn,
+                each -> each.any(each.read(GRID + "get_saved_folders", ""), _ -> true),
+                (owner, folder) -> owner.call(GRID + "delete_saved_folder", "'lease_id': %s", folder.get("lease_id")));
     }
 
     /** Starts the customer's one service, or updates it. */

@@ -4,6 +4,7 @@ import static org.calx.acceptance.simulator.venue.machines.Scene.GRID;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,7 +116,8 @@ final class InstanceWatch implements Check {
                 .truths()
                 .flatMap(truth -> truth.disks.values().stream())
                 .filter(disk -> disk.files.contains(box.program.mark()))
-                .forEach(disk -> checkDisk(
+                .max(Comparator.comparingLong(disk -> disk.createdS))
+                .ifPresent(disk -> checkDisk(
                         box,
                         disk,
                         Math.min(
@@ -134,7 +136,18 @@ final class InstanceWatch implements Check {
     }
 
     private void checkDisk(Box box, Truth.KeptDisk disk, long promisedS) {
-        if (disk.deletedS < promisedS - Draws.HOUR_S) {
+        boolean isSaved = box.owner
+                .api()
+                .read(GRID + "get_disk", "'name': '%s'", box.program.name())
+                .hasNonNull("copy");
+        // A copy takes the disk's place for weeks, and ends with a notice.
+        if (disk.deletedS < promisedS - Draws.HOUR_S
+                && !isSaved
+                && !scene.history.hasHeard(
+                        box.owner,
+                        "rental_ending",
+                        box.view.get("disk_lease_id").asLong(),
+                        disk.deletedS + 20 * Draws.DAY_S)) {
             scene.violate(
                     Promise.DATA_STAYS,
                     "disk-deleted-early",
@@ -143,7 +156,9 @@ final class InstanceWatch implements Check {
         }
         LeaseView lease = scene.deals.of(box.view.get("disk_lease_id").asLong()).view;
         long toS = Math.min(Math.min(disk.deletedS, lease.endS()), scene.nowS());
-        long excessS = lease.usedS() / lease.gpus() - (toS - disk.createdS);
+        // A disk that grows or moves gets a new lease.
+        long keptS = Math.max(0, toS - Math.max(disk.createdS, lease.startS()));
+        long excessS = lease.usedS() / lease.gpus() - keptS;
         boolean wasInReach = scene.history.wasCalm(disk.createdS, toS)
                 && !scene.wasDown(lease.provider(), disk.createdS, toS)
                 && disk.exists();
@@ -152,8 +167,7 @@ final class InstanceWatch implements Check {
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "wrong-disk-time",
                     box,
-                    "has had its disk for %s s, and the venue counts %s s more"
-                            .formatted(toS - disk.createdS, excessS));
+                    "has had its disk for %s s, and the venue counts %s s more".formatted(keptS, excessS));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,7 +19,6 @@ import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Metering;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.grid.protocol.internal.Drawing;
-import org.calx.grid.state.Digests;
 import org.calx.provider.Check;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -27,14 +27,13 @@ import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
+import org.calx.provider.internal.PortableDisks;
 
 /** Machines that run {@link Program}s in virtual time. They outlive their agent, and record the {@link Truth}. */
 final class SimulatedEngine implements Engine {
     private static final int CORES = 96;
     private static final long MEMORY_MIB = 1 << 20;
     private static final long DISK_MIB = 8 << 20;
-    private static final String RUNNING = "--running=";
-    private static final int FINGERPRINT_CHARS = 32;
 
     private final String name;
     private final List<String> nodes;
@@ -273,6 +272,7 @@ final class SimulatedEngine implements Engine {
             disk = new Truth.KeptDisk();
             disk.stored = new StoredDisk(order.diskId(), lease.tenant(), node, order.sizeBytes(), 0, false);
             disk.createdS = nowS;
+            disk.files.addAll(portable().restored(order.diskId()));
         } else if (!disk.stored.tenant().equals(lease.tenant())
                 || !disk.stored.node().equals(node)) {
             throw new InvalidJobException("its disk is another tenant's, or on another node");
@@ -350,13 +350,19 @@ final class SimulatedEngine implements Engine {
     /** Prints outputs or a volume. Of a running job it also prints a fingerprint, and nothing that is unchanged. */
     Process pack(List<String> command) {
         catchUp();
+        if (SimulatedDisks.PACK.equals(command.get(1))) {
+            return new EndedProcess(command.getLast(), "");
+        }
+        if (command.getLast().startsWith("--folder=")) {
+            return new EndedProcess(
+                    String.join(
+                            "\n",
+                            workingFolders.get(
+                                    JobKey.parse(command.get(1)).orElseThrow().leaseId())),
+                    "");
+        }
         Execution run = runs.get(JobKey.parse(command.get(1)).orElseThrow());
-        boolean isCheckpoint = command.stream().anyMatch(word -> word.startsWith(RUNNING));
-        String last = command.getLast();
-        String archive = String.join("\n", run.foundInVolumes.containsKey(last) ? run.volume(last) : run.outputs(nowS));
-        String fingerprint = Digests.hex(archive).substring(0, FINGERPRINT_CHARS);
-        return new EndedProcess(
-                command.contains(RUNNING + fingerprint) ? "" : archive, isCheckpoint ? fingerprint : "");
+        return run.pack(command, nowS);
     }
 
     @Override
@@ -374,5 +380,14 @@ final class SimulatedEngine implements Engine {
             disk.deletedS = Math.min(disk.deletedS, nowS);
         }
         return !disk.exists();
+    }
+
+    @Override
+    public Optional<PortableDisks> portableDisks() {
+        return Optional.of(portable());
+    }
+
+    private SimulatedDisks portable() {
+        return new SimulatedDisks(name, this::truth, folder);
     }
 }

@@ -1,0 +1,89 @@
+package org.calx.grid.api.internal;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.Instancing;
+import org.calx.service.method.Field;
+
+/** What buyers send and see of instances' disks, and of saved working folders. Records that extend others keep their names, which the SDKs use. */
+public final class Disks {
+    private Disks() {}
+
+    /** An instance to create, or to start again. */
+    public record InstanceSpec(
+            @JsonUnwrapped Instancing.InstanceSpec spec,
+
+            @Field(value = "Volumes, as `NAME:PATH` or `NAME:PATH:ro`. They replace those of the last start.", max = 16)
+            Optional<List<String>> volumes) {}
+
+    /** Starts an instance. */
+    public record StartInstance(
+            @JsonUnwrapped Instancing.StartInstance start,
+
+            @Field(value = "Volumes, as `NAME:PATH` or `NAME:PATH:ro`. They replace those of the last start.", max = 16)
+            Optional<List<String>> volumes) {}
+
+    /** Enlarges a disk. */
+    public record GrowDisk(
+            @Field(value = "The instance.", max = 30) String name,
+
+            @Field(value = "Its new size.", unit = "GB", min = 1, max = 100_000)
+            int diskGb,
+
+            @Field(value = "The most that it may then cost a day.", min = 0, max = 1_000_000_000)
+            Optional<BigDecimal> maxDiskPerDay) {}
+
+    /** What a larger disk costs. */
+    public record DiskQuote(
+            @Field("For the whole disk.") BigDecimal diskPerDay,
+
+            @Field("What is held, before the smaller disk's rent is returned.")
+            BigDecimal allowance) {}
+
+    /** Saves a disk to the venue. */
+    public record SaveDisk(
+            @Field(value = "The instance.", max = 30) String name,
+
+            @Field(
+                    value = "True to give a stopped disk up once it is saved. The next start may then be anywhere.",
+                    byDefault = "false")
+            boolean release) {}
+
+    /** A tar archive at the venue. */
+    public record SavedCopy(
+            @Field("Its id.") String archive,
+            @Field(value = "Its size.", unit = "bytes") long bytes,
+
+            @Field(value = "When it was saved.", unit = "seconds")
+            long savedS,
+
+            @Field(value = "When it is deleted; absent while that is not planned.", unit = "seconds")
+            Optional<Long> keptUntilS,
+
+            @Field("For its download; absent unless the caller may enter what it is a copy of.")
+            Optional<String> ticket) {}
+
+    /** An instance's disk and its copy. */
+    public record DiskView(
+            @Field("The instance.") String name,
+            @Field(value = "Its size.", unit = "GB") int diskGb,
+            @Field("Whether a provider has it.") boolean isAtProvider,
+
+            @Field("Whether it is being saved, enlarged or given up.")
+            boolean isBusy,
+
+            @Field("Why the last of these has failed.") Optional<String> problem,
+            @Field("Its copy at the venue.") Optional<SavedCopy> copy,
+
+            @Field("Whether that has all that the instance has written.")
+            boolean isCopyCurrent,
+
+            @Field("The instance's volumes.") List<String> volumes) {}
+
+    /** The working folder that a lease has left. */
+    public record SavedFolder(
+            @Field("The lease.") long leaseId,
+            @Field("Its files.") SavedCopy copy) {}
+}

@@ -1,0 +1,2 @@
+/** Commands that are not Java API. */
+package org.calx.grid.cli.internal;

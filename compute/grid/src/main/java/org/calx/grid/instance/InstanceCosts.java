@@ -1,0 +1,89 @@
+package org.calx.grid.instance;
+
+import java.math.BigDecimal;
+import java.util.Optional;
+import org.calx.grid.api.Instancing.InstanceQuote;
+import org.calx.grid.api.Instancing.InstanceState;
+import org.calx.grid.api.Renewing.RenewalTerms;
+import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.market.InstanceRentals;
+import org.calx.grid.market.Renewals;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Lease;
+
+/** Works out what instances will cost. It changes nothing. */
+record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Renewals renewals) {
+    /** What a draft costs at a place. */
+    InstanceQuote quote(Instance wanted, InstanceRentals.Place place) {
+        Instance draft = instances.changes.asQuoted(wanted, place.node());
+        Cluster cluster = place.node().cluster;
+        Quote first = place.quote();
+        RenewalTerms terms = draft.isFilesOnly
+                ? new RenewalTerms(first.price(), first.total(), BigDecimal.ONE)
+                : Renewals.terms(
+                        first,
+                        draft.units,
+                        renewals.priceMicros(cluster, draft.model, draft.tier, place.priceMicros()),
+                        Optional.ofNullable(draft.budgetMicros));
+        long paidS = instances.disk(draft).map(lease -> lease.endS).orElse(grid.nowS());
+        long lastS = first.endS()
+                + terms.hours().multiply(BigDecimal.valueOf(Amounts.HOUR_S)).longValue();
+        return new InstanceQuote(
+                cluster.name,
+                cluster.region,
+                cluster.simulated,
+                cluster.features.contains(Syncing.NETWORK),
+                draft.image,
+                draft.model,
+                draft.isFilesOnly ? 0 : draft.units,
+                first.price(),
+                terms.price(),
+                terms.budget(),
+                terms.hours(),
+                draft.diskGb,
+                Amounts.decimal(Instances.diskMicros(draft, InstanceRentals.DISK_STEP_S)),
+                draft.keepDays,
+                Optional.of(InstanceRentals.offerEndS(grid, draft)).filter(endS -> endS != Long.MAX_VALUE),
+                Optional.of(Math.max(paidS, InstanceRentals.maxDiskEndS(grid, draft)))
+                        .filter(endS -> endS != Long.MAX_VALUE),
+                place.ownHours()
+                        .map(Quoted.OwnHours::held)
+                        .orElse(first.total())
+                        .add(Amounts.decimal(
+                                Instances.diskMicros(draft, rentals.diskEndS(draft, first.endS()) - paidS))),
+                terms.budget()
+                        .add(Amounts.decimal(Instances.diskMicros(draft, rentals.diskEndS(draft, lastS) - paidS))),
+                place.obstacle().or(() -> instances.changes.takenVolume(draft)));
+    }
+
+    /** See {@link Instances#allowanceMicros}. */
+    long allowanceMicros(int accountId) {
+        Account account = grid.accounts.get(accountId);
+        long micros = account == null
+                ? 0
+                : account.leases.stream()
+                        .filter(lease -> lease.renewal != null || lease.instanceId != 0)
+                        .mapToLong(lease -> lease.pendingMicros + Renewals.leftMicros(lease))
+                        .sum();
+        for (Instance instance : instances.of(accountId)) {
+            Optional<Lease> lease = instances.machines(instance);
+            if (lease.isPresent() && instances.disk(instance).isPresent()) {
+                long lastS = lease.get().endS + Renewals.STEP_S + Renewals.leftS(lease.get());
+                micros += Instances.diskMicros(
+                        instance,
+                        rentals.diskEndS(instance, lastS)
+                                - instances.disk(instance).get().endS);
+            } else if (instance.state == InstanceState.WAITING) {
+                long budgetMicros = InstanceViews.budgetMicros(instance);
+                micros += budgetMicros + Instances.diskMicros(instance, instance.keepS() + Renewals.DEFAULT_BUDGET_S);
+            }
+        }
+        return micros;
+    }
+}
