@@ -2822,12 +2822,12 @@
         <field name="indicativeMicros" id="4" type="int64" description="What they give so far, per unit; 0 for none."/>
         <field name="limitLots" id="5" type="int64" description="Lowers the product's position limit; 0 leaves it."/>
     </sbe:message>
-    <sbe:message name="DeclareDefault" id="440" sinceVersion="15" description="Puts an account in default towards all its creditors, until SettleDefault ends that." calx:operator="true" calx:home="ClearingOrder" calx:protocol="KEPT_PROMISES">
+    <sbe:message name="DeclareDefault" id="440" sinceVersion="15" description="Puts an account in default towards all its creditors, until SettleDefault ends that." calx:operator="true" calx:home="DefaultOrder" calx:protocol="KEPT_PROMISES">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="finish" id="3" type="BooleanType" description="Whether creditors are paid now, without waiting for the remaining assets."/>
     </sbe:message>
-    <sbe:message name="SettleDefault" id="441" sinceVersion="15" description="Turns a declared defaulter's assets into cash, and repays those who have paid in the default waterfall." calx:operator="true" calx:home="ClearingOrder" calx:protocol="KEPT_PROMISES">
+    <sbe:message name="SettleDefault" id="441" sinceVersion="15" description="Turns a declared defaulter's assets into cash, and repays those who have paid in the default waterfall." calx:operator="true" calx:home="DefaultOrder" calx:protocol="KEPT_PROMISES">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="accountId" id="2" type="int32"/>
         <field name="currency" id="3" type="Currency"/>

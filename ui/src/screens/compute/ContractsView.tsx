@@ -138,14 +138,15 @@ function Actions({ contract }: { contract: Contract }) {
         <Ask small primary label={c.pay} onSubmit={() => allow(0).then(() => call('pay_contract', { contract_id }))} />
       )}
       {/* An active contract has a reason only while it runs on after the provider's default. */}
-      {mayTrade && (isOwed !== undefined || (contract.side === 'buyer' && contract.state === 'active' && contract.reason)) && (
-        <Ask
-          small
-          label={c.terminate}
-          description={c.aboutTerminate}
-          onSubmit={() => call('terminate_contract', { contract_id })}
-        />
-      )}
+      {mayTrade &&
+        (isOwed !== undefined || (contract.side === 'buyer' && contract.state === 'active' && contract.reason)) && (
+          <Ask
+            small
+            label={c.terminate}
+            description={c.aboutTerminate}
+            onSubmit={() => call('terminate_contract', { contract_id })}
+          />
+        )}
     </>
   );
 }

@@ -148,11 +148,7 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
         }
     }
 
-    /**
-     * Ends a delivery before its time, at the cost of one of its sides.
-     *
-     * @param accountId the side that fails
-     */
+    /** Ends a delivery before its time, at the cost of the side that the account names. */
     record EndDelivery(long deliveryId, int accountId) implements ClearingOrder {
         @Override
         public Privilege privilege() {
@@ -160,30 +156,8 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
         }
     }
 
-    /**
-     * Puts an account in default towards all its creditors, until {@link SettleDefault} ends that.
-     *
-     * @param finish whether creditors are paid now, without waiting for the remaining assets
-     */
-    record DeclareDefault(int accountId, boolean finish) implements ClearingOrder {
-        @Override
-        public Privilege privilege() {
-            return Privilege.CLOSE_DEFAULT;
-        }
-    }
-
-    /**
-     * Turns a declared defaulter's assets into cash, and repays those who have paid in the default waterfall.
-     *
-     * @param claimedMicros what its other creditors claim
-     * @param end whether the default then ends
-     */
-    record SettleDefault(int accountId, Currency currency, long claimedMicros, boolean end) implements ClearingOrder {
-        @Override
-        public Privilege privilege() {
-            return Privilege.COLLECT_DEBTS;
-        }
-    }
+    /** The orders about declared defaults. */
+    sealed interface OfDefault extends ClearingOrder permits DefaultOrder {}
 
     /** Says that a step of a settled market's end of day is done. From the first on, the market keeps its date until the last. */
     record FinishDayStep(int marketId, int businessDay, DayEndStep step) implements ClearingOrder {

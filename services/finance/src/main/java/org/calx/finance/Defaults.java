@@ -162,7 +162,7 @@ record Defaults(Books books) {
         }
         if (open.waitingFor.contains(Estate.POSITIONS) && open.unpaidMicros() > 0 && !open.isWaiting) {
             return Optional.of(
-                    "End its positions and deliveries: calx operate default auction --account %1$d --open --reserve 0, or calx operate close-out tear-up --account %1$d --instrument NAME");
+                    "Cancel its orders with calx operate kill-switch, and end its positions and deliveries: calx operate default auction --account %1$d --open --reserve 0, or calx operate close-out tear-up --account %1$d --instrument NAME");
         }
         boolean isStalled = books.nowS > open.sinceS + MAX_AUCTIONS * books.settings.auctionDays() * Books.DAY_S
                 && open.waitingFor.stream()

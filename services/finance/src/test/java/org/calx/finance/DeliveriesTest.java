@@ -84,6 +84,8 @@ class DeliveriesTest extends VenueTestBase {
         assertThatThrownBy(() -> venue.act(BORROWER, "offer_receivable", "'terms': {'delivery_id': 1, 'face': 80}"))
                 .hasMessageContaining("already offered");
         venue.act(INVESTOR, "buy_receivable", "'id': 1");
+        // Escrow pays the investor, so the seller gains nothing by this.
+        venue.allow(BORROWER, 0);
         deliver(6);
         assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("-30");
         ReceivableView sold =

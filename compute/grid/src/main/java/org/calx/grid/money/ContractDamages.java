@@ -214,12 +214,14 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             // The investor keeps its recourse for what a defaulted buyer has not secured.
             long sureMicros = side == defaulter ? Math.min(micros, contract.buyer.securityMicros()) : micros;
             micros -= sureMicros
-                    - new SoldRents(grid, bills)
-                            .divertProceeds(
-                                    payeeId,
-                                    contract.id,
-                                    sureMicros,
-                                    (investor, part) -> pay(contract, side, investor, part));
+                    - new SoldRents(grid, bills).divertProceeds(payeeId, contract.id, sureMicros, (investor, part) -> {
+                        pay(contract, side, investor, part);
+                        if (investor == contract.accountId) {
+                            // A buyer who has bought its own rent pays nobody.
+                            bills.earn(payeeId, part);
+                            bills.earn(investor, -part);
+                        }
+                    });
         }
         pay(contract, side, payeeId, escrow.setOff(contract.party(side).accountId, payeeId, micros));
         grid.changed(grid.account(contract.party(defaulter).accountId)).defaultedS = grid.nowS();

@@ -31,7 +31,14 @@ record ResaleFees(Grid grid, Escrow escrow, Bills bills) {
         totals.merge(new Shares.Route(Shares.BUYER, placement.payee), feeMicros - rentMicros, Long::sum);
         totals.forEach((route, micros) -> {
             int payer = takeFrom(lease, route, micros);
-            escrow.pay(payer, route.payee(), micros, route.payer() == Shares.BUYER ? fee : cover);
+            PaymentCause cause = route.payer() == Shares.BUYER ? fee : cover;
+            long restMicros = new SoldRents(grid, bills)
+                    .divertProceeds(
+                            route.payee(),
+                            lease.contract(),
+                            micros,
+                            (investor, part) -> escrow.pay(payer, investor, part, cause));
+            escrow.pay(payer, route.payee(), restMicros, cause);
             bills.earn(route.payee(), micros);
             if (route.payer() != Shares.BUYER) {
                 bills.earn(payer, -micros);

@@ -18,7 +18,7 @@ import org.calx.grid.state.Placement;
 import org.calx.service.internal.EstateFacts.RentSale;
 import org.calx.service.internal.EstateFacts.SaleState;
 
-/** Pays sold rent from escrow to its buyer. It is the only class that changes a {@link SoldRent}. */
+/** Pays sold rent from escrow to its buyer, in whose earnings it counts. It is the only class that changes a {@link SoldRent}. */
 record SoldRents(Grid grid, Bills bills) {
     /** Takes the finance service's list of sales, and says how each stands. */
     List<SaleState> sync(List<RentSale> sales) {
@@ -55,8 +55,9 @@ record SoldRents(Grid grid, Bills bills) {
             rent.faceMicros = sale.faceMicros();
             rent.hasRecourse = sale.recourse();
             long collectableMicros = sale.collectableMicros() + waitingDepositMicros(sale);
-            rent.leftMicros =
-                    Math.min(collectableMicros, Math.max(rent.leftMicros, earnedMicros(rent) - rent.paidMicros));
+            // Only the finance service knows what a lease has earned that a restore has lost.
+            long dueMicros = grid.leases.find(rent.leaseId).isEmpty() ? rent.faceMicros : earnedMicros(rent);
+            rent.leftMicros = Math.min(collectableMicros, Math.max(rent.leftMicros, dueMicros - rent.paidMicros));
             if (isNew || !before.equals(List.of(rent.leftMicros, rent.hasRecourse, rent.nodeIds.size()))) {
                 grid.changed(seller).soldRents.put(sale.id(), rent);
             }
@@ -132,6 +133,7 @@ record SoldRents(Grid grid, Bills bills) {
                 restMicros -= take(seller, rent, earnedMicros(rent), boundMicros, pay);
             }
         }
+        bills.earn(payee, restMicros - micros);
         return restMicros;
     }
 
@@ -144,6 +146,9 @@ record SoldRents(Grid grid, Bills bills) {
                 restMicros -= take(seller, rent, rent.faceMicros, restMicros, pay);
             }
         }
+        if (restMicros < micros) {
+            bills.earn(sellerId, restMicros - micros);
+        }
         return restMicros;
     }
 
@@ -152,6 +157,7 @@ record SoldRents(Grid grid, Bills bills) {
         if (micros > 0) {
             grid.changed(seller);
             rent.paidMicros += micros;
+            bills.earn(rent.investorId, micros);
             pay.accept(rent.investorId, micros);
         }
         return micros;

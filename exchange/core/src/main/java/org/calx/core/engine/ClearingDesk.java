@@ -47,6 +47,7 @@ import org.calx.model.ClearingOrder.StepInterest;
 import org.calx.model.ClearingOrder.StepSettlement;
 import org.calx.model.ClearingOrder.TearUp;
 import org.calx.model.ClearingOrder.WaiveDayStep;
+import org.calx.model.DefaultOrder;
 import org.calx.model.Digest;
 import org.calx.model.PayoffTerms;
 import org.calx.model.ProtocolVersion;
@@ -121,8 +122,8 @@ final class ClearingDesk {
             case MeterDelivery c -> deliveries.meter(c);
             case MeterDeliveryHours c -> deliveries.meter(c);
             case EndDelivery c -> deliveries.end(c);
-            case ClearingOrder.DeclareDefault c -> declared.declare(c);
-            case ClearingOrder.SettleDefault c -> new DefaultDesk(venue).settle(c);
+            case DefaultOrder.DeclareDefault c -> declared.declare(c);
+            case DefaultOrder.SettleDefault c -> new DefaultDesk(venue).settle(c);
             case FinishDayStep c -> dayEnds.finish(c.marketId(), c.businessDay(), c.step(), false);
             case WaiveDayStep c -> dayEnds.finish(c.marketId(), c.businessDay(), c.step(), true);
             case SetPaymentTerm c ->

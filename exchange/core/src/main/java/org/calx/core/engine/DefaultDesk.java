@@ -7,8 +7,8 @@ import org.calx.core.defaults.DefaultShares;
 import org.calx.core.defaults.Estate;
 import org.calx.core.defaults.internal.DeclaredDefaults;
 import org.calx.model.AccountStatus;
-import org.calx.model.ClearingOrder;
 import org.calx.model.Currency;
+import org.calx.model.DefaultOrder;
 import org.calx.model.OperatorCommand.CloseDefault;
 import org.calx.model.OperatorCommand.SetFundContribution;
 import org.calx.model.OperatorCommand.SetHouseCapital;
@@ -82,7 +82,7 @@ record DefaultDesk(Venue venue) {
         return RejectReason.NONE;
     }
 
-    RejectReason settle(ClearingOrder.SettleDefault order) {
+    RejectReason settle(DefaultOrder.SettleDefault order) {
         int accountId = order.accountId();
         DeclaredDefaults declared = venue.house.declared;
         if (order.currency() == null

@@ -12,8 +12,8 @@ import org.calx.core.ledger.HouseAccount;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.margin.WideMath;
-import org.calx.model.ClearingOrder;
 import org.calx.model.Currency;
+import org.calx.model.DefaultOrder;
 import org.calx.model.JournalKind;
 import org.calx.model.RejectReason;
 
@@ -36,7 +36,7 @@ public final class DeclaredDefaults {
     }
 
     /** Declares a default, or changes whether it waits for assets. */
-    public RejectReason declare(ClearingOrder.DeclareDefault order) {
+    public RejectReason declare(DefaultOrder.DeclareDefault order) {
         int accountId = order.accountId();
         if (!tables.accounts().exists(accountId)) {
             return RejectReason.UNKNOWN_ACCOUNT;

@@ -172,9 +172,13 @@ record Bills(Scene scene) implements Check {
         // The venue's card account stands in for a buyer who has paid by card.
         IntPredicate buyer = id -> id == deal.buyer.accountId()
                 || id > 0 && scene.world.allCustomers().stream().noneMatch(each -> each.accountId() == id);
-        boolean hasTitles = providers.stream().anyMatch(scene.history::hasTitles);
+        // Sold rent goes to its buyer, as other rent goes to the owner of the titles.
+        boolean hasSoldRent =
+                providers.stream().anyMatch(each -> scene.history.hasFinanced(each, "offer_lease_receivable"));
+        boolean hasTitles = providers.stream().anyMatch(scene.history::hasTitles) || hasSoldRent;
         BigDecimal paid = cash.paidBy(buyer);
-        boolean mayOwnGpus = hasTitles && scene.history.ownsTitles(deal.buyer);
+        boolean mayOwnGpus = hasTitles && scene.history.ownsTitles(deal.buyer)
+                || hasSoldRent && scene.history.hasFinanced(deal.buyer, "buy_lease_receivable");
         if (Money.exceeds(paid, bill.gross()) || Money.exceeds(bill.gross(), paid) && !mayOwnGpus) {
             scene.violate(
                     Promise.MONEY_IS_EXPLAINED,

@@ -75,6 +75,12 @@ final class History implements Check {
         return calls(methods).filter(call -> call.params().path("lease_id").asLong(0) == leaseId);
     }
 
+    /** Whether a customer has called a method of the finance service. */
+    boolean hasFinanced(Customer customer, String method) {
+        return calls.getOrDefault("private/finance." + method, List.of()).stream()
+                .anyMatch(call -> call.customer() == customer);
+    }
+
     /** Whether a provider has titles to its GPUs, whose next owner would get their rent. */
     boolean hasTitles(Customer provider) {
         return calls.getOrDefault("private/finance.register_titles", List.of()).stream()

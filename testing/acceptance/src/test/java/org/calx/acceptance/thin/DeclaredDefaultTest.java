@@ -1,0 +1,126 @@
+package org.calx.acceptance.thin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Map;
+import org.calx.grid.cli.PledgeCommands;
+import org.calx.report.Seeds;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** On the venue of {@code calx init}, a provider with a contract, sold rent, a loan and futures defaults when the index halves. */
+@Tag("long")
+class DeclaredDefaultTest {
+    private static final LocalDate START = LocalDate.of(2026, 8, 5);
+    private static final BigDecimal CASH = BigDecimal.valueOf(900_000);
+
+    private ThinVenue venue;
+    private Provider provider;
+    private Customer lab;
+    private Customer lender;
+    private Customer winner;
+
+    @Test
+    void theOperatorFinishesItAndLossesFollowTheRank(@TempDir Path temp) throws IOException {
+        Plan plan = new Plan(Plan.Kind.BEYOND_STRESS, 0, 0, YearMonth.of(2026, 9), false, false, 0);
+        try (ThinVenue opened =
+                new ThinVenue(Seeds.get(), temp, plan, new JumpingPrices(plan, START.plusDays(6), 0.52))) {
+            venue = opened;
+            deal();
+            LocalDate date = START;
+            for (; provider.customer.money("equity").signum() >= 0; date = date.plusDays(1)) {
+                assertThat(date).isBefore(START.plusDays(12));
+                pass(date);
+            }
+            int id = provider.customer.accountId;
+            assertThat(venue.status().out()).contains("default declare --account " + id);
+            assertThat(lender.api.call("private/home.get_notifications", "").toString())
+                    .contains("occurred");
+            BigDecimal gain = winner.profit();
+            venue.operator.run("close-out", "tear-up", "--account", id, "--instrument", venue.future);
+            venue.operator.run("default", "close", "--account", id, "--despite-assets");
+            assertThat(provider.customer.money("equity")).isZero();
+            assertThat(winner.profit()).isLessThan(gain);
+            pass(date);
+            assertThat(venue.operator.run("default", "show", "--account", id)).contains("the auction of loan 1");
+
+            lab.api.call("private/finance.bid", "'request_id': 'a', 'id': 1, 'amount': 200000");
+            venue.awaitDueWork();
+            venue.operator.run("default", "finish", "--account", id);
+            pass(date.plusDays(1));
+            pass(date.plusDays(2));
+            assertThat(venue.operator.run("default", "show", "--account", id)).contains("ended");
+            assertThat(winner.profit()).as("repaid from the auction's surplus").isEqualByComparingTo(gain);
+            assertThat(lender.profit()).isZero();
+            assertThat(lab.api
+                            .call("private/grid.get_contracts", "")
+                            .at("/contracts/0/state")
+                            .asString())
+                    .isEqualTo("active");
+            assertThat(venue.status().out()).doesNotContain("in default");
+        }
+    }
+
+    private void pass(LocalDate date) {
+        for (String time : List.of("10:00", "20:50", "21:05")) {
+            venue.setTime(date, time);
+            provider.report();
+        }
+    }
+
+    private void deal() {
+        lab = venue.openAccount("lab");
+        lender = venue.openAccount("lender");
+        Customer investor = venue.openAccount("investor");
+        winner = venue.openAccount("winner");
+        provider = new Provider(venue, "provider", 2, BigDecimal.TEN);
+        Customer seller = provider.customer;
+        for (Customer customer : venue.customers()) {
+            customer.deposit(CASH);
+            customer.allow("grid", CASH);
+            customer.allow("finance", CASH);
+        }
+        venue.operator.run("account", "rate", "--account", seller.accountId, "--rating", "A");
+        lab.api.call(
+                "private/grid.post_tender",
+                "'request_id': 'a', 'terms': {'model': 'H100', 'gpus': 8, 'months': 24, 'start_s': %d}"
+                        .formatted(Instant.parse(START + "T10:30:00Z").getEpochSecond()));
+        seller.api.call("private/grid.answer_tender", "'tender_id': 1, 'price': 2.50");
+        lab.api.call("private/grid.accept_answer", "'tender_id': 1, 'answer_id': 1");
+        venue.awaitDueWork();
+        JsonNode titles = seller.api.call("private/grid.get_title_statement", "");
+        seller.api.call(
+                "private/finance.register_titles",
+                "'statement': %s, 'signature': %s".formatted(titles.get("statement"), titles.get("signature")));
+        finance(
+                seller,
+                "offer_lease_receivable",
+                "'terms': {'lease': %s, 'face': 300000}, 'price': 299000"
+                        .formatted(seller.api.call("private/grid.get_lease_statement", "'lease_id': 1")));
+        finance(investor, "buy_lease_receivable", "'id': 1");
+        finance(
+                seller,
+                "request_loan",
+                "'terms': {'model': 'H100', 'gpus': 8, 'commitment': 100000, 'rate': 0, 'months': 36, 'running_cost': 0.55, 'covenants': []}");
+        finance(lender, "fund_loan", "'id': 1");
+        finance(seller, "draw", "'id': 1, 'amount': 100000");
+        venue.runClient(() -> new PledgeCommands(seller.api, Provider.TERMINAL).claims(Map.of()));
+        winner.order(-380, venue.markTimes(1));
+        assertThat(seller.order(380, venue.markTimes(1))).isEqualTo(380);
+        seller.withdrawAll();
+    }
+
+    private void finance(Customer customer, String method, String fields) {
+        customer.api.call("private/finance." + method, "'request_id': '%s', %s".formatted(method, fields));
+        venue.awaitDueWork();
+    }
+}
