@@ -1,7 +1,6 @@
 package org.calx.analytics;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HashMap;
@@ -70,8 +69,9 @@ record Tracking(ServiceRuntime runtime, MeteredUses uses, FirmShares shares) {
                             .getOrDefault(runtime.underlyings().of(product.spec).benchmark(), 0.0))
                     .filter(share -> share != FirmShares.OUTSIDE)
                     .map(share -> Planner.round(share, 2));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (IOException _) {
+            // A confined service cannot read the index's folder. A needless warning costs less than a missing one.
+            return Optional.of(BigDecimal.ZERO);
         }
     }
 

@@ -3,4 +3,4 @@ package org.calx.sdk.api;
 import java.math.BigDecimal;
 
 /** Generated; the API reference describes its fields. */
-public record IndexPrice(String indexName, BigDecimal indexPrice, BigDecimal indicativeIndexPrice) {}
+public record IndexPrice(String indexName, BigDecimal indexPrice) {}
