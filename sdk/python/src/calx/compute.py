@@ -198,6 +198,10 @@ def _result(client: Client, options: argparse.Namespace) -> object:
                 demand["max_price"] = Decimal(str(options.max_price))
             demand |= {name: vars(options)[name] for name in _RENT_OPTIONS if vars(options)[name]}
             quote = own_quote(client, demand)
+            if quote.get("for_workload"):
+                _say("These hours are on the node of your running workload, which will use them.")
+            if "release_fee" in quote:
+                _say(f"Giving up these hours costs {quote['release_fee']}, or the fall of their price if that is more.")
             _confirm(options, _offer(quote))
             demand["max_price"] = quote["price"]
             lease = client.rent(**demand)

@@ -85,6 +85,8 @@ def _result(
     client: Client, options: argparse.Namespace, confirm: Callable[[Sequence[str]], bool]
 ) -> tuple[object, str]:
     instances = _instances(client)
+    if options.command in ("stop", "delete") and (fee := _leaving_fee(client, instances.get(options.name))):
+        confirm([f"This gives up the hours that were added to {options.name}, for a fee of {_money(fee)}."])
     match options.command:
         case "start":
             view = instances.start(
@@ -126,6 +128,10 @@ def _instances(client: Client) -> Instances:
     return Instances(client, progress)
 
 
+def _leaving_fee(client: Client, view: grid.InstanceView) -> Decimal:
+    return client.send(grid.get_lease(lease_id=view["lease_id"]))["release_fee"] if "lease_id" in view else Decimal(0)
+
+
 def _currency(client: Client) -> str:
     return client.send(grid.get_info())["currency"]
 
@@ -163,7 +169,8 @@ def limit(budget: Decimal, hours: Decimal, currency: str) -> str:
     """What ends a lease that renews."""
     return (
         f"Limit: it renews by the hour up to a budget of {_money(budget)} {currency} ({Decimal(hours).normalize():f} "
-        "hours; --budget changes it), while your cash lasts and the provider offers the node"
+        "hours; --budget changes it), while your cash lasts and the provider offers the node. "
+        "Unless it is spot, a later sale of its node interrupts it only after 3 days' notice"
     )
 
 
@@ -189,6 +196,9 @@ def _offer(name: str, quote: grid.InstanceQuote, currency: str) -> list[str]:
             f"The provider's offer ends at {minute(quote['offer_end_s'])}: the machines stop by then, "
             f"and the disk is kept until {minute(quote['max_kept_until_s'])} at most"
         )
+    if "sold_from_s" in quote:
+        sold = minute(quote["sold_from_s"])
+        lines.append(f"Its node is already sold from {sold}; it waits from then until the node is free")
     lines.append(f"Held now: {_money(quote['held'])} {currency}")
     return lines + ([f"It waits: {quote['obstacle']}"] if "obstacle" in quote else [])
 

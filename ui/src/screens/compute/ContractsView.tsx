@@ -2,6 +2,7 @@ import { Ask, Badge, Button, Dialog, List, Time, usePolled } from '../../kit';
 import css from './contracts.module.css';
 import { useContractTexts } from './contractTexts';
 import type { Contract } from './contractTypes';
+import { ResellMonths } from './Reselling';
 import { Confirmation, Tenders } from './Tenders';
 import { useGrid } from './useGrid';
 
@@ -134,6 +135,12 @@ function Actions({ contract }: { contract: Contract }) {
           onSubmit={() => call('test_damages', { contract_id })}
         />
       )}
+      {mayTrade &&
+        isBuyer &&
+        contract.state === 'active' &&
+        contract.months.some((month) => month.lease_id === undefined && month.rent > 0) && (
+          <ResellMonths contractId={contract_id} />
+        )}
       {mayTrade && owes !== undefined && (
         <Ask small primary label={c.pay} onSubmit={() => allow(0).then(() => call('pay_contract', { contract_id }))} />
       )}

@@ -79,8 +79,10 @@ export function InstanceCard({ instance, currency, isOwnPage }: Props & { isOwnP
 }
 
 function Actions({ instance, currency }: Props) {
-  const { i, amount, call, allow } = useInstances(currency);
+  const { i, l, amount, call, allow } = useInstances(currency);
   const { name, state, lease_id } = instance;
+  const lease = usePolled<{ release_fee: number }>('private/grid.get_lease', lease_id ? { lease_id } : null).value;
+  const fee = lease_id && lease?.release_fee ? l.addedHoursFee(amount(lease.release_fee)) : '';
   const keep = ({ days }: { days: string }) => {
     const total = Math.ceil(instance.disk_per_day * Number(days) * 100) / 100;
     const proceed = () => allow(total).then(() => call('stop_instance', { name, keep_days: Number(days) }));
@@ -107,7 +109,7 @@ function Actions({ instance, currency }: Props) {
       {hasDisk(instance) && state !== 'stopped' && (
         <Ask
           label={i.stop}
-          description={i.askStop(instance.keep_days)}
+          description={i.askStop(instance.keep_days) + fee}
           onSubmit={() => call('stop_instance', { name })}
         />
       )}
@@ -119,7 +121,7 @@ function Actions({ instance, currency }: Props) {
         />
       )}
       <Share kind="instance" id={name} />
-      <Ask label={i.delete} description={i.askDelete(name)} onSubmit={remove} />
+      <Ask label={i.delete} description={i.askDelete(name) + fee} onSubmit={remove} />
     </>
   );
 }

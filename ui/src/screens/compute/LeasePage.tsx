@@ -22,6 +22,7 @@ import { inRegion } from './inRegion';
 import { Jobs } from './Jobs';
 import { StateBadge } from './LeaseTable';
 import type { Info, Lease, Quote } from './types';
+import { SellIdle } from './Reselling';
 import { Share } from './Share';
 import { useGrid } from './useGrid';
 
@@ -105,7 +106,8 @@ function Actions({ lease, nowS, currency }: { lease: Lease; nowS: number; curren
     const quote = await call<Quote>('get_extension_quote', request);
     const proceed = () => allow(quote.total).then(() => call('extend', { ...request, max_price: quote.price }));
     const commission = quote.commission_percent ? ` ${t.commissionNote(quote.commission_percent)}` : '';
-    return { review: l.extensionCosts(`${money(quote.total)} ${currency}`) + commission, proceed };
+    const leaving = quote.release_fee ? ` ${l.leavingCosts(`${money(quote.release_fee)} ${currency}`)}` : '';
+    return { review: l.extensionCosts(`${money(quote.total)} ${currency}`) + leaving + commission, proceed };
   };
   const moment = (name: 'from' | 'to', seconds: number) => ({
     name,
@@ -140,6 +142,7 @@ function Actions({ lease, nowS, currency }: { lease: Lease; nowS: number; curren
       {hasMachines(lease) && (
         <>
           <Share kind="lease" id={lease.lease_id} />
+          {lease.tier === 'standard' && <SellIdle leaseId={lease.lease_id} />}
           <Ask label={l.replace} description={l.askReplace} onSubmit={() => call('replace', id)} />
           <Ask
             label={l.release}

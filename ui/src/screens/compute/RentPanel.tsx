@@ -12,7 +12,7 @@ const TIERS = ['spot', 'standard', 'guaranteed'] as const;
 
 /** Quotes the form as it is typed, and rents at no more than the price that it shows. */
 export function RentPanel({ models, model, currency }: { models: string[]; model: string; currency: string }) {
-  const { t, price, money, provider, call, allow, signedIn, mayRent } = useGrid();
+  const { t, l, price, money, provider, call, allow, signedIn, mayRent } = useGrid();
   const form = useStore(draft);
   const gpus = readWhole(form.gpus);
   const hours = readDecimal(form.hours);
@@ -63,6 +63,8 @@ export function RentPanel({ models, model, currency }: { models: string[]; model
         />
         <Note>{t.tierNotes[form.tier]}</Note>
         <CommissionNote />
+        {quote?.for_workload && <Note>{l.forWorkload}</Note>}
+        {quote?.release_fee !== undefined && <Note>{l.leavingCosts(`${money(quote.release_fee)} ${currency}`)}</Note>}
         {quote ? (
           <Facts
             items={[

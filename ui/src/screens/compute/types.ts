@@ -37,6 +37,8 @@ export interface Quote extends Provided {
   price: number;
   total: number;
   commission_percent?: number;
+  release_fee?: number;
+  for_workload?: boolean;
 }
 
 export interface Lease extends Provided {

@@ -30,6 +30,8 @@ export interface InstanceQuote extends Terms {
   renewal_price: number;
   hours: number;
   offer_end_s?: number;
+  notice_days?: number;
+  sold_from_s?: number;
   max_kept_until_s?: number;
   held: number;
   own_hours?: { lease_ids: number[]; gpus: number; until_s: number };

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
             StartCommands.RenewCommand.class,
             BuyerCommands.ReleaseCommand.class,
             BuyerCommands.ReplaceCommand.class,
-            BuyerCommands.ResellCommand.class,
+            ResellCommand.class,
             BuyerCommands.DisputeCommand.class,
             AcceptCommand.class,
             BuyerCommands.BudgetCommand.class,

@@ -59,7 +59,6 @@ import org.calx.grid.api.Running.Upload;
 import org.calx.grid.api.Running.Uploaded;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Sizing;
-import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.market.Leases;
 import org.calx.grid.money.UserBudgets;
@@ -219,15 +218,12 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Returns the price and total of extending a lease.",
                                 new Extend(17, END_S, Optional.empty()),
-                                new Quoted.Quote(
-                                        new Quote("north-1", "DE", GradeClass.A, false, 1, NOW_S, END_S, PRICE, TOTAL),
-                                        Quoted.EXAMPLE_PERCENT))
+                                Quoted.Quote.example(
+                                        new Quote("north-1", "DE", GradeClass.A, false, 1, NOW_S, END_S, PRICE, TOTAL)))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, request) -> {
                     Lease lease = grid.leases.owned(caller.accountId(), request.leaseId());
-                    return new Quoted.Quote(
-                            service.leases.quoteExtension(lease, request),
-                            Commission.of(grid.sql(), lease.contract()).quoted());
+                    return service.leases.quoteExtensionTerms(lease, request);
                 });
         methods.inMemory(
                 list(

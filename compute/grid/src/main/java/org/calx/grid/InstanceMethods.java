@@ -172,12 +172,11 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                                 new BigDecimal("420.98914"),
                                                 Optional.empty()),
                                         Quoted.EXAMPLE_PERCENT,
+                                        Optional.empty(),
+                                        Optional.of(Quoted.NOTICE_DAYS),
                                         Optional.empty()))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, spec) -> new Quoted.InstanceQuote(
-                        service.instances.quote(caller.accountId(), spec),
-                        service.grid.commission.quoted(),
-                        service.instances.ownHours(caller.accountId(), spec.spec())));
+                (caller, spec) -> service.instances.quoteTerms(caller.accountId(), spec));
         methods.stored(
                 command(
                                 "start_instance",
@@ -206,7 +205,7 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                 command(
                                 "stop_instance",
                                 RENT,
-                                "Ends the bill for an instance's machines without a fee, and keeps its disk.",
+                                "Ends the bill for an instance's machines, and keeps its disk. Only hours added by `extend` cost a fee.",
                                 new StopInstance("box", Optional.empty()),
                                 VIEW)
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, OVER_BUDGET),

@@ -104,13 +104,11 @@ record ProviderMethods(Grid grid, Providers providers, Matcher matcher, ServiceM
                         access,
                         summary,
                         new Sizing.Demand(Examples.DEMAND, Sizing.Minimum.NONE),
-                        new Quoted.Quote(example, Quoted.EXAMPLE_PERCENT))
+                        Quoted.Quote.example(example))
                 .errors(GridErrors.NO_CAPACITY, GridErrors.LIMIT_REACHED, NOT_FOUND);
     }
 
     private Quoted.Quote bestMatch(Caller caller, Sizing.Demand asked) {
-        return new Quoted.Quote(
-                matcher.quote(caller.accountId(), asked.demand(), Shape.of(asked.minimum()), asked.providerId()),
-                grid.commission.quoted());
+        return matcher.quoteTerms(caller.accountId(), asked.demand(), Shape.of(asked.minimum()), asked.providerId());
     }
 }

@@ -26,6 +26,7 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.ContractValue;
 import org.calx.grid.job.JobQueue;
 import org.calx.grid.job.JobSpec;
@@ -59,9 +60,11 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Returns the terms on which a job file's lease can renew.",
                                 new PlanRenewal(task, Optional.of(TOTAL)),
-                                new RenewalPlan(Optional.of(TERMS)))
+                                new Quoted.RenewalPlan(
+                                        new RenewalPlan(Optional.of(TERMS)), Optional.of(Quoted.NOTICE_DAYS)))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, request) -> new RenewalPlan(plan(caller.accountId(), request)));
+                (caller, request) -> new Quoted.RenewalPlan(
+                        new RenewalPlan(plan(caller.accountId(), request)), Optional.of(Quoted.NOTICE_DAYS)));
         methods.stored(
                 command(
                                 "set_renewal",

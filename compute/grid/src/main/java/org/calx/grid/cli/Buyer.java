@@ -73,12 +73,20 @@ public final class Buyer {
 
     /** Shows the total, asks, and reserves. */
     public void rent(Demand demand) {
-        show(accepted(client.rent(demand, confirmed(demand, "Total"))));
+        rent(new Sizing.Demand(demand, Sizing.Minimum.NONE));
     }
 
     /** The same for machines that have at least so much in all, or come from one provider. */
     public void rent(Sizing.Demand asked) {
-        show(accepted(client.rent(asked, confirm(asked.demand(), client.ownQuote(asked), "Total"))));
+        Optional<Quoted.Quote> quoted = client.callIfKnown("get_own_quote", asked, Quoted.Quote.class);
+        Quote quote = quoted.map(Quoted.Quote::quote).orElseGet(() -> client.ownQuote(asked));
+        show(accepted(client.rent(
+                asked,
+                confirm(
+                        asked.demand(),
+                        quote,
+                        "Total",
+                        quoted.map(LeavingNotes::of).orElse("")))));
     }
 
     private Quote confirmed(Demand demand, String totalName) {
@@ -90,6 +98,10 @@ public final class Buyer {
     }
 
     Quote confirm(Demand demand, Quote quote, String totalName) {
+        return confirm(demand, quote, totalName, LeavingNotes.ofJob(demand, quote));
+    }
+
+    private Quote confirm(Demand demand, Quote quote, String totalName, String notes) {
         terminal.confirm(
                 "%d x %s, grade %s, %s tier, at %s in %s%n%s to %s at %s each per hour%n%s: %s %s"
                                 .formatted(
@@ -105,6 +117,7 @@ public final class Buyer {
                                         totalName,
                                         text(quote.total()),
                                         client.info().currency())
+                        + notes
                         + CommissionNote.of(rpc),
                 "Reserve?");
         return quote;
@@ -266,6 +279,7 @@ public final class Buyer {
                                         text(quote.price()),
                                         text(quote.total()),
                                         client.info().currency())
+                        + LeavingNotes.of(quoted)
                         + CommissionNote.of(quoted.commissionPercent()),
                 "Extend?");
         LeaseView extended = client.paid(

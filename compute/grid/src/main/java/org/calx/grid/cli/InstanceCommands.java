@@ -81,6 +81,7 @@ public final class InstanceCommands {
         }
         terminal.confirm(
                 describe(spec.name(), quote, client.info().currency())
+                        + LeavingNotes.of(quoted)
                         + quoted.ownHours()
                                 .map(own -> System.lineSeparator() + "Hours: " + own.describe())
                                 .orElse("")
@@ -161,11 +162,12 @@ public final class InstanceCommands {
 
     /** What ends a lease that renews. */
     static String limit(RenewalTerms terms, String currency) {
-        return "Limit: it renews by the hour up to a budget of %s %s (%s hours; --budget changes it), while your cash lasts and the provider offers the node"
+        return "Limit: it renews by the hour up to a budget of %s %s (%s hours; --budget changes it), while your cash lasts and the provider offers the node. Unless it is spot, a later sale of its node interrupts it only after %d days' notice"
                 .formatted(
                         text(terms.budget()),
                         currency,
-                        terms.hours().stripTrailingZeros().toPlainString());
+                        terms.hours().stripTrailingZeros().toPlainString(),
+                        Quoted.NOTICE_DAYS);
     }
 
     /** Polls an instance while it waits or starts, and prints each new reason. */
@@ -205,6 +207,7 @@ public final class InstanceCommands {
 
     /** Stops an instance, and asks first if its disk is to be kept for another time. */
     public void stop(String name, Optional<Integer> keepDays) {
+        LeavingNotes.confirmStop(client, terminal, get(name));
         if (keepDays.isEmpty()) {
             show(client.call("stop_instance", new StopInstance(name, keepDays), InstanceView.class));
             return;
@@ -233,6 +236,7 @@ public final class InstanceCommands {
 
     /** Asks, and deletes an instance with its disk. */
     public void delete(String name) {
+        LeavingNotes.confirmStop(client, terminal, get(name));
         if (get(name).state().compareTo(InstanceState.STOPPED) <= 0) {
             terminal.confirm("This deletes " + name + " with all files on its disk.", "Delete?");
         }

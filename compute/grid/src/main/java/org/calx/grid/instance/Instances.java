@@ -96,9 +96,11 @@ public final class Instances {
         return costs.quote(draft, place(draft));
     }
 
-    /** The account's idle hours on which it would start. */
-    public Optional<Quoted.OwnHours> ownHours(int accountId, InstanceSpec spec) {
-        return place(draft(accountId, spec, Optional.empty())).ownHours();
+    /** The same with its account's own hours, and what can interrupt it. */
+    public Quoted.InstanceQuote quoteTerms(int accountId, Disks.InstanceSpec spec) {
+        Instance draft = draft(accountId, spec.spec(), spec.volumes());
+        InstanceRentals.Place place = place(draft);
+        return rentals.withTerms(draft, place, costs.quote(draft, place));
     }
 
     private Instance draft(int accountId, InstanceSpec spec, Optional<List<String>> volumes) {

@@ -144,6 +144,17 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         return best(instance, offered, Optional.of(noneFree(instance)));
     }
 
+    /** Adds the commission, the account's own hours, and what can interrupt an instance to its quote. */
+    public Quoted.InstanceQuote withTerms(Instance instance, Place place, Instancing.InstanceQuote quote) {
+        Want want = Want.of(demand(instance), grid.nowS()).with(new Purpose(instance.accountId, instance.userId, true));
+        Optional<Integer> noticeDays =
+                Optional.of(Quoted.NOTICE_DAYS).filter(_ -> instance.tier != Tier.SPOT && !instance.isFilesOnly);
+        Optional<Long> soldS = noticeDays
+                .map(_ -> new Tenancy(grid, place.node, grid.nowS()).soldS(want))
+                .filter(atS -> atS != Tenancy.NEVER && place.obstacle.isEmpty());
+        return new Quoted.InstanceQuote(quote, grid.commission.quoted(), place.ownHours, noticeDays, soldS);
+    }
+
     private static String noneFree(Instance instance) {
         return "no node has " + instance.units + " " + instance.model
                 + " free for the next hour at this price; the first that has, at any provider, can take it";

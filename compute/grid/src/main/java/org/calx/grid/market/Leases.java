@@ -11,6 +11,9 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.Hours;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.LeaseStates;
@@ -241,6 +244,16 @@ public final class Leases implements Hours {
     /** What {@link #extend} would cost. */
     public Quote quoteExtension(Lease lease, Extend request) {
         return new Extensions(grid, this).match(lease, request, false).quote();
+    }
+
+    /** The same with the commission and the cost of leaving. */
+    public Quoted.Quote quoteExtensionTerms(Lease lease, Extend request) {
+        Match added = new Extensions(grid, this).match(lease, request, false);
+        return new Quoted.Quote(
+                added.quote(),
+                Commission.of(grid.sql(), lease.contract()).quoted(),
+                LeavingFees.quote(grid, added).filter(_ -> lease.tier != Tier.SPOT),
+                Optional.empty());
     }
 
     /** Gives the machines back. */

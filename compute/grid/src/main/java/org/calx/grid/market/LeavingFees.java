@@ -1,9 +1,13 @@
 package org.calx.grid.market;
 
+import java.math.BigDecimal;
+import java.util.Objects;
+import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.money.ContractDamages;
 import org.calx.grid.money.Settlement;
+import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
@@ -35,6 +39,27 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages) {
             lease.isFirm |= grid.hasFirmLeases;
             new ContractRules(grid).noteCurve(lease, fromS, toS);
         }
+    }
+
+    /** What leaving a match costs unless the curve falls; empty for spot. A tendered contract's hours cost their whole rent. */
+    static Optional<BigDecimal> quote(Grid grid, Match match) {
+        Want want = match.want();
+        long rentMicros = match.totalMicros();
+        Lease resold = match.offer() != null && match.offer().order().isResale
+                ? match.offer().source()
+                : match.resold();
+        long costMicros = rentMicros;
+        if (resold != null) {
+            long priceMicros = Objects.requireNonNullElseGet(
+                    resold.placements.getFirst().costMicros,
+                    () -> resold.pricesMicros.floorEntry(want.fromS()).getValue());
+            costMicros = new ContractRules(grid).isTakeOrPay(resold)
+                    ? 0
+                    : Math.min(rentMicros, Amounts.valueMicros(priceMicros, want.units(), want.toS() - want.fromS()));
+        }
+        return Optional.of(
+                        Amounts.decimal(rentMicros - costMicros + costMicros * grid.settings.releaseFeePercent() / 100))
+                .filter(_ -> want.tier() != Tier.SPOT);
     }
 
     /** What leaving costs the buyer now; 0 while its provider does not deliver. */

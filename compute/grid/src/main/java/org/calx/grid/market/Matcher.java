@@ -76,12 +76,21 @@ public final class Matcher {
 
     /** The best match that has at least so much in all, for a buyer or for 0. @throws ApiException saying why there is none */
     public Quote quote(int buyer, Demand demand, Shape minimum, Optional<Long> providerId) {
-        return match(
-                        demand,
-                        minimum,
-                        buyer == 0 ? Sources.ALL : sources(buyer),
-                        grid.providers.forRental(buyer, providerId))
-                .quote();
+        return quoteTerms(buyer, demand, minimum, providerId).quote();
+    }
+
+    /** The same with the commission, the cost of leaving, and whether a running workload will use the hours. */
+    public Quoted.Quote quoteTerms(int buyer, Demand demand, Shape minimum, Optional<Long> providerId) {
+        Match match = match(
+                demand,
+                minimum,
+                buyer == 0 ? Sources.ALL : sources(buyer),
+                grid.providers.forRental(buyer, providerId));
+        return new Quoted.Quote(
+                match.quote(),
+                grid.commission.quoted(),
+                LeavingFees.quote(grid, match),
+                Optional.of(true).filter(_ -> Packing.effect(match, grid) == Packing.Effect.JOINS));
     }
 
     /** What a buyer's rental may take. Card credit does not buy resold hours. */

@@ -151,8 +151,8 @@ final class Tenancy {
         return buyer.accountId() != 0
                 && node.bookings.stream()
                         .anyMatch(booking -> booking.covers(atS)
-                                && booking.fromS > nowS
-                                && booking.units >= want.units()
+                                && booking.lease.jobs.isEmpty()
+                                && booking.units - drawnUnits(booking, atS) >= want.units()
                                 && Purpose.of(grid, booking.lease).admits(buyer.accountId(), buyer.ownerId()));
     }
 
@@ -180,7 +180,8 @@ final class Tenancy {
         for (long atS : timesS.isEmpty() ? List.<Long>of() : starts(nowS, NEVER)) {
             int free = node.spec.units() - node.bookedUnits(atS, true);
             List<Tenant> claims = claims(atS);
-            claims.sort(Comparator.comparing(tenant -> tenant.hasNoticeFor(atS)));
+            claims.sort(Comparator.comparing((Tenant tenant) -> tenant.hasNoticeFor(atS))
+                    .thenComparing(tenant -> hasDealtIn(tenant.job.accountId, atS)));
             for (Tenant tenant : claims) {
                 if (tenant.units <= free) {
                     free -= tenant.units;
@@ -190,6 +191,16 @@ final class Tenancy {
             }
         }
         return timesS;
+    }
+
+    /** An account that resells its workload's hours, or uses them otherwise, must not push a neighbour out instead. */
+    private boolean hasDealtIn(int accountId, long atS) {
+        return node.bookings.stream()
+                .filter(booking -> booking.covers(atS) && booking.lease.origin != Lease.Origin.JOB)
+                .map(booking -> booking.lease)
+                .anyMatch(lease -> lease.accountId == accountId
+                        || lease.seller == accountId
+                        || lease.resellers.stream().anyMatch(reseller -> reseller.accountId == accountId));
     }
 
     /** When its account's own hours next take a booking's workloads over; {@link #NEVER} if they do not. */

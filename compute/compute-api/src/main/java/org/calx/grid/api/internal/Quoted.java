@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.calx.grid.api.Hedging;
 import org.calx.grid.api.Instancing;
+import org.calx.grid.api.Renewing;
 import org.calx.grid.api.Renting;
 import org.calx.grid.api.Tasks;
 import org.calx.service.method.Field;
@@ -16,6 +17,8 @@ import org.calx.service.method.Field;
 public final class Quoted {
     /** No sale takes the GPUs of a running standard or guaranteed workload with less notice. */
     public static final int NOTICE_DAYS = 3;
+
+    private static final String NOTICE = "The days of notice before a later sale can interrupt it, unless it is spot.";
 
     /** For the reference pages. */
     public static final Optional<BigDecimal> EXAMPLE_PERCENT = Optional.of(new BigDecimal("2.50"));
@@ -57,7 +60,23 @@ public final class Quoted {
     /** The best match for a demand. Nothing is reserved. */
     public record Quote(
             @JsonUnwrapped Renting.Quote quote,
-            @Field(COMMISSION) Optional<BigDecimal> commissionPercent) {}
+            @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
+
+            @Field("What giving up all these hours costs, unless their price falls by more; absent for spot.")
+            Optional<BigDecimal> releaseFee,
+
+            @Field("True if they are on the node of the caller's running workload, which will use them.")
+            Optional<Boolean> forWorkload) {
+        /** For the reference pages. */
+        public static Quote example(Renting.Quote quote) {
+            return new Quote(quote, EXAMPLE_PERCENT, Optional.of(new BigDecimal("48.00")), Optional.empty());
+        }
+    }
+
+    /** How a job file's lease would renew. */
+    public record RenewalPlan(
+            @JsonUnwrapped Renewing.RenewalPlan plan,
+            @Field(NOTICE) Optional<Integer> noticeDays) {}
 
     /** What running a task takes. */
     public record TaskPlan(
@@ -81,7 +100,11 @@ public final class Quoted {
     public record InstanceQuote(
             @JsonUnwrapped Instancing.InstanceQuote quote,
             @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
-            @Field(OWN_HOURS) Optional<OwnHours> ownHours) {}
+            @Field(OWN_HOURS) Optional<OwnHours> ownHours,
+            @Field(NOTICE) Optional<Integer> noticeDays,
+
+            @Field(value = "From when its GPUs are already sold, so that it will have to wait.", unit = "seconds")
+            Optional<Long> soldFromS) {}
 
     /** What a conversion comes to. */
     public record ConversionSum(

@@ -284,7 +284,7 @@ public final class GridApi {
         return Request.of("private/grid.get_instance", InstanceView.class).with("name", name);
     }
 
-    /** Ends the bill for an instance's machines without a fee, and keeps its disk. Optional: keep_days. */
+    /** Ends the bill for an instance's machines, and keeps its disk. Optional: keep_days. */
     public static Request<InstanceView> stopInstance(String name) {
         return Request.of("private/grid.stop_instance", InstanceView.class).with("name", name);
     }

@@ -1,4 +1,5 @@
 package org.calx.sdk.api.grid;
 
+
 /** Generated; the API reference describes its fields. */
-public record RenewalPlan(RenewalTerms terms) {}
+public record RenewalPlan(RenewalTerms terms, Long noticeDays) {}

@@ -66,7 +66,7 @@ final class Deals implements Check {
 
     @Override
     public void onCall(Call call) {
-        if (call.result().has("release_fee")) {
+        if (call.result().has("release_fee") && call.result().has("lease_id")) {
             see(call.result());
         }
     }

@@ -34,6 +34,7 @@ final class InstanceWatch implements Check {
     private static final List<String> STATED_LIMITS = List.of(
             "budget",
             "allowance",
+            "has not allowed",
             "funds",
             "cash",
             "cannot be held",
