@@ -1,8 +1,14 @@
 // Generated from the API's declarations by GeneratedSdkTest. Do not edit.
 export type Decimal = string;
+export type CappedExits = { exits: Array<CappedOffer> };
+export type CappedLeg = { instrument_name: string; direction: "buy" | "sell"; price: Decimal; amount: number };
+export type CappedOffer = { currency: string; price: Decimal; low: Decimal; high: Decimal; cash: Decimal; trade: CappedTrade; obstacle?: string };
+export type CappedTrade = { trades: Array<CappedLeg>; swap_months: number; role: string; nonce: string; counterparty_signature: string };
 export type HedgeCashNeeds = { currency: string; move: Decimal; cash_now: Decimal; cash_after_move: Decimal; deposit_now: Decimal; deposit_after_move: Decimal; now: HedgeCashParts; after_move: HedgeCashParts };
 export type HedgeCashOrder = { instrument_name: string; direction: "buy" | "sell"; amount: number; price?: Decimal };
 export type HedgeCashParts = { margin: Decimal; variation: Decimal; premium: Decimal; fees: Decimal; default_fund: Decimal };
+export type HedgeComparison = { currency: string; curve_price: Decimal; rent: Decimal; move: Decimal; ways: Array<HedgeWay> };
+export type HedgeWay = { kind: "futures" | "capped" | "contract"; price: Decimal; cash_now: Decimal; cash_at_worst: Decimal; low?: Decimal; high?: Decimal; obstacle?: string };
 export type RiskAlert = { alert_id: number; date: string; operator: string; rule: "unusual_hours" | "self_dealing" | "many_overrides"; text: string; reviewed_by?: string };
 export type RiskChange = { change_id: number; kind: "scan_range" | "close_out_days" | "volume_threshold" | "open_interest_threshold" | "fund_contribution" | "rating"; subject: string; account_id?: number; before: string; after: string; reason: string; state: "proposed" | "announced" | "in_force" | "rejected" | "ended"; due?: number; decided_by?: string; extra_margin?: Decimal; accounts_short?: number };
 export type RiskContribution = { account_id: number; currency: string; required: Decimal; paid: Decimal };
@@ -23,6 +29,9 @@ export type Methods = {
   /** Approves or rejects a proposed scan range or rating. */ 'private/risk.decide': { params: { change_id: number; approve: boolean }; result: RiskChange };
   /** Marks an alert on another operator as reviewed. */ 'private/risk.review_alert': { params: { alert_id: number }; result: RiskAlert };
   /** Stores a company's financial statement for its daily rating. */ 'private/risk.set_statement': { params: { account_id: number; statement: Record<string, Decimal | number> }; result: RiskRating };
+  /** Compares futures, a capped hedge and a firm contract by price, cash now and cash at worst. */ 'private/risk.compare_hedges': { params: { product: string; direction: "buy" | "sell"; amount: number; first_month?: string; months: number }; result: HedgeComparison };
+  /** Lists the months of a capped hedge, and returns the trade that opens it. */ 'private/risk.prepare_capped_hedge': { params: { product: string; direction: "buy" | "sell"; amount: number; first_month?: string; months: number }; result: CappedOffer };
+  /** Returns the trades that close the account's capped hedges at the house maker's prices. */ 'private/risk.get_capped_exits': { params: Record<string, never>; result: CappedExits };
 };
 export type Channels = never
   | { name: `risk.notices`; data: RiskChange }

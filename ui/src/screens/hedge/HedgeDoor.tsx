@@ -17,6 +17,7 @@ import { wishes } from './wishStore';
 
 const Structured = lazy(async () => ({ default: (await import('./structured/Structured')).Structured }));
 const OwnRequests = lazy(async () => ({ default: (await import('./requests/OwnRequests')).OwnRequests }));
+const Ways = lazy(async () => ({ default: (await import('./ways/Ways')).Ways }));
 
 const NOTHING: never[] = [];
 
@@ -32,6 +33,7 @@ export function HedgeDoor() {
   const side = plan?.side ?? 'buy';
   const { quote, fresh } = useQuote(rest ?? plan?.planned ?? NOTHING, side);
   const takesRequests = useVisitor().services?.grid;
+  const comparesWays = useVisitor().services?.risk;
 
   usePaper();
   // Another sentence is another hedge: what was to be looked over no longer stands for it.
@@ -52,6 +54,11 @@ export function HedgeDoor() {
           onChange={(chosen) => wishes.setState({ side: chosen })}
         />
         {plan ? <Sentence plan={plan} /> : <p className="muted">{loaded && t('hedge.nothingListed')}</p>}
+        {comparesWays && plan && (
+          <Suspense>
+            <Ways plan={plan} className={css.requests} />
+          </Suspense>
+        )}
         {takesRequests && (
           <Suspense>
             <div className={css.requests}>

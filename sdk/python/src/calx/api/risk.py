@@ -10,9 +10,15 @@ from typing_extensions import NotRequired, TypedDict
 
 from calx.request import Price, Request
 
+CappedExits = TypedDict("CappedExits", {"exits": "list[CappedOffer]"})
+CappedLeg = TypedDict("CappedLeg", {"instrument_name": "str", "direction": "str", "price": "Decimal", "amount": "int"})
+CappedOffer = TypedDict("CappedOffer", {"currency": "str", "price": "Decimal", "low": "Decimal", "high": "Decimal", "cash": "Decimal", "trade": "CappedTrade", "obstacle": NotRequired["str"]})
+CappedTrade = TypedDict("CappedTrade", {"trades": "list[CappedLeg]", "swap_months": "int", "role": "str", "nonce": "str", "counterparty_signature": "str"})
 HedgeCashNeeds = TypedDict("HedgeCashNeeds", {"currency": "str", "move": "Decimal", "cash_now": "Decimal", "cash_after_move": "Decimal", "deposit_now": "Decimal", "deposit_after_move": "Decimal", "now": "HedgeCashParts", "after_move": "HedgeCashParts"})
 HedgeCashOrder = TypedDict("HedgeCashOrder", {"instrument_name": "str", "direction": "str", "amount": "int", "price": NotRequired["Decimal"]})
 HedgeCashParts = TypedDict("HedgeCashParts", {"margin": "Decimal", "variation": "Decimal", "premium": "Decimal", "fees": "Decimal", "default_fund": "Decimal"})
+HedgeComparison = TypedDict("HedgeComparison", {"currency": "str", "curve_price": "Decimal", "rent": "Decimal", "move": "Decimal", "ways": "list[HedgeWay]"})
+HedgeWay = TypedDict("HedgeWay", {"kind": "str", "price": "Decimal", "cash_now": "Decimal", "cash_at_worst": "Decimal", "low": NotRequired["Decimal"], "high": NotRequired["Decimal"], "obstacle": NotRequired["str"]})
 RiskAlert = TypedDict("RiskAlert", {"alert_id": "int", "date": "str", "operator": "str", "rule": "str", "text": "str", "reviewed_by": NotRequired["str"]})
 RiskChange = TypedDict("RiskChange", {"change_id": "int", "kind": "str", "subject": "str", "account_id": NotRequired["int"], "before": "str", "after": "str", "reason": "str", "state": "str", "due": NotRequired["int"], "decided_by": NotRequired["str"], "extra_margin": NotRequired["Decimal"], "accounts_short": NotRequired["int"]})
 RiskContribution = TypedDict("RiskContribution", {"account_id": "int", "currency": "str", "required": "Decimal", "paid": "Decimal"})
@@ -28,3 +34,6 @@ RiskScenario = TypedDict("RiskScenario", {"name": "str", "uncovered": "Decimal",
 def get_hedge_cash(*, orders: Sequence[Mapping[str, Any]]) -> Request[HedgeCashNeeds]: "Returns all the cash that a hedge needs now, and could need after a move of 30 % either way."; return Request("private/risk.get_hedge_cash", locals())
 def get_parameters() -> Request[RiskNotices]: "Returns the scan ranges, and the announced changes of margin."; return Request("public/risk.get_parameters", locals())
 def get_notices() -> Request[RiskNotices]: "Returns the announced changes with what they would cost the account, and its fund contributions."; return Request("private/risk.get_notices", locals())
+def compare_hedges(*, product: str, direction: str, amount: int, months: int, first_month: str | None = None) -> Request[HedgeComparison]: "Compares futures, a capped hedge and a firm contract by price, cash now and cash at worst."; return Request("private/risk.compare_hedges", locals())
+def prepare_capped_hedge(*, product: str, direction: str, amount: int, months: int, first_month: str | None = None) -> Request[CappedOffer]: "Lists the months of a capped hedge, and returns the trade that opens it."; return Request("private/risk.prepare_capped_hedge", locals())
+def get_capped_exits() -> Request[CappedExits]: "Returns the trades that close the account's capped hedges at the house maker's prices."; return Request("private/risk.get_capped_exits", locals())

@@ -116,6 +116,25 @@ enum HouseMaker {
                         monthsText(file));
     }
 
+    /** Its account and limits as the value of a service's key; empty unless it is enabled. */
+    Optional<String> limitsText(ConfigFile file, String key) {
+        if (file.has(key)) {
+            throw file.wrong(key, "is filled in from " + section() + "; set that instead");
+        }
+        if (!isEnabled(file)) {
+            return Optional.empty();
+        }
+        long capitalMicros = file.decimal(section() + ".capital", MICRO_DIGITS, 0, MAX_CAPITAL_MICROS);
+        return Optional.of("{ account = %s, products = %s, loss-limit = %s%s }"
+                .formatted(
+                        file.whole(section() + ".account", 1, Integer.MAX_VALUE),
+                        file.texts(section() + ".products").stream()
+                                .map(ConfigUtil::quoteString)
+                                .toList(),
+                        Decimals.format(lossLimitMicros(file, capitalMicros), MICRO_DIGITS),
+                        monthsText(file)));
+    }
+
     private String monthsText(ConfigFile file) {
         String key = section() + ".months";
         return file.has(key) ? ", months = " + file.whole(key, 1, Integer.MAX_VALUE) : "";

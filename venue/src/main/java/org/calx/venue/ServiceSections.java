@@ -106,6 +106,7 @@ final class ServiceSections {
                 Optional.of(CalendarKeys.closesText(
                                 file, CalendarFile.read(file, "markets").markets()))
                         .filter(text -> !text.isEmpty() && !file.has(key));
+            case HOUSE_MAKER -> HouseMaker.FUTURES.limitsText(file, key);
             case SCAN_RANGES -> Optional.of(scanRanges(key));
             case CUSTODY_ACCOUNTS -> Optional.of(custodyAccounts(key));
         };

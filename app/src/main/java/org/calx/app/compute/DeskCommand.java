@@ -31,9 +31,12 @@ import picocli.CommandLine.Spec;
 /** The treasurer's commands. All but {@code plan} call a venue. */
 @Command(
         name = "hedge",
-        description = "Plan a hedge from cloud bills, keep a hedge book, and report on it.",
+        description = "Plan, compare and cap hedges, keep a hedge book, and report on it.",
         subcommands = {
             HedgePlanCommand.class,
+            CappedCommands.Compare.class,
+            CappedCommands.Cap.class,
+            CappedCommands.Close.class,
             DeskCommand.Keep.class,
             DeskCommand.Add.class,
             DeskCommand.Remove.class,

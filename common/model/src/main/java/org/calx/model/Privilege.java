@@ -175,6 +175,8 @@ public enum Privilege {
                     SET_ACCOUNT_STATUS,
                     CLOSE_ACCOUNT,
                     CERTIFY_CAPACITY,
+                    STAGE_PAYOFF_CODE,
+                    LIST_PAYOFF,
                     SETTLE_WITHDRAWAL,
                     COLLECT_DEBTS,
                     EXCHANGE_FOR_PHYSICAL,
@@ -190,6 +192,7 @@ public enum Privilege {
         return switch (this) {
             case COLLECT_DEBTS, EXCHANGE_FOR_PHYSICAL, SET_MARGIN_POLICY, SET_RISK_RULES, SET_MARKET_GUARDS ->
                 protocolVersion >= ProtocolVersion.DEFAULTER_PAYS_FIRST.number();
+            case STAGE_PAYOFF_CODE, LIST_PAYOFF -> protocolVersion >= ProtocolVersion.KEPT_PROMISES.number();
             case CLOSE_ACCOUNT -> protocolVersion >= ProtocolVersion.THIN_VENUE.number();
             default -> true;
         };

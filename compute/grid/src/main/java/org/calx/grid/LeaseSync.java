@@ -5,6 +5,7 @@ import static org.calx.service.ServiceMethods.query;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.internal.Deposits;
 import org.calx.grid.money.LeaseFacts;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
@@ -44,6 +45,10 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                 (_, asked) -> service.grid.accounts.get(asked.accountId()) instanceof Account account
                         && account.closeOut != null
                         && account.closeOut.isDone);
+        SharedFacts.CONTRACT_DEPOSIT.serve(
+                api,
+                query -> service.grid.transact(
+                        () -> new SharedFacts.ContractDeposit(new Deposits(service.grid).percent(query.accountId()))));
         SharedFacts.LEASE_MONTHS.serve(
                 api, query -> service.grid.transact(() -> new LeaseTotals(service.grid).of(query.accountId())));
         SharedFacts.LEASE_REVENUE.serve(

@@ -17,5 +17,7 @@ public enum VenueFact {
     /** A free TCP address on loopback for the compute market's relay. A typed one replaces it. */
     RELAY_ADDRESS,
     /** The closes of the markets whose contracts expire at the close, as in a gateway's file. Typed ones replace them. */
-    MARKET_CLOSES
+    MARKET_CLOSES,
+    /** The account and limits of the house maker in futures, if it is enabled. */
+    HOUSE_MAKER
 }

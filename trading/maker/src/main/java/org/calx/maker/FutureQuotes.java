@@ -1,10 +1,10 @@
 package org.calx.maker;
 
 /**
- * Settings of a maker that quotes futures around their marks instead of options. It does not hedge: its position limit is what bounds its risk.
+ * Settings of a maker that quotes futures around their values instead of options. It does not hedge: its position limit is what bounds its risk.
  *
  * @param isOn whether futures are quoted, and options are not
- * @param halfSpreadTicks minimum distance of a bid or offer from the mark, 1 or above
+ * @param halfSpreadTicks distance of a bid or offer from the value without a position, 1 or above
  * @param maxPositionLots max position in one future, long or short; quotes shrink so that fills cannot exceed it
  */
 public record FutureQuotes(boolean isOn, long halfSpreadTicks, long maxPositionLots) {

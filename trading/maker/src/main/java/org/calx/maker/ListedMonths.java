@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
@@ -13,6 +14,9 @@ import org.calx.model.Side;
 /** Makes months of what a venue elsewhere lists: an option is on the future of its product with the same tick that it names, or else with the same last day. */
 public final class ListedMonths {
     private static final double MS_A_YEAR = 365.0 * 24 * 3_600_000;
+
+    /** The largest stress that a new venue states. */
+    private static final int LOT_PERCENT = 50;
 
     private final List<String> products;
     private final SingleOrders orders;
@@ -37,6 +41,31 @@ public final class ListedMonths {
                 .map(future -> month(nowMs, future, List.of())
                         .withQuotes(orders.quoted(future.id(), Side.BUY), orders.quoted(future.id(), Side.SELL)))
                 .toList();
+    }
+
+    /**
+     * Adds index values, and sizes quotes for a venue that reports funds but not what a lot needs. Half a lot's value is assumed.
+     *
+     * @param fundsMicros what covers margin
+     * @param indexMicros a month's value per unit by the index, or 0
+     */
+    public static List<Month> anchor(List<Month> months, long fundsMicros, ToLongFunction<Month> indexMicros) {
+        ToLongFunction<Month> lotMicros = month -> month.markMicros() * month.unitsPerLot() / 100 * LOT_PERCENT;
+        long heldMicros = months.stream()
+                .mapToLong(month -> losingLots(month) * lotMicros.applyAsLong(month))
+                .sum();
+        return CashSizes.anchor(months, fundsMicros - heldMicros, lotMicros, indexMicros);
+    }
+
+    /** The net lots that lose after a large rise or fall, whichever are more. */
+    private static long losingLots(Month month) {
+        long riseLots = -month.holding().lots();
+        long fallLots = month.holding().lots();
+        for (Option option : month.options()) {
+            riseLots -= option.isCall() ? option.holding().lots() : 0;
+            fallLots -= option.isCall() ? 0 : option.holding().lots();
+        }
+        return Math.max(0, Math.max(riseLots, fallLots));
     }
 
     private static Stream<? extends ListedInstrument> futures(

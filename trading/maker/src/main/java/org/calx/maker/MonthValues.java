@@ -62,10 +62,10 @@ final class MonthValues {
         kernel.valueAll(VanillaModel.BLACK76, columns, values);
     }
 
-    /** The middle of the future's book if it is narrow enough, else the mark; at least a tick. */
+    /** The middle of the future's book if it is narrow enough, else its value; at least a tick. */
     double forward(long bidTicks, long askTicks) {
         double micros =
-                hasMiddle(bidTicks, askTicks) ? (bidTicks + askTicks) / 2.0 * month.tickMicros() : month.markMicros();
+                hasMiddle(bidTicks, askTicks) ? (bidTicks + askTicks) / 2.0 * month.tickMicros() : month.valueMicros();
         return Math.max(micros, month.tickMicros()) / MICROS;
     }
 

@@ -80,6 +80,7 @@ public record Picture(
      * @param options on it, in the order of their ids
      * @param bid the maker's own, if it quotes futures; else {@link Quote#NONE}
      * @param ask likewise
+     * @param anchor what its quotes follow besides the market
      */
     public record Month(
             int instrumentId,
@@ -96,12 +97,54 @@ public record Picture(
             Expiry expiry,
             List<Option> options,
             Quote bid,
-            Quote ask) {
+            Quote ask,
+            Anchor anchor) {
         /** No order on that side. */
         public static final long NO_PRICE = Long.MIN_VALUE;
 
         public Month {
             options = List.copyOf(options);
+        }
+
+        /** A month without an anchor. */
+        public Month(
+                int instrumentId,
+                int productId,
+                double years,
+                boolean isOpen,
+                long tickMicros,
+                int unitsPerLot,
+                long markMicros,
+                long bidTicks,
+                long askTicks,
+                Holding holding,
+                boolean isBusy,
+                Expiry expiry,
+                List<Option> options,
+                Quote bid,
+                Quote ask) {
+            this(
+                    instrumentId,
+                    productId,
+                    years,
+                    isOpen,
+                    tickMicros,
+                    unitsPerLot,
+                    markMicros,
+                    bidTicks,
+                    askTicks,
+                    holding,
+                    isBusy,
+                    expiry,
+                    options,
+                    bid,
+                    ask,
+                    Anchor.NONE);
+        }
+
+        /** The future's value per unit: by the index if that is known, else its mark. */
+        long valueMicros() {
+            return anchor.indexMicros() > 0 ? anchor.indexMicros() : markMicros;
         }
 
         /** A month whose future is not quoted. */
@@ -144,6 +187,11 @@ public record Picture(
 
         /** Returns a copy with the maker's own quotes in the future. */
         Month withQuotes(Quote newBid, Quote newAsk) {
+            return with(newBid, newAsk, anchor);
+        }
+
+        /** Returns a copy with these quotes and this anchor. */
+        Month with(Quote newBid, Quote newAsk, Anchor newAnchor) {
             return new Month(
                     instrumentId,
                     productId,
@@ -159,7 +207,8 @@ public record Picture(
                     expiry,
                     options,
                     newBid,
-                    newAsk);
+                    newAsk,
+                    newAnchor);
         }
 
         /** The same with other options. */
@@ -204,7 +253,8 @@ public record Picture(
                     expiry,
                     newOptions,
                     bid,
-                    ask);
+                    ask,
+                    anchor);
         }
     }
 

@@ -79,7 +79,8 @@ final class PictureReader {
                 line.hasMore() ? new Expiry(line.word(), line.id()) : Expiry.UNKNOWN,
                 List.of(),
                 line.hasMore() ? quote(line) : Quote.NONE,
-                line.hasMore() ? quote(line) : Quote.NONE);
+                line.hasMore() ? quote(line) : Quote.NONE,
+                line.hasMore() ? new Anchor(line.whole(), line.whole()) : Anchor.NONE);
     }
 
     private static Quote quote(RecordingLine line) {

@@ -94,6 +94,14 @@ final class PictureText {
                 month.isBusy(),
                 month.expiry().product(),
                 month.expiry().lastDay());
+        if (!month.anchor().equals(Anchor.NONE)) {
+            return join(
+                    line,
+                    text(month.bid()),
+                    text(month.ask()),
+                    month.anchor().indexMicros(),
+                    month.anchor().cashLots());
+        }
         boolean isQuoted = !month.bid().equals(Quote.NONE) || !month.ask().equals(Quote.NONE);
         return isQuoted ? join(line, text(month.bid()), text(month.ask())) : line;
     }

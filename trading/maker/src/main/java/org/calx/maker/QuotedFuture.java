@@ -5,25 +5,30 @@ import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Quote;
 import org.calx.model.Side;
 
-/** The bid and offer in one future for one quoting cycle: around its mark, sized by what limits, rules and events allow. */
+/** The bid and offer in one future for one quoting cycle: around its value, sized by what cash, limits, rules and events allow. */
 final class QuotedFuture {
     private static final long UNCHANGED = org.calx.model.Quote.UNCHANGED;
+
+    /** How far the largest position moves its quotes. */
+    private static final long MAX_SKEW_PERCENT = 2;
 
     private final MonthValues values;
     private final Month month;
     private final MakerSettings settings;
     private final QuotedSide bids;
     private final QuotedSide asks;
+    private final long maxLots;
     private long lots;
 
     QuotedFuture(MonthValues values, MakerSettings settings) {
         this.values = values;
         this.settings = settings;
         month = values.month();
-        long maxLots =
-                Math.min(settings.mostHeldLots(), settings.tactics().futures().maxPositionLots());
+        maxLots = Math.min(settings.mostHeldLots(), settings.tactics().futures().maxPositionLots());
         bids = new QuotedSide(Side.BUY, new long[] {month.holding().lots()}, maxLots, 0);
         asks = new QuotedSide(Side.SELL, new long[] {month.holding().lots()}, maxLots, 0);
+        bids.limitOpening(month.anchor().cashLots());
+        asks.limitOpening(month.anchor().cashLots());
         lots = month.isOpen() && month.markMicros() > 0 ? settings.lots() : 0;
     }
 
@@ -50,13 +55,17 @@ final class QuotedFuture {
     /**
      * Adds what has to change. Prices stay behind the opposite best price, own orders included, so they never take and never meet each other.
      *
-     * @param widening factor of the distance from the mark
+     * @param widening factor of the distance from the value
      */
     void quote(double widening, QuoteChanges changes, List<Decision> decisions) {
         long halfTicks =
                 (long) Math.ceil(widening * settings.tactics().futures().halfSpreadTicks());
-        long bidTicks = Math.floorDiv(month.markMicros(), month.tickMicros()) - halfTicks;
-        long askTicks = Math.ceilDiv(month.markMicros(), month.tickMicros()) + halfTicks;
+        // The side that closes the position comes nearer, but stays a tick from the value.
+        long minTicks = Math.min(1, halfTicks);
+        long bidTicks =
+                Math.floorDiv(month.valueMicros(), month.tickMicros()) - Math.max(minTicks, halfTicks + skewTicks());
+        long askTicks =
+                Math.ceilDiv(month.valueMicros(), month.tickMicros()) + Math.max(minTicks, halfTicks - skewTicks());
         if (month.askTicks() != Month.NO_PRICE) {
             bidTicks = Math.min(bidTicks, month.askTicks() - 1);
         }
@@ -68,6 +77,15 @@ final class QuotedFuture {
         if (bidLots != UNCHANGED || askLots != UNCHANGED) {
             changes.add(month.instrumentId(), bidLots > 0 ? bidTicks : 0, bidLots, askLots > 0 ? askTicks : 0, askLots);
         }
+    }
+
+    /** How far the position lowers both quotes. Without an index it does not, since the mark would follow them without end. */
+    private long skewTicks() {
+        long fullMicros = month.anchor().indexMicros() * MAX_SKEW_PERCENT / 100;
+        return fullMicros
+                * Math.clamp(month.holding().lots(), -maxLots, maxLots)
+                / Math.max(1, maxLots)
+                / month.tickMicros();
     }
 
     /** Returns the lots to send for one side: 0 to cancel, or {@link #UNCHANGED}. */

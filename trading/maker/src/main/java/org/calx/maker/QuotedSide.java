@@ -25,6 +25,13 @@ final class QuotedSide {
         }
     }
 
+    /** Lets each quote close its position, and open at most so many lots. */
+    void limitOpening(long lots) {
+        for (int i = 0; i < allowedLots.length; i++) {
+            allowedLots[i] = Math.min(allowedLots[i], lots + Math.max(0, -heldLots[i]));
+        }
+    }
+
     /** Leaves what an action leaves of this side. */
     void restrain(Limit.Action action) {
         for (int i = 0; i < allowedLots.length; i++) {

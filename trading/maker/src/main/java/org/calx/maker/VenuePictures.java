@@ -20,6 +20,8 @@ import org.calx.model.JournalKind;
 import org.calx.model.OptionType;
 import org.calx.model.Side;
 import org.calx.pricing.futures.MonthMark;
+import org.calx.service.internal.house.IndexValues;
+import org.calx.service.internal.house.MakerCash;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.MonthDays;
@@ -28,10 +30,15 @@ import org.calx.view.VenueMirror;
 
 /** Makes pictures of the venue for one account. As a reader of events it counts what no mirror keeps: what trades have cost, and fees. */
 final class VenuePictures implements EventReader {
+    /** The requirement of a lot changes slowly, and is too dear to compute for each picture. */
+    private static final long COST_LIFE_NS = 1_000_000_000L;
+
     private final VenueMirror mirror;
     private final int accountId;
     private final List<String> products;
     private final Map<Integer, Long> paidTicks = new HashMap<>();
+    private final Map<InstrumentView, Long> lotMicros = new HashMap<>();
+    private long costedNs;
     private long feesMicros;
     private long selfTrades;
     private long depositedMicros;
@@ -125,7 +132,37 @@ final class VenuePictures implements EventReader {
         long equityMicros = Math.addExact(account.equityMicros(currency), account.optionValueMicros(currency));
         Vitals vitals = replies.vitals(account.coverMicros(currency), account.requirementMicros(currency), selfTrades);
         return new Picture(
-                mirror.logNowNs(), ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, vitals);
+                mirror.logNowNs(),
+                ageNs,
+                businessDay,
+                equityMicros,
+                feesMicros,
+                depositedMicros,
+                anchor(months, account, currency),
+                vitals);
+    }
+
+    private List<Month> anchor(List<Month> months, AccountView account, Currency currency) {
+        MakerCash cash = new MakerCash(mirror, account);
+        IndexValues values = new IndexValues(mirror.listings());
+        if (mirror.logNowNs() - costedNs >= COST_LIFE_NS) {
+            costedNs = mirror.logNowNs();
+            lotMicros.clear();
+        }
+        return CashSizes.anchor(
+                months,
+                account.coverMicros(currency) - cash.heldMicros(currency),
+                month -> lotMicros.computeIfAbsent(future(month), cash::lotMicros),
+                month -> hasIndex(future(month)) ? Math.max(0, values.latestMicros(future(month))) : 0);
+    }
+
+    /** A venue with its own source of marks may know more than its index. */
+    private static boolean hasIndex(InstrumentView future) {
+        return future.curveMark() != null && future.product.fixings.last().isPresent();
+    }
+
+    private InstrumentView future(Month month) {
+        return mirror.listings().instrument(month.instrumentId());
     }
 
     /** The best price of a future that has not expired, {@link Month#NO_PRICE} for none. */

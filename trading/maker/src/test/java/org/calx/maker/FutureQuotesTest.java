@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.calx.maker.Picture.Holding;
@@ -23,6 +24,7 @@ class FutureQuotesTest {
     private long heldLots;
     private long equityMicros;
     private boolean isOpen = true;
+    private Anchor anchor = Anchor.NONE;
     private Quote bid = Quote.NONE;
     private Quote ask = Quote.NONE;
 
@@ -42,7 +44,8 @@ class FutureQuotesTest {
                 new Expiry("H100", Chain.DAY + 91),
                 List.of(),
                 bid,
-                ask);
+                ask,
+                anchor);
         return new Picture(0, 0, Chain.DAY, equityMicros, 0, 0, List.of(month));
     }
 
@@ -55,6 +58,27 @@ class FutureQuotesTest {
         ask = new Quote(8, 252, 10, false);
         bidTicks = 248;
         askTicks = 252;
+    }
+
+    @Test
+    void quotesFollowTheIndexAndNotTheMarkThatTheySet() {
+        anchor = new Anchor(2_700_000, 100);
+        assertThat(decide()).containsExactly("place 1 BUY 10 at 268", "place 1 SELL 10 at 272");
+        // Four fifths of the largest position add 1.6 %, or four ticks.
+        heldLots = -40;
+        assertThat(decide()).containsExactly("place 1 BUY 10 at 269", "place 1 SELL 10 at 276");
+    }
+
+    @Test
+    void cashLimitsWhatAQuoteOpensButNotWhatItCloses() {
+        Month month = picture().months().getFirst();
+        // Four fifths of 5,000 carry six lots of 638.75.
+        assertThat(CashSizes.anchor(Collections.nCopies(8, month), 5_000_000_000L, _ -> 638_750_000, _ -> 0))
+                .extracting(each -> each.anchor().cashLots())
+                .containsExactly(1L, 1L, 1L, 1L, 1L, 1L, 0L, 0L);
+        anchor = new Anchor(0, 0);
+        heldLots = 4;
+        assertThat(decide()).containsExactly("place 1 SELL 4 at 252");
     }
 
     @Test
@@ -114,7 +138,7 @@ class FutureQuotesTest {
         try (Recording recording = Recording.create(file, settings, List.of())) {
             recording.add(picture(), strategy.decide(picture()));
             rest();
-            markMicros = 2_520_000;
+            anchor = new Anchor(2_520_000, 100);
             recording.add(picture(), strategy.decide(picture()));
         }
         assertThat(Replay.of(file)).isEqualTo(new Replay(2, 4, ""));

@@ -2,10 +2,12 @@ package org.calx.core.engine;
 
 import java.util.List;
 import org.calx.core.reference.Products;
+import org.calx.model.ClearingOrder;
 import org.calx.model.MarginPolicy;
 import org.calx.model.MarketGuards;
 import org.calx.model.OperatorCommand;
 import org.calx.model.RiskRules;
+import org.calx.model.internal.CappedTerms;
 
 /**
  * What a service may change of a product's risk parameters: the figures that follow the market daily. Its command must repeat everything
@@ -24,6 +26,9 @@ final class ServiceChanges {
             case OperatorCommand.SetMarginPolicy(MarginPolicy wanted) ->
                 products.exists(wanted.productId())
                         && fixedPart(products.policy(wanted.productId())).equals(fixedPart(wanted));
+            // Any other payoff needs two operators.
+            case ClearingOrder.StagePayoffCode part -> part.module().equals(CappedTerms.MODULE);
+            case ClearingOrder.ListPayoff listing -> CappedTerms.isCapped(listing.instrument());
             default -> true;
         };
     }

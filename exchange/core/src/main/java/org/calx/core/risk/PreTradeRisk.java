@@ -265,6 +265,17 @@ public final class PreTradeRisk {
         return stress.uncoveredMicros(accountId, instruments.row(instrumentId), side, priceTicks, lots, false);
     }
 
+    /** The limits of {@link #checkExposure} without margin, for lots that are paid in full. */
+    public RejectReason checkLimits(int accountId, int instrumentId, Side side, long priceTicks, long lots) {
+        long reach = clearing.reachLots(accountId, instrumentId, side, lots);
+        if (reach > limits.positionLots(accountId, instrumentId)) {
+            return RejectReason.POSITION_LIMIT;
+        }
+        return isTooDear(instruments.row(instrumentId), priceTicks, lots)
+                ? RejectReason.ORDER_VALUE_LIMIT
+                : limits.check(accountId, instrumentId, side, lots, reach > 0);
+    }
+
     /** What is asked of orders in spreads. */
     public SpreadRisk spreads() {
         return spreads;

@@ -39,6 +39,7 @@ public final class Blocks {
     private final LongSupplier logNowNs;
     private final BlockTable table = new BlockTable();
     private final BlockLegs legs;
+    private final CappedSwaps capped;
     private long reference;
 
     Blocks(
@@ -64,7 +65,8 @@ public final class Blocks {
         clearing = tables.clearing();
         risk = tables.risk();
         events = tables.events();
-        legs = new BlockLegs(instruments);
+        legs = new BlockLegs(tables);
+        capped = new CappedSwaps(tables, legs);
     }
 
     /** What waits, and the rules. */
@@ -105,7 +107,10 @@ public final class Blocks {
         if (!table.hasRoom(accountId)) {
             return RejectReason.CAPACITY_REACHED;
         }
-        long untilNs = logNowNs.getAsLong() + rules(terms).confirmNs();
+        long untilNs = logNowNs.getAsLong()
+                + (legs.isCapped()
+                        ? CappedSwaps.confirmNs(nonceHigh, nonceLow)
+                        : rules(terms).confirmNs());
         Block block = table.add(accountId, terms, nonceHigh, nonceLow, untilNs);
         block.tell(events);
         reference = block.blockId();
@@ -120,6 +125,11 @@ public final class Blocks {
         RejectReason reason = checkLegs(accountId, terms);
         if (reason != RejectReason.NONE) {
             return reason;
+        }
+        if (legs.isCapped()) {
+            return risk.canCost(legs.id(0), terms.priceTicks())
+                    ? checkExposure(accountId, terms)
+                    : RejectReason.PRICE_OUT_OF_BAND;
         }
         BlockRules rules = rules(terms);
         if (!rules.areOffered() || !legs.canBe(terms.kind())) {
@@ -256,7 +266,9 @@ public final class Blocks {
         RejectReason reason = RejectReason.NONE;
         int reserved = 0;
         for (int i = 0; reason == RejectReason.NONE && i < legs.size(); i++) {
-            reason = risk.checkExposure(accountId, legs.id(i), terms.side(), terms.priceTicks(), terms.quantityLots());
+            reason = legs.isCapped()
+                    ? risk.checkLimits(accountId, legs.id(i), terms.side(), terms.priceTicks(), terms.quantityLots())
+                    : risk.checkExposure(accountId, legs.id(i), terms.side(), terms.priceTicks(), terms.quantityLots());
             if (reason == RejectReason.NONE && i + 1 < legs.size()) {
                 clearing.reserve(accountId, legs.id(i), terms.side(), terms.priceTicks(), terms.quantityLots());
                 reserved++;
@@ -265,7 +277,7 @@ public final class Blocks {
         for (int i = 0; i < reserved; i++) {
             clearing.release(accountId, legs.id(i), terms.side(), terms.priceTicks(), terms.quantityLots());
         }
-        return reason;
+        return reason == RejectReason.NONE && legs.isCapped() ? capped.checkCash(accountId, terms) : reason;
     }
 
     private void reserve(int accountId, BlockTerms terms) {

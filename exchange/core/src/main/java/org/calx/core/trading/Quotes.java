@@ -10,9 +10,11 @@ import org.calx.model.Currency;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.RejectReason;
 import org.calx.model.ShortText;
+import org.calx.model.internal.FixingGroups;
 
 /** What market makers say of their quotes: which groups protect them. */
 public final class Quotes {
+    private final TradingTables tables;
     private final Accounts accounts;
     private final Instruments instruments;
     private final ExchangeEvents events;
@@ -23,6 +25,7 @@ public final class Quotes {
     private int groupNumber;
 
     Quotes(TradingTables tables, QuoteGroups groups, OrderRemoval removal) {
+        this.tables = tables;
         this.groups = groups;
         this.removal = removal;
         accounts = tables.accounts();
@@ -92,8 +95,14 @@ public final class Quotes {
 
     /** Cancels the quotes that end with a product's fixing, so that none can be hit before its maker has seen the new index. */
     public void expireAtFixing(int productId) {
+        for (String name : FixingGroups.names(tables.version().get().number())) {
+            expire(productId, name);
+        }
+    }
+
+    private void expire(int productId, String name) {
         for (int accountId = 1; accountId <= accounts.highestId(); accountId++) {
-            QuoteGroup group = groups.find(accountId, QuoteGroupLimits.UNTIL_FIXING);
+            QuoteGroup group = groups.find(accountId, name);
             if (group != null) {
                 removal.cancelGroup(
                         accountId,

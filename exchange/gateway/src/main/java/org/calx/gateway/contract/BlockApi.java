@@ -45,6 +45,7 @@ final class BlockApi {
                             ErrorCode.NOT_FOUND,
                             ErrorCode.WRONG_TICK,
                             RejectReason.UNKNOWN_BLOCK,
+                            RejectReason.PRICE_OUT_OF_BAND,
                             RejectReason.BLOCK_DIFFERS,
                             RejectReason.BLOCK_COUNTERPARTY,
                             RejectReason.INSUFFICIENT_MARGIN)),

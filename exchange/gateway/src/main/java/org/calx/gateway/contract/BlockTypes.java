@@ -43,7 +43,8 @@ final class BlockTypes {
     record BlockConfirmation(
             @JsonUnwrapped BlockProposal blockProposal,
 
-            @Field("From the other party's `private/verify_block_trade`.")
+            @Field(
+                    "From the other party's `private/verify_block_trade`, or `house` to trade a capped hedge with the house maker.")
             String counterpartySignature) {}
 
     record BlockSignature(

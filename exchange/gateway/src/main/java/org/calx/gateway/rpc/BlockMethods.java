@@ -12,6 +12,7 @@ import org.calx.model.BlockTerms;
 import org.calx.model.RejectReason;
 import org.calx.model.ShortText;
 import org.calx.model.Side;
+import org.calx.model.internal.CappedTerms;
 import org.calx.view.BlockView;
 import org.calx.view.InstrumentView;
 import tools.jackson.databind.JsonNode;
@@ -64,6 +65,9 @@ final class BlockMethods {
     private CompletionStage<JsonNode> execute(Call call) {
         BlockTerms terms = terms(call.params());
         String nonce = nonce(call.params());
+        if (CappedTerms.HOUSE.equals(call.params().text(SIGNATURE))) {
+            return new HouseSwap(context, call.identity().accountId()).execute(terms, nonce);
+        }
         long blockId = call.params().whole(SIGNATURE);
         int accountId = call.identity().accountId();
         return OrderCommands.send(() -> context.client()

@@ -93,6 +93,10 @@ public final class SharedFacts {
     public static final Fact<MeteredUse.Query, MeteredUse> METERED_USE =
             new Fact<>("grid", "metered_use", Set.of("analytics"), new MeteredUse.Query(0), MeteredUse.NONE);
 
+    /** What an account would deposit under a firm contract, for the comparison of hedges. */
+    public static final Fact<LeaseMonths.Query, ContractDeposit> CONTRACT_DEPOSIT =
+            new Fact<>("grid", "contract_deposit", Set.of("risk"), new LeaseMonths.Query(1), new ContractDeposit(0));
+
     /** Machines' grades, for credentials. */
     public static final Fact<GradedNodes.Query, GradedNodes> GRADED_NODES = new Fact<>(
             "grid",
@@ -124,6 +128,7 @@ public final class SharedFacts {
             USER_BUDGET,
             LEASE_MONTHS,
             METERED_USE,
+            CONTRACT_DEPOSIT,
             GRADED_NODES,
             CAPACITY,
             RENTED_STAKE,
@@ -171,6 +176,10 @@ public final class SharedFacts {
             return texts.stream().collect(Collectors.toMap(Text::id, Text::text));
         }
     }
+
+    /** The deposit that an account's rating sets. */
+    public record ContractDeposit(
+            @Field("Of the remaining rent.") int percent) {}
 
     /** One customer's country. */
     public record Country(

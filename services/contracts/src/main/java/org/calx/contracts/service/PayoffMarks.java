@@ -2,12 +2,16 @@ package org.calx.contracts.service;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.house.CappedMonths;
 import org.calx.support.internal.due.DueWork;
 import org.calx.view.InstrumentView;
+import org.calx.view.Listings;
+import org.calx.view.internal.FirmPrices;
 
 /** Publishes each live payoff's Monte Carlo value as its mark, one payoff in each cycle. Marks do not affect a payoff's margin. */
 final class PayoffMarks implements Service {
@@ -40,13 +44,22 @@ final class PayoffMarks implements Service {
         if (next == null || next.isExpired()) {
             return 0;
         }
-        ListedPayoff.of(runtime.venue().listings(), next, volatility).ifPresent(payoff -> {
+        valueMicros(next).ifPresent(valueMicros -> {
             long tickMicros = next.product.spec.tickMicros();
-            long markMicros = payoff.valueMicros() / tickMicros * tickMicros;
+            long markMicros = valueMicros / tickMicros * tickMicros;
             if (renewsMarks || !next.hasMark() || markMicros != next.markMicros()) {
                 runtime.client().setMark(next.spec.instrumentId(), markMicros);
             }
         });
         return 1;
+    }
+
+    /** Capped months are many, and need no simulation. */
+    private Optional<Long> valueMicros(InstrumentView payoff) {
+        Listings listings = runtime.venue().listings();
+        return CappedMonths.future(listings, payoff)
+                .map(future -> CappedMonths.valueMicros(
+                        payoff.spec.payoff(), future, FirmPrices.markMicros(future), volatility))
+                .or(() -> ListedPayoff.of(listings, payoff, volatility).map(ListedPayoff::valueMicros));
     }
 }

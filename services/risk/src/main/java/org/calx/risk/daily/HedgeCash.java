@@ -49,7 +49,11 @@ final class HedgeCash {
         AccountView account = venue.accounts()
                 .find(accountId)
                 .orElseThrow(() -> ServiceErrors.NOT_FOUND.because("there is no account " + accountId));
-        List<HypotheticalOrder> orders = HedgeOrders.read(venue, request);
+        return of(account, HedgeOrders.read(venue, request));
+    }
+
+    /** The same for orders in one currency. */
+    Shapes.HedgeCashNeeds of(AccountView account, List<HypotheticalOrder> orders) {
         try {
             return of(account, orders.getFirst().instrument().product.spec.currency(), orders);
         } catch (UnknownRiskException _) {
@@ -88,6 +92,14 @@ final class HedgeCash {
                 + Math.min(whole.fundMicros(), account.fundPartMicros(currency));
         return result(
                 currency, now, moved, depositNowMicros, Math.max(depositNowMicros, whole.totalMicros() - ownMicros));
+    }
+
+    /** How much less the orders add to this account's requirement than they need alone, by its guarantees, lines and offsets. */
+    long reliefMicros(AccountView account, List<HypotheticalOrder> orders) {
+        Currency currency = orders.getFirst().instrument().product.spec.currency();
+        long addedMicros = margin(account, true, orders).requiredMicros(currency)
+                - margin(account, true, List.of()).requiredMicros(currency);
+        return Math.max(0, margin(account, false, orders).requiredMicros(currency) - Math.max(0, addedMicros));
     }
 
     private AccountMargin margin(AccountView account, boolean isOnTop, List<HypotheticalOrder> orders) {

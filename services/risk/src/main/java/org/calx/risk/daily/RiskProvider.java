@@ -36,6 +36,8 @@ public final class RiskProvider implements ServiceProvider {
                 Privilege.SET_MARKET_GUARDS,
                 Privilege.SET_ACCOUNT_RISK,
                 Privilege.SET_FUND_CONTRIBUTION,
+                Privilege.STAGE_PAYOFF_CODE,
+                Privilege.LIST_PAYOFF,
                 Privilege.CALL_MARGIN);
     }
 
@@ -51,7 +53,13 @@ public final class RiskProvider implements ServiceProvider {
 
     @Override
     public Map<String, VenueFact> factKeys() {
-        return Map.of("floors", VenueFact.SCAN_RANGES, "service-accounts", VenueFact.SERVICE_ACCOUNTS);
+        return Map.of(
+                "floors",
+                VenueFact.SCAN_RANGES,
+                "service-accounts",
+                VenueFact.SERVICE_ACCOUNTS,
+                HedgeMethods.HOUSE_KEY,
+                VenueFact.HOUSE_MAKER);
     }
 
     @Override
@@ -100,7 +108,7 @@ public final class RiskProvider implements ServiceProvider {
 
     @Override
     public Service create(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
-        return new RiskService(runtime, api, Settings.read(config));
+        return new RiskService(runtime, api, config);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.app.config.ConfigFile;
 import org.calx.app.ops.Metrics;
 import org.calx.model.BlockKind;
 import org.calx.model.Currency;
@@ -18,6 +19,7 @@ import org.calx.model.RejectReason;
 import org.calx.service.Erasure;
 import org.calx.service.Problem;
 import org.calx.service.Service;
+import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.StoredProblems;
 import org.calx.service.method.ServiceApi;
@@ -51,9 +53,9 @@ final class RiskService implements Service {
     private OptionalLong callingSinceNs = OptionalLong.empty();
     private boolean isCalling;
 
-    RiskService(ServiceRuntime runtime, ServiceApi api, Settings settings) {
+    RiskService(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         this.runtime = runtime;
-        this.settings = settings;
+        settings = Settings.read(config);
         venue = runtime.venue();
         changes = new Changes(settings.notice(), RiskMethods.channels(api));
         daily = new DailyRun(runtime, settings, changes);
@@ -62,6 +64,7 @@ final class RiskService implements Service {
         metrics = new RiskMetrics(daily.reports);
         warnings = new MarginWarnings(runtime, changes, daily.reports);
         new RiskMethods(runtime, changes, daily, watch).addTo(api);
+        new HedgeMethods(runtime, daily.hedgeCash, config).addTo(new ServiceMethods<>(runtime, api, runtime::transact));
     }
 
     /** Venue time. */

@@ -40,6 +40,7 @@ record Settings(
             "notice",
             "scan",
             "floors",
+            HedgeMethods.HOUSE_KEY,
             "concentration",
             "fund",
             "thin-liquidity",

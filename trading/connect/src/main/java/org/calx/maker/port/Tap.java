@@ -36,6 +36,11 @@ public interface Tap {
         return false;
     }
 
+    /** Whether quotes follow the index and the account's cash. In a played session from before revision 3 they did not. */
+    default boolean hasAnchors() {
+        return true;
+    }
+
     /** What the port has sent next, at this very time, in the session that is played; else empty. For timers that go by the time of the day. */
     default String due() {
         return "";

@@ -85,6 +85,7 @@ public final class DeribitVenue implements Port {
     private final Rates rates;
     private final Notices notices = new Notices();
     private final boolean isLegacy;
+    private final boolean hasAnchors;
     private boolean isSynchronised;
     private boolean wasLetIn;
     private CompletableFuture<?> cleared = CompletableFuture.completedFuture(null);
@@ -103,6 +104,7 @@ public final class DeribitVenue implements Port {
         this.access = access;
         long startMs = tap.keep("start", System.currentTimeMillis());
         isLegacy = tap.isLegacy();
+        hasAnchors = tap.hasAnchors();
         policy = access.policy().under(tap);
         rates = new Rates(policy.rate());
         venue = new RpcAdapter(access.login(), tap, notices, new Messages());
@@ -244,12 +246,12 @@ public final class DeribitVenue implements Port {
 
     @Override
     public Picture take(long ageNs) {
-        return market.picture(ageNs, false).with(market.vitals(orders.replies()));
+        return market.picture(ageNs, false, hasAnchors).with(market.vitals(orders.replies()));
     }
 
     @Override
     public Picture takeFutures(long ageNs) {
-        return market.picture(ageNs, true).with(market.vitals(orders.replies()));
+        return market.picture(ageNs, true, hasAnchors).with(market.vitals(orders.replies()));
     }
 
     @Override

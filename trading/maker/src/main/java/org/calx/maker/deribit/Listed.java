@@ -15,6 +15,7 @@ import org.calx.model.Side;
 /** A future or an option as the venue lists it, with its last ticker and what is held. Prices and amounts are in its {@link Grid}. */
 final class Listed implements ListedInstrument {
     private static final int MICRO_DIGITS = 6;
+    private static final double MONTH_MS = 730 * 3_600_000.0;
 
     final int id;
     final String name;
@@ -29,6 +30,7 @@ final class Listed implements ListedInstrument {
     private final long strikeMicros;
     private final RecentIds seenTrades = new RecentIds();
     boolean isListed = true;
+    private Ticker lastTicker;
     private boolean isOpen;
     private long markMicros;
     private final long[] bestTicks = {Month.NO_PRICE, Month.NO_PRICE};
@@ -60,10 +62,16 @@ final class Listed implements ListedInstrument {
 
     /** Takes in a ticker. A best price between two ticks counts as the worse one, at which it can be traded. */
     void tell(Ticker ticker) {
+        lastTicker = ticker;
         isOpen = ticker.isOpen();
         markMicros = ticker.markMicros();
         tell(Side.BUY, ticker, RoundingMode.FLOOR);
         tell(Side.SELL, ticker, RoundingMode.CEILING);
+    }
+
+    /** Its value per unit by the index, or 0. A ticker must have come. */
+    long indexMicros(long nowMs) {
+        return lastTicker.indexValueMicros(Math.clamp((expiryMs - nowMs) / MONTH_MS, 0, 1));
     }
 
     /** Stops new quotes until the next ticker. */

@@ -227,7 +227,9 @@ final class Market {
         return venueMs == 0 ? timeMs : venueMs;
     }
 
-    Picture picture(long ageNs, boolean quotesFutures) {
+    Picture picture(long ageNs, boolean quotesFutures, boolean hasAnchors) {
+        List<Picture.Month> seen =
+                quotesFutures ? months.futuresAt(nowMs(), listings.all()) : months.at(nowMs(), listings.all());
         return new Picture(
                 TimeUnit.MILLISECONDS.toNanos(timeMs),
                 ageNs,
@@ -235,7 +237,10 @@ final class Market {
                 equityMicros,
                 feesMicros,
                 0,
-                quotesFutures ? months.futuresAt(nowMs(), listings.all()) : months.at(nowMs(), listings.all()));
+                hasAnchors && isCalx()
+                        ? ListedMonths.anchor(seen, fundsMicros, month -> byId(month.instrumentId())
+                                .indexMicros(nowMs()))
+                        : seen);
     }
 
     Vitals vitals(ReplyTimes replies) {

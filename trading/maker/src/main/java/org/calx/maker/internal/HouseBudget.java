@@ -3,29 +3,25 @@ package org.calx.maker.internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.calx.model.Currency;
-import org.calx.model.ProductClass;
+import org.calx.service.internal.house.HouseBook;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.PositionView;
 import org.calx.view.ProductView;
 
 /**
- * Shares the house's capital in one currency among its quotes. Each lot, held or quoted, sets aside its loss in the stress move and its stress
- * margin after that move. Nothing is netted, so the house survives even if all quotes fill at once and every month moves against it.
+ * Shares the options maker's capital in one currency among its quotes. Each lot, held or quoted, counts as a future. Nothing is netted, so the
+ * house survives even if all quotes fill at once and every month moves against it.
  */
 final class HouseBudget {
-    private static final long WHOLE_BPS = 10_000;
-    private static final long COMPUTE_STRESS_BPS = 3_500;
-    private static final long POWER_STRESS_BPS = 5_000;
-
-    private final HousePrices prices;
+    private final HouseBook book;
     private final Map<ProductView, Long> usedMicros = new LinkedHashMap<>();
     private final long maxProductMicros;
     private long freeMicros;
 
     /** With several products, one may use half of the capital. */
-    HouseBudget(AccountView account, Currency currency, HousePrices prices, boolean hasSeveralProducts) {
-        this.prices = prices;
+    HouseBudget(AccountView account, Currency currency, HouseBook book, boolean hasSeveralProducts) {
+        this.book = book;
         // Options that it has bought cannot pay a loss.
         freeMicros = account.equityMicros(currency) + Math.min(0, account.optionValueMicros(currency));
         maxProductMicros = hasSeveralProducts ? freeMicros / 2 : freeMicros;
@@ -62,19 +58,7 @@ final class HouseBudget {
 
     private long lotMicros(InstrumentView instrument) {
         InstrumentView future = HousePrices.future(instrument);
-        long priceMicros = Math.max(Math.abs(future.markMicros()), prices.indexMicros(future));
-        long stressBps = stressBps(future.product);
-        long lossMicros = Math.ceilDiv(priceMicros * stressBps, WHOLE_BPS);
-        long marginMicros = Math.ceilDiv((priceMicros + lossMicros) * stressBps, WHOLE_BPS);
-        long premiumMicros = future == instrument ? 0 : instrument.markMicros();
-        return Math.max(
-                1, Math.multiplyExact(lossMicros + marginMicros + premiumMicros, instrument.spec.unitsPerLot()));
-    }
-
-    private static long stressBps(ProductView product) {
-        long minBps = product.spec.productClass() == ProductClass.POWER ? POWER_STRESS_BPS : COMPUTE_STRESS_BPS;
-        return Math.max(
-                minBps,
-                Math.max(product.stressMargin().upBps(), product.stressMargin().downBps()));
+        long premiumMicros = future == instrument ? 0 : instrument.markMicros() * instrument.spec.unitsPerLot();
+        return book.lotMicros(future) * 100 / HouseBook.WORKING_PERCENT + premiumMicros;
     }
 }

@@ -1,20 +1,19 @@
 package org.calx.maker.internal;
 
-import java.time.LocalDate;
-import java.time.YearMonth;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.model.Currency;
 import org.calx.model.InstrumentKind;
-import org.calx.model.MakerDuty;
 import org.calx.model.Quote;
 import org.calx.model.Side;
+import org.calx.service.internal.house.HouseBook;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
@@ -32,12 +31,14 @@ final class HousePlan {
     private final VenueMirror venue;
     private final HouseTerms terms;
     private final AccountView account;
-    private final HousePrices prices = new HousePrices();
+    private final HousePrices prices;
     private final Map<Integer, DutyDay> duties = new HashMap<>();
-    private final Map<Integer, Quote> quotes = new TreeMap<>();
+    private final List<Map<Integer, Quote>> levels;
 
-    private HousePlan(VenueMirror venue, HouseTerms terms) {
+    private HousePlan(VenueMirror venue, HouseTerms terms, int depth) {
         this.venue = venue;
+        prices = new HousePrices(venue.listings());
+        levels = Stream.<Map<Integer, Quote>>generate(TreeMap::new).limit(depth).toList();
         this.terms = terms;
         account = venue.accounts().get(terms.accountId());
         for (DutyDay duty : venue.duties().of(terms.accountId())) {
@@ -45,9 +46,9 @@ final class HousePlan {
         }
     }
 
-    /** The quotes by instrument id. */
-    static Map<Integer, Quote> quotes(VenueMirror venue, HouseTerms terms) {
-        HousePlan plan = new HousePlan(venue, terms);
+    /** For each of so many price levels, the best first, the quotes by instrument id. */
+    static List<Map<Integer, Quote>> quotes(VenueMirror venue, HouseTerms terms, int depth) {
+        HousePlan plan = new HousePlan(venue, terms, depth);
         venue.listings().live().stream()
                 .filter(plan::isQuoted)
                 .sorted(Comparator.comparing(
@@ -57,7 +58,7 @@ final class HousePlan {
                         .thenComparingInt(each -> each.spec.firstFixingDay()))
                 .collect(Collectors.groupingBy(each -> each.product.spec.currency()))
                 .forEach(plan::share);
-        return plan.quotes;
+        return plan.levels;
     }
 
     private boolean isQuoted(InstrumentView instrument) {
@@ -67,16 +68,10 @@ final class HousePlan {
                 && future.spec.kind() == InstrumentKind.MONTH_FUTURE
                 && future.deliveryTerms() == null
                 && instrument.spec.lastTradingDay() >= instrument.product.market.businessDay()
-                && (monthsAhead(instrument) < terms.months()
+                && (terms.limits().covers(instrument)
                         || duties.containsKey(instrument.spec.instrumentId())
                         || account.position(instrument).lots() != 0)
                 && HousePrices.isQuotable(instrument, venue.logNowNs());
-    }
-
-    private static long monthsAhead(InstrumentView instrument) {
-        return ChronoUnit.MONTHS.between(
-                YearMonth.from(LocalDate.ofEpochDay(instrument.product.market.businessDay())),
-                YearMonth.from(LocalDate.ofEpochDay(instrument.spec.firstFixingDay())));
     }
 
     private static int weight(InstrumentView instrument) {
@@ -92,12 +87,15 @@ final class HousePlan {
     }
 
     private void share(Currency currency, List<InstrumentView> instruments) {
+        HouseBook book = new HouseBook(venue, terms.limits(), currency);
+        if (terms.quotesFutures()) {
+            new HouseLadders(book, account, prices, duties).quote(instruments, levels);
+            return;
+        }
         Map<ProductView, Integer> weights = new LinkedHashMap<>();
         instruments.forEach(each -> weights.merge(each.product, weight(each), Integer::sum));
-        HouseBudget budget = new HouseBudget(account, currency, prices, weights.size() > 1);
-        if (!terms.quotesFutures()) {
-            instruments.stream().map(HousePrices::future).distinct().forEach(future -> hedge(future, budget));
-        }
+        HouseBudget budget = new HouseBudget(account, currency, book, weights.size() > 1);
+        instruments.stream().map(HousePrices::future).distinct().forEach(future -> hedge(future, budget));
         long weightLeft = instruments.stream().mapToInt(HousePlan::weight).sum();
         for (InstrumentView instrument : instruments) {
             DutyDay duty = duties.get(instrument.spec.instrumentId());
@@ -111,22 +109,24 @@ final class HousePlan {
             weights.merge(instrument.product, -weight(instrument), Integer::sum);
             // Closing needs no capital, so a customer can always trade back.
             long heldLots = account.position(instrument).lots();
-            add(instrument, halfSpreadTicks(instrument, duty), Math.max(lots, -heldLots), Math.max(lots, heldLots));
+            add(
+                    instrument,
+                    side -> prices.owedHalfTicks(instrument, duty, distanceTicks(instrument, side, book)),
+                    Math.max(lots, -heldLots),
+                    Math.max(lots, heldLots));
         }
     }
 
-    /** An obligation narrows the spread, but never moves a quote beyond its value. */
-    private long halfSpreadTicks(InstrumentView instrument, DutyDay duty) {
-        long halfTicks = terms.quotesFutures()
-                ? HousePrices.halfSpreadTicks(instrument)
-                : HousePrices.optionHalfSpreadTicks(instrument);
-        if (duty == null) {
-            return halfTicks;
-        }
-        long lowTicks = prices.valueTicks(instrument, Side.BUY);
-        long maxTicks = Math.max(
-                duty.terms.spreadTicks(), (lowTicks - halfTicks) * duty.terms.spreadBps() / MakerDuty.WHOLE_BPS);
-        return Math.clamp((maxTicks - prices.valueTicks(instrument, Side.SELL) + lowTicks) / 2, 0, halfTicks);
+    /** All options of a month share one ladder, so that spreading an order over strikes does not avoid the skew. */
+    private long distanceTicks(InstrumentView option, Side side, HouseBook book) {
+        InstrumentView future = option.underlying();
+        long heldLots = account.positions().stream()
+                .filter(position -> position.instrument().underlying() == future)
+                .mapToLong(position -> Math.max(0, side.sign() * position.lots()))
+                .sum();
+        long skewMicros =
+                future.markMicros() * HouseBook.skewBps(heldLots / 2 / book.rungLots(future)) / HouseBook.WHOLE_BPS;
+        return HousePrices.optionHalfSpreadTicks(option) + skewMicros / option.product.spec.tickMicros();
     }
 
     private void hedge(InstrumentView future, HouseBudget budget) {
@@ -138,22 +138,27 @@ final class HousePlan {
             long closingLots =
                     Math.clamp(Long.signum(deltaLots) * account.position(future).lots(), 0, Math.abs(deltaLots));
             long lots = closingLots + budget.reserve(future, Math.abs(deltaLots) - closingLots);
-            add(future, -HousePrices.optionHalfSpreadTicks(future), deltaLots < 0 ? lots : 0, deltaLots > 0 ? lots : 0);
+            add(
+                    future,
+                    _ -> -HousePrices.optionHalfSpreadTicks(future),
+                    deltaLots < 0 ? lots : 0,
+                    deltaLots > 0 ? lots : 0);
         }
     }
 
-    private void add(InstrumentView instrument, long halfTicks, long bidLots, long askLots) {
-        long bidTicks = prices.valueTicks(instrument, Side.BUY) - halfTicks;
-        long askTicks = prices.valueTicks(instrument, Side.SELL) + halfTicks;
+    private void add(InstrumentView instrument, ToLongFunction<Side> distanceTicks, long bidLots, long askLots) {
+        long bidTicks = prices.valueTicks(instrument, Side.BUY) - distanceTicks.applyAsLong(Side.BUY);
+        long askTicks = prices.valueTicks(instrument, Side.SELL) + distanceTicks.applyAsLong(Side.SELL);
         long maxLots = instrument.product.parameters().maxOrderLots();
         int id = instrument.spec.instrumentId();
-        quotes.put(
-                id,
-                new Quote(
+        levels.getFirst()
+                .put(
                         id,
-                        Math.max(0, bidTicks),
-                        bidTicks < 1 ? 0 : Math.min(bidLots, maxLots),
-                        Math.max(1, askTicks == bidTicks ? askTicks + 1 : askTicks),
-                        Math.min(askLots, maxLots)));
+                        new Quote(
+                                id,
+                                Math.max(0, bidTicks),
+                                bidTicks < 1 ? 0 : Math.min(bidLots, maxLots),
+                                Math.max(1, askTicks == bidTicks ? askTicks + 1 : askTicks),
+                                Math.min(askLots, maxLots)));
     }
 }

@@ -1,61 +1,43 @@
 package org.calx.maker.internal;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import org.calx.model.Currency;
-import org.calx.model.Fixing;
+import org.calx.model.MakerDuty;
 import org.calx.model.PolicyKind;
-import org.calx.model.PriceStatus;
-import org.calx.model.ProductClass;
 import org.calx.model.Side;
 import org.calx.pricing.OptionType;
 import org.calx.pricing.futures.MonthMark;
 import org.calx.pricing.vanilla.Black76;
 import org.calx.pricing.vanilla.OptionValue;
-import org.calx.view.FixingHistory;
+import org.calx.service.internal.house.HouseBook;
+import org.calx.service.internal.house.IndexValues;
 import org.calx.view.InstrumentView;
+import org.calx.view.Listings;
 import org.calx.view.MonthDays;
-import org.calx.view.PublishedFixing;
-import org.calx.view.internal.FarContracts;
-import org.calx.view.internal.FirmPrices;
+import org.calx.view.duty.DutyDay;
 
 /**
- * The house's prices at one moment. It bids below both the mark and the value at the latest fixings, and offers above both. So neither a
+ * The house's prices at one moment. It bids below the mark and the values at the fixing and the indicative index, and offers above all. So neither a
  * mark that lags a fixing nor one that customers have moved makes it pay more or sell for less.
  */
 final class HousePrices {
-    private static final long HALF_SPREAD_PERCENT = 1;
     private static final long MIN_HALF_SPREAD_TICKS = 2;
     private static final double VOLATILITY = 0.6;
     private static final double YEAR_DAYS = 365;
     private static final double MIN_YEARS = 1e-8;
 
-    /** Power has a weekly rhythm, so one day says little about the next. */
-    private static final int POWER_DAYS = 14;
+    private final IndexValues values;
 
-    private static final int MONTH_DAYS = 31;
-
-    /** A mark that follows a fixing this closely may have been computed before it. */
-    private static final long PUBLISHER_LAG_NS = 1_000_000_000L;
-
-    private final Map<InstrumentView, Long> byIndex = new HashMap<>();
+    HousePrices(Listings listings) {
+        values = new IndexValues(listings);
+    }
 
     /** Whether the instrument trades now, at a mark that can be trusted. */
     static boolean isQuotable(InstrumentView instrument, long logNowNs) {
         return instrument.isOpen()
                 && (instrument.arrayVersion() > 0 || instrument.product.policy().kind() == PolicyKind.PERCENT)
-                && hasSoundMark(instrument, logNowNs)
+                && HouseBook.hasSoundMark(instrument, logNowNs)
                 && future(instrument).markMicros() > 0
                 && (instrument.underlying() == null || isQuotable(instrument.underlying(), logNowNs));
-    }
-
-    /** A review leaves the mark at the index and its sound evidence. Stopping for one would let a single lot remove the only quotes. */
-    static boolean hasSoundMark(InstrumentView instrument, long logNowNs) {
-        return FirmPrices.hasFirmMark(instrument, logNowNs)
-                || instrument.curveMark().status() == PriceStatus.UNDER_REVIEW
-                        && instrument.product.fixings.last().isPresent()
-                        && FarContracts.hasCurrentMark(instrument, logNowNs);
     }
 
     /** The instrument itself, or the future of an option. */
@@ -67,7 +49,10 @@ final class HousePrices {
     static long halfSpreadTicks(InstrumentView instrument) {
         return Math.max(
                 MIN_HALF_SPREAD_TICKS,
-                future(instrument).markMicros() * HALF_SPREAD_PERCENT / 100 / instrument.product.spec.tickMicros());
+                future(instrument).markMicros()
+                        * HouseBook.HALF_SPREAD_BPS
+                        / HouseBook.WHOLE_BPS
+                        / instrument.product.spec.tickMicros());
     }
 
     /** What an option earns and its hedge may pay. The extra tick reaches the futures maker's rounded quote; a hedge that paid more could be milked. */
@@ -78,7 +63,7 @@ final class HousePrices {
     /** The highest price at which buying, or the lowest at which selling, gives nothing away. */
     long valueTicks(InstrumentView instrument, Side side) {
         long indexMicros = instrument.underlying() == null
-                ? indexMicros(instrument)
+                ? values.safeMicros(instrument, side)
                 : Math.round(optionValue(instrument).price() * Currency.MICROS);
         long tickMicros = instrument.product.spec.tickMicros();
         return side == Side.BUY
@@ -91,36 +76,20 @@ final class HousePrices {
         return instrument.underlying() == null ? 1 : optionValue(instrument).delta();
     }
 
-    /** The month's mean if the index stays where it is. Preliminary fixings count, since customers see them. */
+    /** The month's value at the newest prices of the index. */
     long indexMicros(InstrumentView future) {
-        return byIndex.computeIfAbsent(
-                future, _ -> hasCurrentReference(future) ? future.curveMark().referenceMicros() : meanMicros(future));
+        return values.latestMicros(future);
     }
 
-    private static boolean hasCurrentReference(InstrumentView future) {
-        return future.curveMark() != null
-                && future.product.fixings.latest(MONTH_DAYS).stream()
-                        .allMatch(fixing -> future.markSetNs() - fixing.timestampNs() > PUBLISHER_LAG_NS);
-    }
-
-    /** An estimate by the curve's default rules, for a mark that lags a fixing or has no reference price. */
-    private static long meanMicros(InstrumentView future) {
-        FixingHistory fixings = future.product.fixings;
-        List<PublishedFixing> latest =
-                fixings.latest(future.product.spec.productClass() == ProductClass.POWER ? POWER_DAYS : 1);
-        if (latest.isEmpty()) {
-            return future.spec.referencePriceMicros();
+    /** The widest distance from its value that an obligation allows a quote. It never moves one beyond its value. */
+    long owedHalfTicks(InstrumentView instrument, DutyDay duty, long halfTicks) {
+        if (duty == null) {
+            return halfTicks;
         }
-        long levelMicros =
-                latest.stream().mapToLong(each -> each.fixing().priceMicros()).sum() / latest.size();
-        MonthDays days = MonthDays.of(future);
-        long sumMicros = days.fixed().stream().mapToLong(Fixing::priceMicros).sum();
-        for (int day : days.open()) {
-            sumMicros +=
-                    fixings.on(day).map(each -> each.fixing().priceMicros()).orElse(levelMicros);
-        }
-        int count = days.fixed().size() + days.open().size();
-        return count == 0 ? levelMicros : sumMicros / count;
+        long lowTicks = valueTicks(instrument, Side.BUY);
+        long maxTicks = Math.max(
+                duty.terms.spreadTicks(), (lowTicks - halfTicks) * duty.terms.spreadBps() / MakerDuty.WHOLE_BPS);
+        return Math.clamp((maxTicks - valueTicks(instrument, Side.SELL) + lowTicks) / 2, 0, halfTicks);
     }
 
     private OptionValue optionValue(InstrumentView option) {

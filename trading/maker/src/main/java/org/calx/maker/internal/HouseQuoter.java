@@ -3,6 +3,7 @@ package org.calx.maker.internal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -13,11 +14,14 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.QuoteBatch;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.maker.Notices;
+import org.calx.model.CancelReason;
 import org.calx.model.Quote;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
+import org.calx.model.internal.FixingGroups;
 import org.calx.service.Standby;
+import org.calx.service.internal.house.HouseBook;
 import org.calx.support.Money;
 import org.calx.support.internal.due.DueWork;
 import org.calx.view.AccountView;
@@ -41,7 +45,11 @@ public final class HouseQuoter {
     private final Consumer<String> log;
     private final Notices notices = new Notices();
     private final QuoteBatch batch;
-    private CompletableFuture<CommandOutcome> group;
+    private final HouseSwaps swaps;
+
+    /** One quote group for each price level. */
+    private List<CompletableFuture<CommandOutcome>> groups = List.of();
+
     private CompletableFuture<CommandOutcome> last = CompletableFuture.completedFuture(null);
     private boolean hasNews = true;
     private boolean isPrompted;
@@ -64,12 +72,16 @@ public final class HouseQuoter {
         // Not post-only: a refill then trades with the rest of a large order, and an order through its price cannot
         // block it.
         batch = new QuoteBatch(terms.accountId(), false);
+        swaps = new HouseSwaps(client, venue, terms.limits());
         client.addReader((_, _, _, event) -> onEvent(event));
     }
 
     private void onEvent(ExchangeEvent event) {
         switch (event) {
-            case ExchangeEvent.FixingPublished _, ExchangeEvent.MarkSet _ -> hasNews = true;
+            case ExchangeEvent.FixingPublished _, ExchangeEvent.MarkSet _, ExchangeEvent.BlockProposed _ ->
+                hasNews = true;
+            case ExchangeEvent.OrderCancelled order ->
+                hasNews |= order.accountId() == terms.accountId() && order.reason() == CancelReason.GOOD_TIL_DATE;
             case ExchangeEvent.Trade trade ->
                 hasNews |= trade.restingAccountId() == terms.accountId()
                         || trade.aggressorAccountId() == terms.accountId();
@@ -110,7 +122,7 @@ public final class HouseQuoter {
         if (standby.isActive()) {
             return work + doWork(nowNs);
         }
-        group = null;
+        groups = List.of();
         last = CompletableFuture.completedFuture(null);
         isAtWork = false;
         status = READING;
@@ -136,14 +148,17 @@ public final class HouseQuoter {
                 || venue.accounts().find(terms.accountId()).isEmpty()) {
             return 0;
         }
-        if (group == null) {
+        List<String> names = terms.quotesFutures()
+                ? FixingGroups.names(venue.venue().protocolVersion())
+                : List.of(QuoteGroupLimits.UNTIL_FIXING);
+        if (groups.size() != names.size()) {
             client.massCancel(terms.accountId(), 0);
-            // The exchange cancels this group in the command that publishes a fixing, so no customer can be faster.
-            group = client.setQuoteGroup(
-                    terms.accountId(),
-                    new QuoteGroupLimits(REFRESH_NS, REFRESH_NS, 0, 0, MAX_FILLS_PER_REFRESH, 0),
-                    QuoteGroupLimits.UNTIL_FIXING);
-            last = group;
+            // The command that publishes a fixing or an indicative index cancels these groups, so nobody is faster.
+            QuoteGroupLimits limits = new QuoteGroupLimits(REFRESH_NS, REFRESH_NS, 0, 0, MAX_FILLS_PER_REFRESH, 0);
+            groups = names.stream()
+                    .map(name -> client.setQuoteGroup(terms.accountId(), limits, name))
+                    .toList();
+            last = groups.getLast();
             return 1;
         }
         isAtWork = true;
@@ -157,7 +172,7 @@ public final class HouseQuoter {
             if (!last.isDone() || !account.openOrders().isEmpty()) {
                 last = client.cancelAllAfter(terms.accountId(), COUNTDOWN_NS);
             }
-            group = group.join().accepted() ? group : null;
+            groups = groupRejection().isEmpty() ? groups : List.of();
         }
         notices.drain().forEach(log);
         return 1;
@@ -175,13 +190,16 @@ public final class HouseQuoter {
             last = client.setKillSwitch(terms.accountId(), true);
         }
         String problem = problem(account, lossMicros);
-        Map<Integer, Quote> wanted = problem.isEmpty() ? HousePlan.quotes(venue, terms) : Map.of();
-        if (last.isDone()) {
-            send(wanted, account);
+        List<Map<Integer, Quote>> levels =
+                problem.isEmpty() ? HousePlan.quotes(venue, terms, groups.size()) : List.of(Map.of());
+        if (problem.isEmpty()) {
+            send(levels, account);
+        } else if (last.isDone() && !account.openOrders().isEmpty()) {
+            last = client.massCancel(terms.accountId(), 0);
         }
         notices.state("problem", problem);
         decisions++;
-        long quoted = wanted.values().stream()
+        long quoted = levels.getFirst().values().stream()
                 .filter(quote -> quote.bidLots() + quote.askLots() > 0)
                 .count();
         status = problem.isEmpty()
@@ -202,7 +220,7 @@ public final class HouseQuoter {
     private boolean hasSoundMarks(AccountView account) {
         return account.positions().stream()
                 .allMatch(position ->
-                        position.lots() == 0 || HousePrices.hasSoundMark(position.instrument(), venue.logNowNs()));
+                        position.lots() == 0 || HouseBook.hasSoundMark(position.instrument(), venue.logNowNs()));
     }
 
     /** Why it does not quote; empty if it does. */
@@ -217,21 +235,43 @@ public final class HouseQuoter {
                     + (account.killSwitch().byAccount() ? "since it reached its loss limit" : "by an operator")
                     + "; to resume, " + lift;
         }
-        return group.join().accepted()
-                ? ""
-                : "cannot quote: " + group.join().reason().text();
+        return groupRejection()
+                .map(outcome -> "cannot quote: " + outcome.reason().text())
+                .orElse("");
+    }
+
+    private Optional<CommandOutcome> groupRejection() {
+        return groups.stream()
+                .map(CompletableFuture::join)
+                .filter(outcome -> !outcome.accepted())
+                .findFirst();
     }
 
     private String money(long micros) {
         return new Money(micros).decimal().setScale(2, RoundingMode.HALF_UP) + " " + terms.currency();
     }
 
-    private void send(Map<Integer, Quote> wanted, AccountView account) {
+    private void send(List<Map<Integer, Quote>> levels, AccountView account) {
+        Optional<CompletableFuture<CommandOutcome>> swap =
+                terms.quotesFutures() ? swaps.confirmNext() : Optional.empty();
+        if (swap.isPresent()) {
+            last = swap.get();
+            hasNews = true;
+            return;
+        }
+        // Rungs move up as they fill. Sending the deepest level first never shows one of them twice.
+        for (int level = levels.size() - 1; level >= 0; level--) {
+            send((int) groups.get(level).join().reference(), levels.get(level), account);
+        }
+    }
+
+    private void send(int group, Map<Integer, Quote> wanted, AccountView account) {
         Map<Integer, List<OrderView>> open = account.openOrders().stream()
+                .filter(order -> order.quoteGroup() == group)
                 .collect(Collectors.groupingBy(order -> order.instrument.spec.instrumentId()));
         Map<Integer, Quote> all = new TreeMap<>(wanted);
         open.keySet().forEach(id -> all.putIfAbsent(id, new Quote(id, 0, 0, 0, 0)));
-        batch.begin((int) group.join().reference());
+        batch.begin(group);
         all.forEach((id, quote) -> {
             List<OrderView> orders = open.getOrDefault(id, List.of());
             if (!stands(orders, Side.BUY, quote.bidTicks(), quote.bidLots())

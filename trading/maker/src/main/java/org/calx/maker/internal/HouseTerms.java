@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
+import org.calx.service.internal.house.HouseLimits;
 
 /**
  * The terms of a venue's own market maker, from the file that the venue writes for it.
@@ -24,6 +25,10 @@ public record HouseTerms(
         long lossLimitMicros,
         int months) {
     private static final int MICRO_DIGITS = 6;
+
+    HouseLimits limits() {
+        return new HouseLimits(accountId, products, lossLimitMicros, months);
+    }
 
     /** Reads a maker's file. The result is empty unless it has the section {@code house}. */
     public static Optional<HouseTerms> read(Path file) {

@@ -8,9 +8,12 @@ import org.calx.maker.port.WireLine.Kind;
 /** A recorded session in the venue's place: tells a port what was heard, at its time, and holds what the port sends against what was sent. */
 final class Script implements Tap {
     /** The first line of a session that is not {@link #isLegacy legacy}. */
-    static final String REVISION = "revision 2";
+    static final String REVISION = "revision 3";
+
+    private static final String WITHOUT_ANCHORS = "revision 2";
 
     private final boolean isLegacy;
+    private final boolean hasAnchors;
     private final Iterator<String> lines;
     private final Path folder;
     private WireLine next;
@@ -25,10 +28,17 @@ final class Script implements Tap {
         this.lines = lines;
         this.folder = folder;
         advance();
-        isLegacy = next == null || next.kind() != Kind.KEPT || !REVISION.equals(next.text());
+        String revision = next != null && next.kind() == Kind.KEPT ? next.text() : "";
+        hasAnchors = REVISION.equals(revision);
+        isLegacy = !hasAnchors && !WITHOUT_ANCHORS.equals(revision);
         if (!isLegacy) {
             advance();
         }
+    }
+
+    @Override
+    public boolean hasAnchors() {
+        return hasAnchors;
     }
 
     @Override

@@ -39,6 +39,7 @@ class HouseQuoterTest {
     private final ExchangeClient client = exchange.participant(log -> log, feed -> feed);
     private HouseQuoter quoter;
     private long nowNs;
+    private int months = 6;
 
     @BeforeEach
     void emptyTheBooks() {
@@ -69,14 +70,38 @@ class HouseQuoterTest {
     @Test
     void sellsWhatItsCapitalCarriesAndSurvivesTheStress() {
         start(true);
-        order(DECEMBER, Side.BUY, 252, 40);
-        order(JANUARY, Side.BUY, 252, 500);
-        // 100,000 and about 900 of spread, at 1,501.06 a lot, carry 67 lots. The last is still quoted in December.
-        assertThat(List.of(held(DECEMBER), held(JANUARY))).containsExactly(-40L, -26L);
+        order(JANUARY, Side.BUY, 274, 500);
+        assertThat(best(DECEMBER)).as("the other month").containsExactly(248L, 252L);
+        assertThat(best(JANUARY)).as("a hedger still finds an offer").containsExactly(248L, 277L);
+
+        order(JANUARY, Side.BUY, 277, 500);
+        // 70 % of its capital and its earned spread, at 638.75 a lot. December still shows up to three.
+        long carriedLots = venue.accounts().get(HOUSE).equityMicros(Currency.USD) * 70 / 100 / 638_750_000;
+        assertThat(-held(JANUARY)).isBetween(carriedLots - 3, carriedLots);
         move(3_375_000);
         run();
-        assertThat(venue.accounts().get(HOUSE).equityMicros(Currency.USD))
-                .isGreaterThan(66L * 730 * 3_375_000 * 35 / 100);
+        assertThat(venue.accounts().get(HOUSE).equityMicros(Currency.USD)).isGreaterThan(30_000 * Currency.MICROS);
+    }
+
+    /** 60,000 over two months of four rungs, at 638.75 a lot, makes rungs of 11 lots. Each adds 0.6 %, or 1.5 ticks. */
+    @Test
+    void itsOfferRisesWithWhatItHasSold() {
+        start(true);
+        order(JANUARY, Side.BUY, 253, 500);
+        assertThat(held(JANUARY)).isEqualTo(-22);
+        assertThat(best(JANUARY)).containsExactly(248L, 255L);
+    }
+
+    /** June 2028 is over 18 months away. A slope that is wrong by 20 % a year costs 547.50 a lot, and the limit is 25,000. */
+    @Test
+    void aWrongSlopeCannotCostMoreThanTheLossLimit() {
+        int far = listFarMonth();
+        months = 37;
+        start(true);
+        order(far, Side.BUY, 295, 500);
+        assertThat(held(far))
+                .as("at most 45, less the share of the near months' quotes")
+                .isBetween(-45L, -40L);
     }
 
     @ParameterizedTest
@@ -90,14 +115,19 @@ class HouseQuoterTest {
         assertThat(best(DECEMBER)).hasSize(2);
     }
 
-    @Test
-    void spendsNoCapitalBeyondItsMonths() {
+    private int listFarMonth() {
         int far = 9;
         int first = (int) LocalDate.of(2028, 6, 1).toEpochDay();
         exchange.done(exchange.operator.listInstrument(
                 new InstrumentSpec(far, "H100-30JUN28", 1, first, first + 29, first + 29, 730, 2_500_000)));
         exchange.done(exchange.operator.setRiskArray(far, 1, new long[16]));
         exchange.mark(far, 2_500_000);
+        return far;
+    }
+
+    @Test
+    void spendsNoCapitalBeyondItsMonths() {
+        int far = listFarMonth();
         start(true);
         assertThat(best(far)).isEmpty();
         assertThat(best(JANUARY)).hasSize(2);
@@ -107,16 +137,17 @@ class HouseQuoterTest {
     void productsShareTheCapital() {
         exchange.listSecondProduct();
         start(true);
-        order(JANUARY, Side.BUY, 252, 500);
-        assertThat(held(JANUARY)).isBetween(-33L, -30L);
-        order(3, Side.SELL, 248, 500);
-        assertThat(held(3)).isBetween(30L, 33L);
+        // Half of 70 % of about 105,000, and then of 110,000, at 638.75 a lot.
+        order(JANUARY, Side.BUY, 277, 500);
+        assertThat(held(JANUARY)).isBetween(-60L, -54L);
+        order(3, Side.SELL, 223, 500);
+        assertThat(held(3)).isBetween(54L, 62L);
     }
 
     @Test
     void staysStoppedAfterItsLossLimitUntilAnOperatorResumesIt() {
         start(true);
-        order(JANUARY, Side.BUY, 252, 50);
+        order(JANUARY, Side.BUY, 260, 50);
         move(3_250_000);
         run();
         assertThat(quoter.status().get("problem")).asString().contains("loss limit of 25000.00 USD", "--lift");
@@ -128,7 +159,7 @@ class HouseQuoterTest {
 
         exchange.done(exchange.operator.setKillSwitch(HOUSE, false));
         run();
-        assertThat(best(JANUARY)).containsExactly(248L, 252L);
+        assertThat(best(JANUARY)).containsExactly(248L, 259L);
         assertThat(quoter.status()).doesNotContainKey("problem");
     }
 
@@ -169,7 +200,7 @@ class HouseQuoterTest {
     private long indexMicrosWithEventsSecondsApart() {
         VenueMirror slow = new VenueMirror(Detail.ORDERS);
         exchange.tell((sequence, _, isLast, event) -> slow.onEvent(sequence, sequence * 2_000_000_000L, isLast, event));
-        return new HousePrices().indexMicros(slow.listings().instrument(JANUARY));
+        return new HousePrices(slow.listings()).indexMicros(slow.listings().instrument(JANUARY));
     }
 
     @Test
@@ -231,7 +262,7 @@ class HouseQuoterTest {
         run();
     }
 
-    private static HouseTerms terms(boolean quotesFutures) {
+    private HouseTerms terms(boolean quotesFutures) {
         return new HouseTerms(
                 HOUSE,
                 List.of("H100", "B200"),
@@ -239,7 +270,7 @@ class HouseQuoterTest {
                 Currency.USD,
                 100_000 * Currency.MICROS,
                 25_000 * Currency.MICROS,
-                6);
+                months);
     }
 
     private void move(long micros) {
@@ -271,7 +302,7 @@ class HouseQuoterTest {
 
     private List<Long> best(int instrumentId) {
         return venue.accounts().get(HOUSE).openOrders().stream()
-                .filter(order -> order.instrument.spec.instrumentId() == instrumentId)
+                .filter(order -> order.instrument.spec.instrumentId() == instrumentId && order.quoteGroup() == 1)
                 .map(OrderView::priceTicks)
                 .sorted()
                 .toList();

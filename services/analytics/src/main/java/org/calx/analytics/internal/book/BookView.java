@@ -15,6 +15,7 @@ import org.calx.analytics.internal.bill.Planner;
 import org.calx.analytics.internal.bill.Planner.Futures;
 import org.calx.model.Currency;
 import org.calx.model.ProductClass;
+import org.calx.model.internal.CappedTerms;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.Ageing;
 import org.calx.view.AccountView;
@@ -99,18 +100,19 @@ final class BookView {
         for (PositionView position : account.map(AccountView::positions).orElse(List.of())) {
             InstrumentView instrument = position.instrument();
             Market market = markets.get(instrument.product.spec.commodity());
-            if (market == null || instrument.spec.payoff() != null) {
+            if (market == null || instrument.spec.payoff() != null && !CappedTerms.isCapped(instrument.spec)) {
                 if (position.lots() != 0) {
                     notes.add("Left out: " + instrument.spec.symbol() + ", which is no future or option on GPUs.");
                 }
                 continue;
             }
-            ListedPosition seen = ListedPosition.of(position, market.month());
-            if (instrument.spec.perpetual() == null) {
-                book.positions().put(instrument.spec.symbol(), seen);
-            }
-            if (position.lots() != 0 && !instrument.isExpired()) {
-                open.add(seen);
+            for (ListedPosition seen : ListedPosition.legs(position, market.month())) {
+                if (instrument.spec.perpetual() == null) {
+                    book.positions().put(seen.terms().reference(), seen);
+                }
+                if (position.lots() != 0 && !instrument.isExpired()) {
+                    open.add(seen);
+                }
             }
         }
         Set<String> oldest = book.positions().values().stream()

@@ -10,6 +10,9 @@ import java.util.TreeMap;
 import org.calx.analytics.internal.book.BookEntry.ContractType;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.OptionType;
+import org.calx.model.PayoffTerms;
+import org.calx.model.internal.CappedTerms;
+import org.calx.view.InstrumentView;
 import org.calx.view.PositionView;
 
 /**
@@ -23,6 +26,40 @@ import org.calx.view.PositionView;
 record ListedPosition(BookEntry terms, long closedMicros, long openMicros, boolean settlesOnMean) {
     private static final double MAX_VOLATILITY = 5;
     private static final int BISECTIONS = 16;
+
+    /** Joins a capped month's name and an end of its band. No instrument's name has it. */
+    private static final String BAND_END = " at its ";
+
+    /** The volatility at which payoffs are marked by default. */
+    private static final double BAND_VOLATILITY = 0.3;
+
+    /** The position itself, or for a month of a capped hedge a cap at each end of its band. The lower one has the premium and the value. */
+    static List<ListedPosition> legs(PositionView position, YearMonth now) {
+        PayoffTerms band = position.instrument().spec.payoff();
+        if (band == null) {
+            return List.of(of(position, now));
+        }
+        long hours = position.lots() * CappedTerms.hours(band);
+        long premiumMicros = position.entryValueMicros();
+        return List.of(
+                new ListedPosition(
+                        bandEnd(position, "low", hours, CappedTerms.lowMicros(band)),
+                        position.realisedMicros() - premiumMicros,
+                        position.sinceEntryMicros() + premiumMicros,
+                        true),
+                new ListedPosition(bandEnd(position, "high", -hours, CappedTerms.highMicros(band)), 0, 0, true));
+    }
+
+    private static BookEntry bandEnd(PositionView position, String end, long hours, long strikeMicros) {
+        InstrumentView month = position.instrument();
+        return BookEntry.plain(
+                month.spec.symbol() + BAND_END + end,
+                month.product.spec.commodity(),
+                ContractType.CAP,
+                List.of(Market.monthOf(month.spec.firstFixingDay())),
+                BigDecimal.valueOf(hours),
+                Holding.decimal(strikeMicros));
+    }
 
     static ListedPosition of(PositionView position, YearMonth now) {
         InstrumentSpec spec = position.instrument().spec;
@@ -64,9 +101,10 @@ record ListedPosition(BookEntry terms, long closedMicros, long openMicros, boole
                 low = middle;
             }
         }
-        double volatility = low;
+        boolean isCapped = terms.reference().contains(BAND_END);
+        double volatility = isCapped ? BAND_VOLATILITY : low;
         double offset = marked - modelValue(base, volatility);
-        return new Holding(terms.reference(), Holding.Part.LISTED, true, market -> {
+        return new Holding(terms.reference(), Holding.Part.LISTED, !isCapped, market -> {
             Map<YearMonth, Double> values = new TreeMap<>(new Payoffs(terms, market, volatility).from(market.month()));
             values.merge(YearMonth.parse(terms.lastMonth()), offset, Double::sum);
             return values;

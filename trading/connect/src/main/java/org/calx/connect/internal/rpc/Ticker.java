@@ -26,6 +26,20 @@ public record Ticker(JsonNode row) implements Row {
         return micros("mark_price");
     }
 
+    /** A future's value by the index alone, whose open share of days moves with the indicative index; 0 unless the venue states both its index and that value. */
+    public long indexValueMicros(double openShare) {
+        long indexMicros = micros("index_price");
+        long indicativeMicros = micros("indicative_index_price");
+        long referenceMicros = new Ticker(row.path("mark_evidence")).micros("reference_price");
+        if (indexMicros <= 0 || referenceMicros <= 0) {
+            return 0;
+        }
+        return indicativeMicros > 0
+                ? referenceMicros
+                        + Math.round(openShare * referenceMicros * (indicativeMicros - indexMicros) / indexMicros)
+                : referenceMicros;
+    }
+
     public long timestampMs() {
         return row.path("timestamp").asLong(0);
     }

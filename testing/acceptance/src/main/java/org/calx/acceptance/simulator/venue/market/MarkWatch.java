@@ -23,7 +23,6 @@ import tools.jackson.databind.JsonNode;
 /** The index follows the list prices, and a month in which no person has ever placed an order is not held away from it. */
 final class MarkWatch implements Check {
     static final String CHECK = "mark-ignores-index";
-    static final String BY_MAKER = "held by the quotes of calx maker";
 
     private static final int WATCHED_MONTHS = 7;
     private static final double MAX_GAP = 0.03;
@@ -40,15 +39,13 @@ final class MarkWatch implements Check {
 
     private final World world;
     private final Board board;
-    private final OutsideMaker maker;
     private final Set<String> ordered = new TreeSet<>();
     private Map<String, Double> lastGaps = Map.of();
     private double lastIndex;
 
-    MarkWatch(World world, Board board, OutsideMaker maker) {
+    MarkWatch(World world, Board board) {
         this.world = world;
         this.board = board;
-        this.maker = maker;
     }
 
     @Override
@@ -95,8 +92,7 @@ final class MarkWatch implements Check {
                         Promise.MISBEHAVING_DOES_NOT_PAY,
                         CHECK,
                         "the index went from %s to %s, and %s stays at %s by the rule %s"
-                                .formatted(lastIndex, index, month, mark, text(ticker, "mark_evidence/rule")),
-                        isHeld && maker.hasQuotedFutures() ? BY_MAKER : "without a maker");
+                                .formatted(lastIndex, index, month, mark, text(ticker, "mark_evidence/rule")));
             }
         }
         if (index != lastIndex) {

@@ -18,6 +18,7 @@ public final class MarketArea implements Area {
     private final Finance finance = new Finance();
     private final Exits exits = new Exits(board);
     private final Hedgers hedgers = new Hedgers(board);
+    private final HouseCustomers house = new HouseCustomers(board);
     private final OutsideMaker maker = new OutsideMaker(board);
     private final BrokerClients broker = new BrokerClients(board);
     private final Borrowers borrowers = new Borrowers(board, finance);
@@ -44,6 +45,7 @@ public final class MarketArea implements Area {
                         new Treasurers(board).actions(),
                         exits.actions(),
                         hedgers.actions(),
+                        house.actions(),
                         maker.actions(),
                         broker.actions(),
                         borrowers.actions(),
@@ -59,8 +61,9 @@ public final class MarketArea implements Area {
         board.open(world, prices);
         return List.of(
                 hedgers.check(world),
+                house.check(world),
                 maker.onRestore(world),
-                new MarkWatch(world, board, maker),
+                new MarkWatch(world, board),
                 new TradeArithmetic(world, board),
                 new FinanceAudit(world, board, finance),
                 new DefaultDesk(world, board));
@@ -80,6 +83,7 @@ public final class MarketArea implements Area {
         World world = turn.world();
         turn.call("private/cancel_all", "");
         if (board.isOpen()) {
+            world.guard("closing capped hedges", () -> house.close(turn));
             Board.positions(turn.customer())
                     .forEach(position -> world.guard("closing", () -> exits.close(turn, position)));
         }

@@ -24,7 +24,6 @@ final class OutsideMaker {
     private Customer owner;
     private int lives;
     private boolean isRunning;
-    private boolean hasQuotedFutures;
 
     OutsideMaker(Board board) {
         this.board = board;
@@ -32,10 +31,6 @@ final class OutsideMaker {
 
     List<Action> actions() {
         return List.of(Action.of("market.maker", 0.1, this::start));
-    }
-
-    boolean hasQuotedFutures() {
-        return hasQuotedFutures;
     }
 
     private void start(Turn turn) {
@@ -68,7 +63,6 @@ final class OutsideMaker {
         world.venue().parts().add(PART, POLL, () -> Main.execute("maker", "--config", file.toString()));
         world.note(owner + " starts calx maker in " + (quotesFutures ? "futures" : "options"));
         isRunning = true;
-        hasQuotedFutures |= quotesFutures;
         world.later(Duration.ofDays(turn.random().nextInt(3, 10)), "market.maker", () -> {
             if (life == lives) {
                 stop(world);

@@ -105,7 +105,7 @@ final class TradeArithmetic implements Check {
         holding.value = holding.value.add(cost);
         String what = "%s of %s lots of %s at %s on %s"
                 .formatted(type, row.get("amount"), name, row.get("price"), text(row, "info/business_date"));
-        if (is(terms, "kind", "option")) {
+        if (is(terms, "kind", "option", "payoff")) {
             if (is(row, "type", "trade", "delivery")) {
                 expect(customer, "the " + what, decimal(row, "cashflow"), cost.negate());
             }

@@ -1,0 +1,169 @@
+package org.calx.app.compute;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.cli.Terminal;
+import org.calx.model.Side;
+import org.calx.service.internal.house.HedgeShapes.CappedExits;
+import org.calx.service.internal.house.HedgeShapes.CappedLeg;
+import org.calx.service.internal.house.HedgeShapes.CappedOffer;
+import org.calx.service.internal.house.HedgeShapes.HedgeComparison;
+import org.calx.service.internal.house.HedgeShapes.HedgeNeed;
+import org.calx.service.method.NoParams;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+
+/** The commands that compare hedges, and open and close a capped one. */
+final class CappedCommands {
+    private static final String SERVICE = "risk service";
+
+    private CappedCommands() {}
+
+    static final class Need {
+        @Parameters(paramLabel = "PRODUCT", description = "A compute product, such as H100.")
+        private String product;
+
+        @Option(names = "--gpus", paramLabel = "N", required = true, description = "GPUs, or lots, in each month.")
+        private long gpus;
+
+        @Option(names = "--from", paramLabel = "MONTH", description = "The first month to hedge (default: the next).")
+        private String from;
+
+        @Option(
+                names = "--months",
+                paramLabel = "N",
+                defaultValue = "12",
+                description = "Months to hedge (default: ${DEFAULT-VALUE}).")
+        private int months;
+
+        @Option(names = "--sell", description = "Hedge rent that you earn, as a provider.")
+        private boolean sells;
+
+        HedgeNeed params() {
+            return new HedgeNeed(product, sells ? Side.SELL : Side.BUY, gpus, Optional.ofNullable(from), months);
+        }
+    }
+
+    @Command(name = "compare", description = "Compare futures, a capped hedge and a firm contract by price and cash.")
+    static final class Compare extends GridCall {
+        @Mixin
+        private Need need;
+
+        @Override
+        String missingService() {
+            return SERVICE;
+        }
+
+        @Override
+        void run() {
+            HedgeComparison result = rpc().call("private/risk.compare_hedges", need.params(), HedgeComparison.class);
+            terminal()
+                    .result(
+                            result,
+                            () ->
+                                    "The rent is %.2f %s, at %.4f an hour on the curve. At worst, prices move %.0f %% against the hedge.%n%s"
+                                            .formatted(
+                                                    result.rent(),
+                                                    result.currency(),
+                                                    result.curvePrice(),
+                                                    result.move().movePointRight(2),
+                                                    Terminal.table(
+                                                            "WAY,PRICE,CASH NOW,CASH AT WORST,HOLDS FROM,TO,NOTE",
+                                                            result.ways(),
+                                                            way -> List.of(
+                                                                    way.kind(),
+                                                                    way.price(),
+                                                                    way.cashNow(),
+                                                                    way.cashAtWorst(),
+                                                                    way.low(),
+                                                                    way.high(),
+                                                                    way.obstacle()))));
+        }
+    }
+
+    abstract static class Trading extends GridCall.Asking {
+        @Override
+        String missingService() {
+            return SERVICE;
+        }
+
+        void trade(CappedOffer offer, String question) {
+            if (offer.obstacle().isPresent()) {
+                throw new UserError(ExitCode.UNAVAILABLE, offer.obstacle().get());
+            }
+            CappedLeg leg = offer.trade().trades().getFirst();
+            terminal()
+                    .confirm(
+                            "You %s %d GPUs for %d months at %.4f an hour, which holds for a mean index from %.3f to %.3f. This %s %.2f %s."
+                                    .formatted(
+                                            leg.direction() == Side.BUY ? "buy" : "sell",
+                                            leg.amount(),
+                                            offer.trade().swapMonths(),
+                                            offer.price(),
+                                            offer.low(),
+                                            offer.high(),
+                                            offer.cash().signum() < 0 ? "frees" : "ties up",
+                                            offer.cash().abs(),
+                                            offer.currency()),
+                            question);
+            rpc().call("private/execute_block_trade", offer.trade(), JsonNode.class);
+            terminal().result(offer, () -> "Traded %d months from %s."
+                    .formatted(offer.trade().swapMonths(), leg.instrumentName()));
+        }
+    }
+
+    @Command(name = "cap", description = "Open a capped hedge, which ties up a fifth of the rent and is never called.")
+    static final class Cap extends Trading {
+        @Mixin
+        private Need need;
+
+        @Override
+        void run() {
+            trade(rpc().call("private/risk.prepare_capped_hedge", need.params(), CappedOffer.class), "Open it?");
+        }
+    }
+
+    @Command(name = "close", description = "Close a capped hedge, or list them with their closing prices.")
+    static final class Close extends Trading {
+        @Parameters(paramLabel = "HEDGE", arity = "0..1", description = "Its first month, as the list names it.")
+        private String name;
+
+        @Override
+        void run() {
+            CappedExits held = rpc().call("private/risk.get_capped_exits", new NoParams(), CappedExits.class);
+            if (name == null) {
+                terminal()
+                        .result(
+                                held,
+                                () -> Terminal.table(
+                                        "HEDGE,MONTHS,GPUS,PRICE,FREES,NOTE",
+                                        held.exits(),
+                                        exit -> List.of(
+                                                leg(exit).instrumentName(),
+                                                exit.trade().swapMonths(),
+                                                leg(exit).amount(),
+                                                exit.price(),
+                                                exit.cash().negate(),
+                                                exit.obstacle())));
+                return;
+            }
+            trade(
+                    held.exits().stream()
+                            .filter(exit -> leg(exit).instrumentName().equals(name))
+                            .findFirst()
+                            .orElseThrow(() -> new UserError(
+                                    ExitCode.NOT_FOUND,
+                                    "you have no capped hedge " + name + "; leave the name out to list them")),
+                    "Close it?");
+        }
+
+        private static CappedLeg leg(CappedOffer exit) {
+            return exit.trade().trades().getFirst();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package org.calx.risk.daily;
+
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.model.Side;
+import org.calx.service.internal.SharedFacts.ContractDeposit;
+import org.calx.service.internal.house.HedgeShapes.CappedOffer;
+import org.calx.service.internal.house.HedgeShapes.HedgeComparison;
+import org.calx.service.internal.house.HedgeShapes.HedgeKind;
+import org.calx.service.internal.house.HedgeShapes.HedgeWay;
+import org.calx.view.AccountView;
+import org.calx.view.InstrumentView;
+import org.calx.view.internal.FirmPrices;
+import org.calx.view.margin.HypotheticalOrder;
+
+/**
+ * Prices one need as futures, as a capped hedge and as a firm contract.
+ *
+ * @param futures the future of each month
+ * @param lots in each month
+ */
+record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, long lots) {
+    private static final int DAY_HOURS = 24;
+
+    /** Compares the ways; one whose terms are empty is left out. */
+    HedgeComparison compare(HedgeCash cash, Optional<CappedOffer> capped, Optional<ContractDeposit> deposit) {
+        List<HedgeWay> ways = new ArrayList<>(List.of(inFutures(cash)));
+        capped.ifPresent(offer -> ways.add(new HedgeWay(
+                HedgeKind.CAPPED,
+                offer.price(),
+                offer.cash(),
+                offer.cash(),
+                Optional.of(offer.low()),
+                Optional.of(offer.high()),
+                offer.obstacle())));
+        deposit.ifPresent(terms -> ways.add(byContract(terms.percent())));
+        InstrumentView first = futures.getFirst();
+        return new HedgeComparison(
+                first.product.spec.currency().name(),
+                CappedHedges.price(curveMicros()),
+                Figures.money(curveMicros() * lots * futures.size() * first.spec.unitsPerLot()),
+                Figures.share(MovedMonth.MOVE_BPS),
+                ways);
+    }
+
+    private long curveMicros() {
+        return futures.stream().mapToLong(FirmPrices::markMicros).sum() / futures.size();
+    }
+
+    /** Lots that the books lack count at the last price that they show, or at the mark. */
+    private HedgeWay inFutures(HedgeCash cash) {
+        long tickMicros = futures.getFirst().product.spec.tickMicros();
+        List<HypotheticalOrder> orders = new ArrayList<>();
+        long costTicks = 0;
+        long missingLots = 0;
+        for (InstrumentView future : futures) {
+            long leftLots = lots;
+            long ticks = Math.ceilDiv(FirmPrices.markMicros(future), tickMicros);
+            for (Map.Entry<Long, Long> level :
+                    future.book.levels(side.opposite()).entrySet()) {
+                if (leftLots == 0) {
+                    break;
+                }
+                long takenLots = Math.min(leftLots, level.getValue());
+                ticks = level.getKey();
+                costTicks += takenLots * ticks;
+                leftLots -= takenLots;
+            }
+            costTicks += leftLots * ticks;
+            missingLots += leftLots;
+            orders.add(new HypotheticalOrder(future, side, ticks, lots));
+        }
+        long allLots = lots * futures.size();
+        Shapes.HedgeCashNeeds needs = cash.of(account, orders);
+        return new HedgeWay(
+                HedgeKind.FUTURES,
+                CappedHedges.price(costTicks * tickMicros / allLots),
+                needs.cashNow()
+                        .subtract(Figures.money(cash.reliefMicros(account, orders)))
+                        .setScale(2, RoundingMode.CEILING),
+                needs.cashAfterMove(),
+                Optional.empty(),
+                Optional.empty(),
+                missingLots == 0
+                        ? Optional.empty()
+                        : Optional.of("the books lack %d of %d lots; ask providers for a price"
+                                .formatted(missingLots, allLots)));
+    }
+
+    /** The buyer pays the first month at signing, and secures only the others. */
+    private HedgeWay byContract(int depositPercent) {
+        long prepaidMicros = side == Side.BUY ? rentMicros(futures.getFirst()) : 0;
+        long securedMicros = futures.stream().mapToLong(this::rentMicros).sum() - prepaidMicros;
+        long nowMicros = prepaidMicros + securedMicros / 100 * depositPercent;
+        return new HedgeWay(
+                HedgeKind.CONTRACT,
+                CappedHedges.price(curveMicros()),
+                Figures.moneyUp(nowMicros),
+                Figures.moneyUp(nowMicros + Figures.times(securedMicros, MovedMonth.MOVE_BPS)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("priced at the curve; a tender gives the real price"));
+    }
+
+    private long rentMicros(InstrumentView month) {
+        return curveMicros() * lots * DAY_HOURS * (month.spec.lastFixingDay() - month.spec.firstFixingDay() + 1);
+    }
+}

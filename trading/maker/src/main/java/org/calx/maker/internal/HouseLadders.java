@@ -1,0 +1,145 @@
+package org.calx.maker.internal;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.calx.api.event.ExchangeEvent;
+import org.calx.model.Quote;
+import org.calx.model.Side;
+import org.calx.service.internal.house.HouseBook;
+import org.calx.view.AccountView;
+import org.calx.view.InstrumentView;
+import org.calx.view.ProductView;
+import org.calx.view.duty.DutyDay;
+
+/** Shares the house's capital among its month futures, and lays out each month's quotes rung by rung. It survives if all fill at once. */
+final class HouseLadders {
+    /** A month that has used its share still shows this part of a rung, and is refilled from the others' shares. */
+    private static final int REFILL_DIVISOR = 4;
+
+    private record Step(long priceTicks, long lots) {
+        static final Step NONE = new Step(0, 0);
+    }
+
+    private final HouseBook book;
+    private final AccountView account;
+    private final HousePrices prices;
+    private final Map<Integer, DutyDay> duties;
+
+    /** The position, long or short, that each month's quotes may lead to. */
+    private final Map<InstrumentView, Long> reachLots = new HashMap<>();
+
+    private final Map<ProductView, Long> productMicros = new HashMap<>();
+    private long usedMicros;
+    private long slopeLossMicros;
+
+    HouseLadders(HouseBook book, AccountView account, HousePrices prices, Map<Integer, DutyDay> duties) {
+        this.book = book;
+        this.account = account;
+        this.prices = prices;
+        this.duties = duties;
+    }
+
+    /** Adds the quotes of these futures to the price levels. Where capital runs out, the first futures get it. */
+    void quote(List<InstrumentView> futures, List<Map<Integer, Quote>> levels) {
+        futures.forEach(future -> reachLots.put(future, heldLots(future)));
+        futures.forEach(future -> extend(future, heldLots(future) + refillLots(future), HouseBook.WORKING_PERCENT));
+        for (int rungs = 1; rungs <= HouseBook.RUNGS; rungs++) {
+            for (InstrumentView future : futures) {
+                extend(future, rungs * book.rungLots(future), HouseBook.WORKING_PERCENT);
+            }
+        }
+        for (InstrumentView future : futures) {
+            boolean isReserve = reachLots.get(future) == heldLots(future);
+            if (isReserve) {
+                extend(future, heldLots(future) + refillLots(future), HouseBook.MAX_PERCENT);
+            }
+            List<Step> bids = steps(future, Side.BUY, isReserve);
+            List<Step> asks = steps(future, Side.SELL, isReserve);
+            int id = future.spec.instrumentId();
+            for (int level = 0; level < levels.size(); level++) {
+                Step bid = bids.get(level);
+                Step ask = asks.get(level);
+                levels.get(level)
+                        .put(
+                                id,
+                                new Quote(
+                                        id,
+                                        bid.priceTicks,
+                                        bid.lots,
+                                        Math.max(ask.priceTicks, bid.priceTicks + 1),
+                                        ask.lots));
+            }
+        }
+    }
+
+    private long heldLots(InstrumentView future) {
+        return Math.abs(account.position(future).lots());
+    }
+
+    private long owedLots(InstrumentView future) {
+        DutyDay duty = duties.get(future.spec.instrumentId());
+        return duty == null ? 1 : duty.terms.minimumLots();
+    }
+
+    private long refillLots(InstrumentView future) {
+        return Math.max(owedLots(future), book.rungLots(future) / REFILL_DIVISOR);
+    }
+
+    /** Raises a month's reach towards a position, as far as a percentage of the cash and the limit on the slope's risk allow. */
+    private void extend(InstrumentView future, long wantedLots, int percent) {
+        long roomMicros = Math.min(
+                book.roomMicros(percent) - usedMicros,
+                book.roomMicros(percent, future.product) - productMicros.getOrDefault(future.product, 0L));
+        long lots = Math.min(wantedLots - reachLots.get(future), roomMicros / book.lotMicros(future));
+        long lotSlopeMicros = book.slopeLossMicros(future);
+        if (lotSlopeMicros > 0) {
+            lots = Math.min(lots, (book.slopeRoomMicros() - slopeLossMicros) / lotSlopeMicros);
+        }
+        if (lots > 0) {
+            reachLots.merge(future, lots, Long::sum);
+            usedMicros += lots * book.lotMicros(future);
+            productMicros.merge(future.product, lots * book.lotMicros(future), Long::sum);
+            slopeLossMicros += lots * lotSlopeMicros;
+        }
+    }
+
+    /** Lots that close the position join the first rung, so a customer can always trade back. */
+    private List<Step> steps(InstrumentView future, Side side, boolean isReserve) {
+        long heldLots = side.sign() * account.position(future).lots();
+        boolean onlyCloses = isReserve && heldLots < 0;
+        long leftLots = onlyCloses ? -heldLots : reachLots.get(future) - heldLots;
+        long inventoryLots = side.sign() * book.inventoryLots(future);
+        long rungLots = book.rungLots(future);
+        List<Step> steps = new ArrayList<>();
+        while (steps.size() < HouseBook.RUNGS) {
+            long rung = Math.max(0, inventoryLots) / rungLots;
+            long lots = Math.min(
+                    Math.min(leftLots, future.product.parameters().maxOrderLots()),
+                    Math.max(owedLots(future), (rung + 1) * rungLots - inventoryLots));
+            long skewBps = isReserve && !onlyCloses ? HouseBook.MAX_SKEW_BPS : HouseBook.skewBps(rung);
+            long ticks = priceTicks(future, side, skewBps, steps.isEmpty());
+            steps.add(lots > 0 && isAllowed(future, ticks) ? new Step(ticks, lots) : Step.NONE);
+            leftLots -= lots;
+            inventoryLots += lots;
+        }
+        return steps;
+    }
+
+    private long priceTicks(InstrumentView future, Side side, long skewBps, boolean isBest) {
+        long valueTicks = prices.valueTicks(future, side);
+        long distanceTicks = HousePrices.halfSpreadTicks(future)
+                + valueTicks * (skewBps + HouseBook.termBps(future)) / HouseBook.WHOLE_BPS;
+        DutyDay duty = isBest ? duties.get(future.spec.instrumentId()) : null;
+        return valueTicks - side.sign() * prices.owedHalfTicks(future, duty, distanceTicks);
+    }
+
+    private static boolean isAllowed(InstrumentView future, long ticks) {
+        ExchangeEvent.DailyLimitsSet limits = future.limits();
+        return ticks > 0
+                && (limits == null
+                        || limits.highestTicks() == 0
+                        || ticks >= limits.lowestTicks() && ticks <= limits.highestTicks());
+    }
+}

@@ -1,0 +1,120 @@
+import { List, usePolled } from '../../../kit';
+import { useVisitor } from '../../../sections/useVisitor';
+import { useExchange } from '../../../services/context';
+import { useHedgeFormat } from '../useHedgeFormat';
+import type { Plan } from '../usePlan';
+import { EXECUTE, needOf, PAUSE_MS, type CappedOffer, type Comparison, type Need, type Way } from './offers';
+import { useWayTexts } from './texts';
+import { TradeButton } from './TradeButton';
+
+/** The plan as futures, capped hedge and contract, and the capped hedges that the account holds. */
+export function Ways({ plan, className }: { plan: Plan; className?: string }) {
+  const texts = useWayTexts();
+  const { roles } = useVisitor();
+  const need = needOf(plan);
+  const mayTrade = roles.includes('trade');
+  if (!roles.includes('read')) return <p className="muted">{texts.signIn}</p>;
+  return (
+    <>
+      <div className={className}>
+        {need ? <Compared need={need} mayTrade={mayTrade} /> : <p className="muted">{texts.uneven}</p>}
+      </div>
+      <div className={className}>
+        <Held mayTrade={mayTrade} />
+      </div>
+    </>
+  );
+}
+
+function Compared({ need, mayTrade }: { need: Need; mayTrade: boolean }) {
+  const texts = useWayTexts();
+  const format = useHedgeFormat();
+  const { api } = useExchange();
+  const { value, error } = usePolled<Comparison>('private/risk.compare_hedges', need, PAUSE_MS);
+  const price = (amount = 0) => (value ? format.price(amount, value.currency) : '');
+  const money = (amount: number) => (value ? format.money(amount, value.currency) : '');
+  const note = ({ kind, obstacle, low, high }: Way) =>
+    ({
+      futures: obstacle ? texts.thin : texts.futures(Math.round((value?.move ?? 0) * 100)),
+      capped: obstacle ?? texts.band(price(low), price(high)),
+      contract: texts.contract,
+    })[kind];
+  const open = async (shown: Way) => {
+    const offer = await api.call<CappedOffer>('private/risk.prepare_capped_hedge', { ...need });
+    if (offer.price !== shown.price) throw new Error(texts.moved);
+    await api.call(EXECUTE, offer.trade);
+  };
+  const terms = (way: Way) => [texts.opening(price(way.price), money(way.cash_now)), note(way), texts.aboutOpen];
+  return (
+    <List
+      title={texts.title}
+      answer={{ value: value?.ways, error }}
+      rowKey={(way) => way.kind}
+      empty=""
+      columns={[
+        {
+          key: 'way',
+          head: texts.way,
+          start: true,
+          cell: (way) => <Named name={texts.kinds[way.kind]} note={note(way)} />,
+        },
+        { key: 'price', head: texts.price, cell: (way) => price(way.price) },
+        { key: 'now', head: texts.cashNow, cell: (way) => money(way.cash_now) },
+        { key: 'worst', head: texts.cashAtWorst, cell: (way) => money(way.cash_at_worst) },
+      ]}
+      rowActions={(way) =>
+        mayTrade &&
+        way.kind === 'capped' && (
+          <TradeButton
+            label={texts.open}
+            disabled={!!way.obstacle}
+            terms={terms(way).join(' ')}
+            send={() => open(way)}
+          />
+        )
+      }
+    />
+  );
+}
+
+function Held({ mayTrade }: { mayTrade: boolean }) {
+  const texts = useWayTexts();
+  const format = useHedgeFormat();
+  const { api } = useExchange();
+  const { value } = usePolled<{ exits: CappedOffer[] }>('private/risk.get_capped_exits', {}, PAUSE_MS);
+  if (!value?.exits.length) return null;
+  const freed = (exit: CappedOffer) => format.money(-exit.cash, exit.currency);
+  const name = (exit: CappedOffer) => exit.trade.trades[0].instrument_name;
+  const note = ({ trade, obstacle }: CappedOffer) => obstacle ?? texts.size(trade.trades[0].amount, trade.swap_months);
+  return (
+    <List
+      title={texts.held}
+      answer={{ value: value.exits }}
+      rowKey={name}
+      empty=""
+      columns={[
+        { key: 'hedge', head: texts.hedge, start: true, cell: (exit) => <Named name={name(exit)} note={note(exit)} /> },
+        { key: 'frees', head: texts.frees, cell: freed },
+      ]}
+      rowActions={(exit) =>
+        mayTrade && (
+          <TradeButton
+            label={texts.close}
+            disabled={!!exit.obstacle}
+            terms={texts.closing(freed(exit))}
+            send={() => api.call(EXECUTE, exit.trade)}
+          />
+        )
+      }
+    />
+  );
+}
+
+function Named({ name, note }: { name: string; note: string }) {
+  return (
+    <>
+      <b>{name}</b>
+      <div className="muted">{note}</div>
+    </>
+  );
+}

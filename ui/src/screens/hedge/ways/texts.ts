@@ -1,0 +1,53 @@
+import { useTranslated } from '../../../sections/section';
+
+const en = {
+  title: 'Ways to fix this price',
+  signIn: 'Log in to compare futures, a capped hedge and a firm contract.',
+  uneven: 'A comparison needs the same hours in each of up to 24 consecutive months.',
+  way: 'Way',
+  price: 'Price',
+  cashNow: 'Cash now',
+  cashAtWorst: 'Cash at worst',
+  kinds: { futures: 'Futures', capped: 'Capped hedge', contract: 'Firm contract' },
+  futures: (percent: number) => `At worst means a move of ${percent} %. A larger one calls for more.`,
+  thin: 'The books do not hold all of it.',
+  contract: 'Includes the machines. Estimated from the curve; ask for prices under Compute, then Contracts.',
+  band: (low: string, high: string) => `Holds for a month's mean index from ${low} to ${high}. Never a margin call.`,
+  open: 'Open',
+  aboutOpen: 'All months trade together, or none. A move of the rent beyond the band is not hedged.',
+  opening: (price: string, cash: string) => `Fixes ${price} an hour, and ties up ${cash}.`,
+  moved: 'The price has changed, and nothing was traded. Close this window to see the new one.',
+  held: 'Your capped hedges',
+  hedge: 'Hedge',
+  size: (gpus: number, months: number) => `GPUs: ${gpus}, months: ${months}`,
+  frees: 'Closing frees',
+  close: 'Close out',
+  closing: (cash: string) => `Ends all remaining months, and frees ${cash}.`,
+};
+
+const zh: typeof en = {
+  title: '锁价方式比较',
+  signIn: '登录后可比较期货、封顶套保和长期合同。',
+  uneven: '比较要求各月用量相同、月份连续，且不超过 24 个月。',
+  way: '方式',
+  price: '价格',
+  cashNow: '当前所需资金',
+  cashAtWorst: '最坏情况所需资金',
+  kinds: { futures: '期货', capped: '封顶套保', contract: '长期合同' },
+  futures: (percent) => `最坏情况按价格变动 ${percent}% 计算，变动更大时需追加资金。`,
+  thin: '盘口数量不足。',
+  contract: '包含机器。价格按远期曲线估算，实际报价请在算力页面的合同中招标。',
+  band: (low, high) => `月均指数在 ${low} 至 ${high} 之间时锁定价格，无需追加保证金。`,
+  open: '开仓',
+  aboutOpen: '所有月份同时成交，否则全部不成交。租金超出区间的部分不受保护。',
+  opening: (price, cash) => `锁定每小时 ${price}，占用资金 ${cash}。`,
+  moved: '价格已变化，未成交。请关闭此窗口查看新价格。',
+  held: '我的封顶套保',
+  hedge: '套保',
+  size: (gpus, months) => `${gpus} 张 GPU，${months} 个月`,
+  frees: '平仓可释放',
+  close: '平仓',
+  closing: (cash) => `了结所有剩余月份，释放资金 ${cash}。`,
+};
+
+export const useWayTexts = () => useTranslated({ en, zh });

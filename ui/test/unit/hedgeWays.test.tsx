@@ -1,0 +1,32 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import type { Plan } from '../../src/screens/hedge/usePlan';
+import { Ways } from '../../src/screens/hedge/ways/Ways';
+import { show } from './showWithAnswers';
+
+const months = ['2027-01', '2027-02'];
+const plan = { product: 'H100', side: 'buy', months, planned: months.map((month) => ({ month, lots: 10 })) } as Plan;
+const capped = { kind: 'capped', price: 2.5, cash_now: 7_338, cash_at_worst: 7_338, low: 2, high: 3 };
+const trade = { trades: [{ instrument_name: 'H100.CAP250-29JAN27', amount: 10 }], swap_months: 2 };
+
+async function press(label: string, price: number) {
+  const call = show(() => <Ways plan={plan} />, {
+    compare_hedges: { currency: 'USD', move: 0.3, ways: [capped] },
+    get_capped_exits: { exits: [{ currency: 'USD', cash: -7_000, trade }] },
+    prepare_capped_hedge: { price, trade },
+  });
+  fireEvent.click(await screen.findByText(label));
+  fireEvent.submit(screen.getByRole('form'));
+  return call;
+}
+
+it.each(['Open', 'Close out'])('%s trades all months in one call', async (label) => {
+  const call = await press(label, 2.5);
+  await waitFor(() => expect(call).toHaveBeenCalledWith('private/execute_block_trade', trade));
+});
+
+it('a price that was not shown is not traded', async () => {
+  const call = await press('Open', 2.51);
+  await screen.findByText(/price has changed/);
+  expect(call).not.toHaveBeenCalledWith('private/execute_block_trade', trade);
+});
