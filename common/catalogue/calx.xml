@@ -194,6 +194,8 @@
             <validValue name="OLDER_LOTS_EXCEEDED" description="The account's close-yesterday orders would exceed the lots that it holds from earlier business dates.">121</validValue>
             <validValue name="POSITION_MODE_LOCKED" description="The position mode cannot change while the account has working orders, or is both long and short in an instrument.">122</validValue>
             <validValue name="DEADLINE_PASSED" description="The request reached the exchange at or after its deadline, and was not executed.">123</validValue>
+            <validValue name="GUARANTEE_IN_USE" description="A guarantee or line that is in use cannot be lowered, nor can the capital behind a line.">124</validValue>
+            <validValue name="GUARANTEE_NOT_FUNDED" description="The guarantee exceeds the guarantor's withdrawable cash, or the line exceeds the house's free capital.">125</validValue>
         </enum>
         <enum name="CancelReason" encodingType="uint8" description="Why an order left the book unfilled, whole or in part.">
             <validValue name="REQUESTED" description="Its owner cancelled it.">0</validValue>
@@ -2798,6 +2800,64 @@
         <field name="subject" id="3" type="int32" description="The sender's own; a gateway names the session and the kind of note."/>
         <field name="detail" id="4" type="int64" description="The sender's own; a gateway names the requests."/>
         <field name="firstCommand" id="5" type="int64" description="The sequence of the batch's first command."/>
+    </sbe:message>
+    <sbe:message name="SetGuarantee" id="419" sinceVersion="15" description="Registers a bank's guarantee, or grants a line from the house's capital, for an account's stress margin." calx:operator="true" calx:home="CollateralOrder" calx:protocol="KEPT_PROMISES">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="guarantorId" id="3" type="int32" description="The guarantor's account; 0 for a line from the house's capital."/>
+        <field name="currency" id="4" type="Currency"/>
+        <field name="amountMicros" id="5" type="int64" description="The limit; 0 ends it."/>
+    </sbe:message>
+    <sbe:message name="GiveGuarantee" id="420" sinceVersion="15" description="Guarantees another account's stress margin with the account's own funds." calx:protocol="KEPT_PROMISES" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="beneficiaryId" id="3" type="int32"/>
+        <field name="currency" id="4" type="Currency"/>
+        <field name="amountMicros" id="5" type="int64" description="The limit; 0 ends it."/>
+    </sbe:message>
+    <sbe:message name="GuaranteeSet" id="421" sinceVersion="15" description="A guarantee or line was set or drawn.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="guarantorId" id="3" type="int32" description="The guarantor's account; 0 for a line from the house's capital."/>
+        <field name="currency" id="4" type="Currency"/>
+        <field name="amountMicros" id="5" type="int64" description="The limit; 0 ends it."/>
+        <field name="funded" id="6" type="BooleanType" description="Whether the guarantor's funds or the house's capital are set aside for it."/>
+    </sbe:message>
+    <sbe:message name="SetContractHedge" id="422" sinceVersion="15" description="Counts a firm contract's hours and security in a party's margin." calx:operator="true" calx:home="CollateralOrder" calx:protocol="KEPT_PROMISES">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="productId" id="3" type="int32"/>
+        <field name="contractId" id="4" type="int64"/>
+        <field name="firstDay" id="5" type="int32" description="Of the unpaid hours, in days since 1970-01-01."/>
+        <field name="lastDay" id="6" type="int32" description="Inclusive."/>
+        <field name="dailyUnits" id="7" type="int64" description="Positive for the buyer, negative for the provider; 0 removes the contract."/>
+        <field name="gainMicros" id="8" type="int64" description="The secured gain on the hedged hours."/>
+        <field name="securityMicros" id="9" type="int64" description="How much further gain is secured."/>
+        <field name="fixingMicros" id="10" type="int64" description="The product's latest fixing at this valuation."/>
+    </sbe:message>
+    <sbe:message name="ContractHedgeSet" id="423" sinceVersion="15" description="What a firm contract counts for in a party's margin.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="productId" id="3" type="int32"/>
+        <field name="contractId" id="4" type="int64"/>
+        <field name="firstDay" id="5" type="int32" description="Of the unpaid hours, in days since 1970-01-01."/>
+        <field name="lastDay" id="6" type="int32" description="Inclusive."/>
+        <field name="dailyUnits" id="7" type="int64" description="Positive for the buyer, negative for the provider; 0 removes the contract."/>
+        <field name="gainMicros" id="8" type="int64" description="The secured gain on the hedged hours."/>
+        <field name="securityMicros" id="9" type="int64" description="How much further gain is secured."/>
+        <field name="fixingMicros" id="10" type="int64" description="The product's latest fixing at this valuation."/>
+    </sbe:message>
+    <sbe:message name="SetStressCall" id="424" sinceVersion="15" description="Calls one account for its stress margin, or ends that call." calx:operator="true" calx:home="CollateralOrder" calx:protocol="KEPT_PROMISES">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="currency" id="3" type="Currency"/>
+        <field name="called" id="4" type="BooleanType" description="Whether its stress margin counts in its requirement."/>
+    </sbe:message>
+    <sbe:message name="StressCallSet" id="425" sinceVersion="15" description="An account is called for its stress margin, or no longer.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="currency" id="3" type="Currency"/>
+        <field name="called" id="4" type="BooleanType" description="Whether its stress margin counts in its requirement."/>
     </sbe:message>
     <sbe:message name="AmendUntil" id="418" sinceVersion="14" description="Changes an order's price and total quantity, including fills, unless a deadline has passed." calx:protocol="THIN_VENUE">
         <field name="envelope" id="1" type="commandEnvelope"/>

@@ -5,6 +5,7 @@ import { RegionsPanel } from '../../sections/markets/RegionsPanel';
 import { useVisitor } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
 import { useConsoleTexts } from './consoleTexts';
+import { GrantGuarantee } from './GrantGuarantee';
 import { CONSOLE_PAUSE_MS } from './useReadiness';
 
 type HouseBalance = { currency: string } & Record<'fees' | 'capital' | 'bank', number>;
@@ -79,6 +80,7 @@ export default function FiguresPage() {
         answer={usePolled<HouseBalance[]>('private/calx.get_house_balances', {}, CONSOLE_PAUSE_MS)}
         rowKey={({ currency }) => currency}
         empty={texts.noProducts}
+        rowActions={({ currency }) => <GrantGuarantee currency={currency} />}
         columns={[
           { key: 'currency', head: texts.currency, start: true, cell: ({ currency }) => currency },
           ...(['fees', 'capital', 'bank'] as const).map((key) => ({

@@ -1,4 +1,5 @@
 import { Loaded, Page, usePolled } from '../../kit';
+import { Guarantees } from './Guarantees';
 import { Changes, Contributions, Listing } from './parts';
 import { percent, type Notices } from './report';
 import { useTexts } from './texts';
@@ -23,6 +24,7 @@ export function NoticesView() {
           </>
         )}
       </Loaded>
+      <Guarantees />
     </Page>
   );
 }

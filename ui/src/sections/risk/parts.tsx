@@ -34,7 +34,7 @@ export function Listing<T>({ rows, cells, empty, ...rest }: ListingProps<T> & { 
 
 function valueOf({ kind }: Change, value: string) {
   if (kind === 'scan_range') return percent(value);
-  return kind === 'fund_contribution' ? money(value) : value;
+  return kind === 'fund_contribution' || kind === 'stress_call' ? money(value) : value;
 }
 
 export function Changes({ more, ...rest }: ListingProps<Change> & { more?: Cells<Change> }) {

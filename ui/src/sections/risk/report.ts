@@ -1,7 +1,13 @@
 export interface Change {
   change_id: number;
   kind:
-    'scan_range' | 'close_out_days' | 'volume_threshold' | 'open_interest_threshold' | 'fund_contribution' | 'rating';
+    | 'scan_range'
+    | 'close_out_days'
+    | 'volume_threshold'
+    | 'open_interest_threshold'
+    | 'fund_contribution'
+    | 'rating'
+    | 'stress_call';
   subject: string;
   account_id?: number;
   before: string;

@@ -41,6 +41,10 @@ export const LAYOUTS = {
     template: 14,
     fields: { productId: 'int32', day: 'int32', priceMicros: 'int64', contributors: 'int32', status: 'uint8' },
   },
+  SetGuarantee: {
+    template: 419,
+    fields: { accountId: 'int32', guarantorId: 'int32', currency: 'uint8', amountMicros: 'int64' },
+  },
   SetHouseCapital: { template: 230, fields: { currency: 'uint8', capitalMicros: 'int64' } },
   BookDeposit: {
     template: 244,

@@ -81,6 +81,7 @@ export const ORDERS = {
     'accountId:int32 currency:Currency reserveMicros:int64 durationNs:int64 openToAll:BooleanType',
   ],
   CancelPortfolioAuction: [224, 'accountId:int32'],
+  SetGuarantee: [419, 'accountId:int32 guarantorId:int32 currency:Currency amountMicros:int64'],
   SetHouseCapital: [230, 'currency:Currency capitalMicros:int64'],
   DeclareDefault: [440, 'accountId:int32 finish:BooleanType'],
   CloseDefault: [231, 'accountId:int32 currency:Currency assessmentPercent:int32'],

@@ -43,7 +43,8 @@ import picocli.CommandLine.Spec;
             DeskCommand.Limits.class,
             DeskCommand.Bills.class,
             DeskCommand.Show.class,
-            DeskCommand.Report.class
+            DeskCommand.Report.class,
+            GuaranteeCommand.class
         })
 public final class DeskCommand implements Runnable {
     @Spec

@@ -6,8 +6,10 @@ import java.util.concurrent.TimeUnit;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.margin.internal.Guarantee;
 import org.calx.model.ClearingBounds;
 import org.calx.model.Currency;
+import org.calx.model.ProtocolVersion;
 import org.calx.operations.manual.ManualDay;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.view.CollateralKindView;
@@ -28,7 +30,7 @@ final class CollateralCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "list, declare, exclude, price, deposit or withdraw is missing");
+                spec.commandLine(), "list, declare, exclude, price, deposit, withdraw or guarantee is missing");
     }
 
     @Command(name = "list", description = "List collateral types, their prices and accounts' deposits.")
@@ -186,6 +188,43 @@ final class CollateralCommand implements Runnable {
         return OneOrder.send(
                 given, "account " + account, new OrderOutput("withdrawals booked", json), operator -> operator.client()
                         .withdrawCollateral(account, kind(operator, name), micros));
+    }
+
+    @Command(
+            name = "guarantee",
+            description =
+                    "Cover an account's stress margin by a line from the house's capital, or by a bank's guarantee.")
+    int guarantee(
+            @ArgGroup(exclusive = true) VenueOptions given,
+            @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
+            @Option(
+                            names = "--amount",
+                            required = true,
+                            paramLabel = "LIMIT",
+                            description = "The limit, at least 100; 0 ends it.")
+                    BigDecimal amount,
+            @Option(
+                            names = "--currency",
+                            paramLabel = "CODE",
+                            defaultValue = "USD",
+                            description = "Its currency (default: USD).")
+                    Currency currency,
+            @Option(
+                            names = "--bank",
+                            paramLabel = "N",
+                            description = "The account of the bank that has issued it. Without one, it is a line.")
+                    int bank,
+            @Option(names = "--json", description = "Print a JSON object.") boolean json) {
+        long micros = amount.signum() == 0 ? 0 : OptionNumbers.micros("--amount", amount);
+        if (micros != 0 && micros < Guarantee.MIN_MICROS) {
+            throw new UserError(ExitCode.USAGE, "--amount must be at least 100, or 0 to end the guarantee");
+        }
+        return OneOrder.send(given, "account " + account, new OrderOutput("guarantees set", json), operator -> {
+            if (operator.venue().venue().protocolVersion() < ProtocolVersion.KEPT_PROMISES.number()) {
+                throw new UserError(ExitCode.FAILED, "guarantees need protocol version 14; see calx protocol");
+            }
+            return operator.client().setGuarantee(account, bank, currency, micros);
+        });
     }
 
     private static Optional<CollateralKindView> find(OperatorClient operator, String name) {

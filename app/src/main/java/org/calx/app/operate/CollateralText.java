@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.margin.internal.Guarantee;
 import org.calx.model.Currency;
 import org.calx.model.Decimals;
 import org.calx.view.AccountView;
@@ -44,10 +46,30 @@ final class CollateralText {
                 }
             }
         }
+        List<Map<String, Object>> guarantees = new ArrayList<>();
+        for (Guarantee each : venue.accounts().backings().guarantees()) {
+            guarantees.add(new TreeMap<>(Map.of(
+                    "accountId",
+                    each.accountId(),
+                    "kind",
+                    each.kind(),
+                    "guarantorId",
+                    each.guarantorId(),
+                    "currency",
+                    each.currency(),
+                    "amount",
+                    money(each.amountMicros()))));
+            String source = each.guarantorId() == Guarantee.HOUSE ? "a line" : each.kind() + " " + each.guarantorId();
+            lines.add("account %d  guaranteed for %s %s by %s"
+                    .formatted(each.accountId(), money(each.amountMicros()), each.currency(), source));
+        }
         if (json) {
             Map<String, Object> all = new LinkedHashMap<>();
             all.put("kinds", kinds);
             all.put("deposits", deposits);
+            if (!guarantees.isEmpty()) {
+                all.put("guarantees", guarantees);
+            }
             System.out.println(JSON.writeValueAsString(all));
             return;
         }

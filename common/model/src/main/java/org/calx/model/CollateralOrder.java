@@ -60,4 +60,53 @@ public sealed interface CollateralOrder extends OperatorCommand.OfClearing {
             return Privilege.WITHDRAW_COLLATERAL;
         }
     }
+
+    /**
+     * Registers a bank's guarantee for an account's stress margin, or grants it a line.
+     *
+     * @param guarantorId the bank's account; 0 for a line from the house's capital
+     * @param amountMicros the limit; 0 ends it
+     */
+    record SetGuarantee(int accountId, int guarantorId, Currency currency, long amountMicros)
+            implements CollateralOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.SET_HOUSE_CAPITAL;
+        }
+    }
+
+    /**
+     * Counts the unpaid hours of a firm contract in a party's margin.
+     *
+     * @param firstDay days since 1970-01-01
+     * @param lastDay inclusive
+     * @param dailyUnits positive for the buyer, negative for the provider; 0 removes the contract
+     * @param gainMicros the secured gain on the hours that futures hedge
+     * @param securityMicros how much further gain is secured
+     * @param fixingMicros the product's latest fixing at this valuation
+     */
+    record SetContractHedge(
+            int accountId,
+            int productId,
+            long contractId,
+            int firstDay,
+            int lastDay,
+            long dailyUnits,
+            long gainMicros,
+            long securityMicros,
+            long fixingMicros)
+            implements CollateralOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.EXCHANGE_FOR_PHYSICAL;
+        }
+    }
+
+    /** Makes one account's stress margin a part of its requirement, or ends that. */
+    record SetStressCall(int accountId, Currency currency, boolean called) implements CollateralOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.CALL_MARGIN;
+        }
+    }
 }

@@ -115,6 +115,8 @@ public final class RejectPrecedence {
             RejectReason.NO_RISK_ARRAY,
             RejectReason.INSUFFICIENT_MARGIN,
             RejectReason.TOO_MANY_SESSIONS,
+            RejectReason.GUARANTEE_IN_USE,
+            RejectReason.GUARANTEE_NOT_FUNDED,
             RejectReason.ALLOWANCE_EXCEEDED,
             RejectReason.HOLD_EXCEEDED,
             RejectReason.INSUFFICIENT_CASH,

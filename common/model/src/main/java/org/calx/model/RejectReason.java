@@ -266,7 +266,10 @@ public enum RejectReason {
             "The account's close-yesterday orders would exceed the lots that it holds from earlier business dates."),
     POSITION_MODE_LOCKED(
             "The position mode cannot change while the account has working orders, or is both long and short in an instrument."),
-    DEADLINE_PASSED("The request reached the exchange at or after its deadline, and was not executed.");
+    DEADLINE_PASSED("The request reached the exchange at or after its deadline, and was not executed."),
+    GUARANTEE_IN_USE("A guarantee or line that is in use cannot be lowered, nor can the capital behind a line."),
+    GUARANTEE_NOT_FUNDED(
+            "The guarantee exceeds the guarantor's withdrawable cash, or the line exceeds the house's free capital.");
 
     private static final RejectReason[] VALUES = values();
 

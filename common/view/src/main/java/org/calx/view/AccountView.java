@@ -63,7 +63,7 @@ public final class AccountView {
     private Map<Integer, QuoteGroupView> quoteGroups = Collections.emptyMap();
     private long forgottenSequence;
     private final HistoryBudget budget;
-    private final UnpaidGains unpaidGains;
+    private final Accounts accounts;
     private final boolean keepsHistory;
 
     /** How many orders it has sent, and how many of them have traded. */
@@ -75,9 +75,9 @@ public final class AccountView {
         return quoteWindows != null ? quoteWindows : (quoteWindows = new QuoteWindows());
     }
 
-    AccountView(int accountId, String name, Detail detail, UnpaidGains unpaidGains, HistoryBudget budget) {
+    AccountView(int accountId, String name, Detail detail, Accounts accounts, HistoryBudget budget) {
         this.budget = budget;
-        this.unpaidGains = unpaidGains;
+        this.accounts = accounts;
         this.accountId = accountId;
         this.name = name;
         keepsHistory = detail.has(Detail.HISTORY);
@@ -352,9 +352,14 @@ public final class AccountView {
         return deferred != null ? deferred : (deferred = new DeferredCash());
     }
 
-    /** What covers margin: equity, and what the collateral counts for. */
+    /** Its guarantees and secured gains. */
+    public AccountCover cover() {
+        return new AccountCover(this, accounts);
+    }
+
+    /** What covers margin: secured equity, and what the collateral counts for. */
     public long coverMicros(Currency currency) {
-        return Math.addExact(equityMicros(currency), collateral == null ? 0 : collateral.countedMicros(currency));
+        return cover().equityMicros(currency) + (collateral == null ? 0 : collateral.countedMicros(currency));
     }
 
     /** What must be held in a currency for positions and working orders. */
@@ -369,13 +374,10 @@ public final class AccountView {
 
     /** What options held are worth less what options owed cost, in a currency. */
     public long optionValueMicros(Currency currency) {
-        long sum = 0;
-        for (PositionView position : positions.values()) {
-            if (position.instrument().product.spec.currency() == currency) {
-                sum = Math.addExact(sum, position.optionValueMicros());
-            }
-        }
-        return sum;
+        return positions.values().stream()
+                .filter(position -> position.instrument().product.spec.currency() == currency)
+                .mapToLong(PositionView::optionValueMicros)
+                .reduce(0, Math::addExact);
     }
 
     /** Gain or loss of all futures of a currency since the last settlement, at the marks. */
@@ -393,6 +395,6 @@ public final class AccountView {
 
     /** The gains that cannot leave while a default is open; never negative. */
     public long unpaidGainsMicros(Currency currency) {
-        return unpaidGains.micros(this, currency);
+        return accounts.unpaidGains.micros(this, currency);
     }
 }

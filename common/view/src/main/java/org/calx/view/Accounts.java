@@ -7,6 +7,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.margin.internal.Backings;
+import org.calx.margin.internal.Guarantee;
+import org.calx.model.CollateralOrder.SetContractHedge;
 import org.calx.model.Currency;
 import org.calx.model.FundPart;
 import org.calx.model.MarginCallStatus;
@@ -24,7 +27,9 @@ public final class Accounts {
 
     private final AccountTable byId = new AccountTable();
     private final Map<Integer, Long> disconnectGraceNs = new ConcurrentHashMap<>();
-    private final UnpaidGains unpaidGains = new UnpaidGains(this);
+    final UnpaidGains unpaidGains = new UnpaidGains(this);
+    final Backings backings = new Backings();
+    final Listings listings;
     private final HistoryBudget historyBudget = HistoryBudget.ofHeap();
     private final Changes changes;
     private final Detail detail;
@@ -37,6 +42,7 @@ public final class Accounts {
 
     Accounts(Listings listings, Changes changes, Detail detail) {
         positions = new Positions(this, listings, changes);
+        this.listings = listings;
         this.changes = changes;
         this.detail = detail;
         collaterals = new Collaterals(this, changes);
@@ -94,16 +100,55 @@ public final class Accounts {
                 return false;
             }
             default -> {
-                return collaterals.apply(event);
+                return applyBacking(event) || collaterals.apply(event);
             }
         }
         return true;
     }
 
+    private boolean applyBacking(ExchangeEvent event) {
+        switch (event) {
+            case ExchangeEvent.GuaranteeSet e -> {
+                backings.set(new Guarantee(e.accountId(), e.guarantorId(), e.currency(), e.amountMicros(), e.funded()));
+                changes.accounts.add(get(e.accountId()));
+            }
+            case ExchangeEvent.ContractHedgeSet e -> {
+                backings.set(
+                        new SetContractHedge(
+                                e.accountId(),
+                                e.productId(),
+                                e.contractId(),
+                                e.firstDay(),
+                                e.lastDay(),
+                                e.dailyUnits(),
+                                e.gainMicros(),
+                                e.securityMicros(),
+                                e.fixingMicros()),
+                        listings.product(e.productId()).spec.currency());
+                changes.accounts.add(get(e.accountId()));
+            }
+            case ExchangeEvent.StressCallSet e -> backings.setCalled(e.accountId(), e.currency(), e.called());
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** All accounts' guarantees, contracts and stress calls, to read. */
+    public Backings backings() {
+        return backings;
+    }
+
+    /** The part of the house's capital that no line has set aside. */
+    public long freeCapitalMicros(Currency currency) {
+        return houseCapitalMicros(currency) - backings.of(Guarantee.HOUSE).givenMicros(currency);
+    }
+
     /** A state image repeats the opening. */
     private void open(ExchangeEvent.AccountOpened event) {
         if (byId.get(event.accountId()) == null) {
-            byId.put(new AccountView(event.accountId(), event.name(), detail, unpaidGains, historyBudget));
+            byId.put(new AccountView(event.accountId(), event.name(), detail, this, historyBudget));
         }
     }
 

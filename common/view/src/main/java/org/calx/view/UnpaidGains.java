@@ -35,10 +35,11 @@ final class UnpaidGains {
         }
         long debtMicros = overdrawn.stream()
                 .filter(key -> key.currency == currency)
-                .mapToLong(key -> Math.max(0, -key.account.coverMicros(currency)))
+                .mapToLong(key ->
+                        key.account.cover().backing().unfundedMicros(currency, -key.account.coverMicros(currency)))
                 .sum();
         long gainsMicros = settledMicros.getOrDefault(new Key(account, currency), 0L)
                 + Math.max(0, account.floatingMicros(currency));
-        return Math.max(0, Math.min(gainsMicros, debtMicros - accounts.houseCapitalMicros(currency)));
+        return Math.max(0, Math.min(gainsMicros, debtMicros - accounts.freeCapitalMicros(currency)));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongBinaryOperator;
 import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.internal.ContractValue;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
@@ -36,7 +37,7 @@ final class LeaseTotals {
                 .query(
                         "SELECT model, MIN(from_s), SUM(unit_s), SUM(micros) FROM charge WHERE account = ? AND booked_s >= ?"
                                 + " GROUP BY model, from_s / " + DAY_S,
-                        row -> add(row.getString(1), row.getLong(2), true, row.getLong(3), row.getLong(4)),
+                        row -> add(row.getString(1), row.getLong(2), true, row.getLong(3), row.getLong(4), 0, 0),
                         accountId,
                         grid.nowS() - HISTORY_S);
         for (Lease lease : grid.leases.open()) {
@@ -69,6 +70,7 @@ final class LeaseTotals {
     /** The months that are no lease yet. One at the index fixes no price, and so hedges nothing. */
     private void addInstalments(FirmContract contract, int sign) {
         for (FirmContract.Month month : contract.months) {
+            addSecured(contract, month, sign);
             if ((month.isUnpaid() || contract.isResold(month))
                     && month.priceMicros != null
                     && contract.indexPeriods.isEmpty()) {
@@ -82,17 +84,45 @@ final class LeaseTotals {
         }
     }
 
+    /** The buyer secures the unpaid months, and the provider all that are to come. Each is valued at its middle. */
+    private void addSecured(FirmContract contract, FirmContract.Month month, int sign) {
+        long fromS = Math.max(month.startS, grid.nowS());
+        boolean isAtRisk = sign > 0 ? month.isUnpaid() : sign < 0 && month.cancelledBy == null;
+        if (isAtRisk
+                && fromS < month.endS
+                && contract.hasSecurity()
+                && contract.basisMicros != null
+                && month.priceMicros != null) {
+            long gpuS = (month.endS - fromS) * contract.gpus * sign - (sign > 0 ? month.resoldUnitS : 0);
+            add(
+                    contract.model,
+                    (fromS + month.endS) / 2,
+                    false,
+                    0,
+                    0,
+                    gpuS,
+                    ContractValue.valueMicros(month.priceMicros - contract.basisMicros, gpuS));
+        }
+    }
+
     /** Splits what is left of a period at the months' ends. */
     private void addAhead(String model, int gpus, long startS, long endS, LongBinaryOperator rentMicros) {
         long fromS = Math.max(startS, grid.nowS());
         while (gpus != 0 && fromS < endS) {
             long toS = Math.min(endS, month(fromS).plusMonths(1).atDay(1).toEpochDay() * DAY_S);
-            add(model, fromS, false, (toS - fromS) * gpus, rentMicros.applyAsLong(fromS, toS));
+            add(model, fromS, false, (toS - fromS) * gpus, rentMicros.applyAsLong(fromS, toS), 0, 0);
             fromS = toS;
         }
     }
 
-    private boolean add(String marketName, long atS, boolean isBilled, long gpuS, long micros) {
+    private boolean add(
+            String marketName,
+            long atS,
+            boolean isBilled,
+            long gpuS,
+            long micros,
+            long securedGpuS,
+            long securedMicros) {
         if (NOT_GPUS.contains(marketName)) {
             return false;
         }
@@ -101,8 +131,16 @@ final class LeaseTotals {
         String currency = grid.settings.currency().name();
         months.merge(
                 model + " " + month + " " + isBilled,
-                new LeaseMonth(model, month, currency, isBilled, gpuS, micros),
-                (old, _) -> new LeaseMonth(model, month, currency, isBilled, old.gpuS() + gpuS, old.micros() + micros));
+                new LeaseMonth(model, month, currency, isBilled, gpuS, micros, securedGpuS, securedMicros),
+                (old, _) -> new LeaseMonth(
+                        model,
+                        month,
+                        currency,
+                        isBilled,
+                        old.gpuS() + gpuS,
+                        old.micros() + micros,
+                        old.securedGpuS() + securedGpuS,
+                        old.securedMicros() + securedMicros));
         return true;
     }
 

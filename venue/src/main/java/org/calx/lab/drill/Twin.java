@@ -123,8 +123,7 @@ final class Twin {
 
     /** What the account must pay in to cover both its margin and its debt; negative for what it could withdraw. */
     long deficitMicros(AccountView account) {
-        return Math.max(
-                account.requirementMicros(currency) - account.coverMicros(currency), -account.equityMicros(currency));
+        return account.cover().missingMicros(currency);
     }
 
     /** Equity, options and default fund contribution. */

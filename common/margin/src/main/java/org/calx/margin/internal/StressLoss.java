@@ -11,19 +11,21 @@ import org.calx.model.ProductSpec;
 import org.calx.model.RiskRules;
 
 /**
- * Sums what an account loses in one product after a stressed rise and after a stressed fall. No contract's gain offsets another's loss,
- * because one leg of a spread can expire while its holder is gone. Reusable, and allocates nothing.
+ * Sums what contracts lose after a stressed rise and fall, without offsets: the rule of protocol version 13, whose moves
+ * {@link NetPosition} shares. Reusable, and allocates nothing.
  */
 public final class StressLoss {
     /** Amounts stop here instead of overflowing. No account has as much. */
-    private static final long MAX_MICROS = Long.MAX_VALUE / 4;
+    static final long MAX_MICROS = Long.MAX_VALUE / 4;
 
     private SetStressMargin rule;
     private ProductSpec product;
     private ProductParameters parameters;
     private long lastFixingMicros;
-    private long highMicros;
-    private long lowMicros;
+    long highStartMicros;
+    long highMicros;
+    long lowStartMicros;
+    long lowMicros;
     private long riseLossMicros;
     private long fallLossMicros;
 
@@ -48,10 +50,10 @@ public final class StressLoss {
      */
     public void move(InstrumentSpec future, long priceMicros, CurvePrice mark, long impliedMicros, int fixedDays) {
         long referenceMicros = mark == null ? priceMicros : mark.referenceMicros();
-        highMicros = Math.max(priceMicros, Math.max(referenceMicros, impliedMicros));
-        highMicros += moveMicros(future, highMicros, fixedDays, rule.upBps());
-        lowMicros = Math.min(priceMicros, Math.min(referenceMicros, impliedMicros));
-        lowMicros -= moveMicros(future, lowMicros, fixedDays, rule.downBps());
+        highStartMicros = Math.max(priceMicros, Math.max(referenceMicros, impliedMicros));
+        highMicros = highStartMicros + moveMicros(future, highStartMicros, fixedDays, rule.upBps());
+        lowStartMicros = Math.min(priceMicros, Math.min(referenceMicros, impliedMicros));
+        lowMicros = lowStartMicros - moveMicros(future, lowStartMicros, fixedDays, rule.downBps());
         if (product.productClass() != ProductClass.POWER) {
             lowMicros = Math.max(0, lowMicros);
         }

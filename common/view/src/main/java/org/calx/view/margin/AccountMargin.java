@@ -91,13 +91,21 @@ public final class AccountMargin {
 
     /** What must be held in a currency, and for options that are imagined to be held, what they would have cost. */
     public long requirementMicros(Currency currency) {
-        long sum = premiumMicros(currency);
+        long sum = 0;
         for (Map.Entry<ProductView, ProductMargin> margin : margins().entrySet()) {
             if (margin.getKey().spec.currency() == currency) {
                 sum = Math.addExact(sum, margin.getValue().requirementMicros());
             }
         }
-        return sum;
+        return Math.addExact(premiumMicros(currency), stress().marginMicros(currency, sum));
+    }
+
+    AccountStress stress() {
+        return new AccountStress(account, hypothesis, this);
+    }
+
+    AccountMargin under(Hypothesis other) {
+        return new AccountMargin(account, listings, other, working, capsQuotes);
     }
 
     /** The cover that the venue holds in a currency, and that new risk and withdrawals must leave. */
@@ -107,12 +115,12 @@ public final class AccountMargin {
 
     /** The stress margin in a currency. New risk and withdrawals need cover for the larger of this and the requirement. */
     public long stressMicros(Currency currency) {
-        return new AccountStress(account, hypothesis, this).micros(currency);
+        return stress().micros(currency);
     }
 
     /** Whether the hypothesis could open or enlarge a position in a currency, counting the working orders on the same side. */
     public boolean opensPosition(Currency currency) {
-        return new AccountStress(account, hypothesis, this).opensPosition(currency);
+        return stress().opensPosition(currency);
     }
 
     private long premiumMicros(Currency currency) {

@@ -6,9 +6,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.margin.OpenOrder;
 import org.calx.margin.PortfolioMargin;
+import org.calx.margin.ProductMargin;
+import org.calx.margin.internal.Backing;
+import org.calx.margin.internal.NetPosition;
 import org.calx.margin.internal.StressLoss;
 import org.calx.model.Currency;
 import org.calx.model.InstrumentKind;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.Side;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
@@ -18,7 +22,57 @@ import org.calx.view.ProductView;
 /** The stress margin of an account under a {@link Hypothesis}. */
 record AccountStress(AccountView account, Hypothesis hypothesis, AccountMargin margin) {
     long micros(Currency currency) {
-        Map<ProductView, List<InstrumentView>> byProduct = Stream.of(
+        long productsMicros = byProduct(currency).entrySet().stream()
+                .mapToLong(each -> micros(each.getKey(), each.getValue()))
+                .reduce(0, StressLoss::plus);
+        return backing().stressMicros(currency, productsMicros);
+    }
+
+    /** The requirement, from the sum of the products' scanned margins. */
+    long marginMicros(Currency currency, long scannedMicros) {
+        long micros = scannedMicros;
+        long callMicros = 0;
+        for (Map.Entry<ProductView, List<InstrumentView>> each :
+                byProduct(currency).entrySet()) {
+            if (nets(each.getKey())) {
+                ProductMargin scanned = margin.of(each.getKey());
+                NetPosition position = position(each.getKey(), each.getValue());
+                micros += position.marginMicros(
+                                scanned.requirementMicros(), immediateLossMicros(each.getKey(), each.getValue()))
+                        - scanned.requirementMicros();
+                callMicros = StressLoss.plus(callMicros, backing().isCalled(currency) ? position.callMicros() : 0);
+            }
+        }
+        return backing().marginMicros(currency, micros, callMicros);
+    }
+
+    private Backing backing() {
+        return hypothesis.onTop() ? account.cover().backing() : Backing.NONE;
+    }
+
+    static boolean nets(ProductView product) {
+        return product.stressMargin().isOn() && product.follows(ProtocolVersion.KEPT_PROMISES);
+    }
+
+    NetPosition position(ProductView product, List<InstrumentView> instruments) {
+        NetPosition position = account.cover().emptyPosition(product, backing());
+        for (InstrumentView instrument : instruments) {
+            List<OpenOrder> orders = margin.orders(instrument);
+            position.add(
+                    instrument.spec.instrumentId(),
+                    margin.lots(instrument),
+                    workingLots(orders, Side.BUY),
+                    workingLots(orders, Side.SELL));
+        }
+        return position;
+    }
+
+    long immediateLossMicros(ProductView product, List<InstrumentView> instruments) {
+        return PortfolioMargin.atOnceMicros(margin.months(product, instruments));
+    }
+
+    private Map<ProductView, List<InstrumentView>> byProduct(Currency currency) {
+        return Stream.of(
                         account.positions().stream().map(PositionView::instrument),
                         account.openOrders().stream().map(order -> order.instrument),
                         hypothesis.positions().keySet().stream(),
@@ -32,13 +86,13 @@ record AccountStress(AccountView account, Hypothesis hypothesis, AccountMargin m
                         && !each.isExpired()
                         && margin.counts(each))
                 .collect(Collectors.groupingBy(each -> each.product));
-        return byProduct.entrySet().stream()
-                .mapToLong(each -> micros(each.getKey(), each.getValue()))
-                .reduce(0, StressLoss::plus);
     }
 
     private long micros(ProductView product, List<InstrumentView> instruments) {
-        long immediateLossMicros = PortfolioMargin.atOnceMicros(margin.months(product, instruments));
+        long immediateLossMicros = immediateLossMicros(product, instruments);
+        if (nets(product)) {
+            return position(product, instruments).stressMicros(immediateLossMicros);
+        }
         StressLoss loss = new StressLoss();
         long fixingMicros =
                 product.fixings.last().map(last -> last.fixing().priceMicros()).orElse(0L);

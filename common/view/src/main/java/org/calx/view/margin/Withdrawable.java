@@ -14,8 +14,12 @@ public final class Withdrawable {
 
     /** The cash that is due and that neither margin, stress margin, a price review nor an open default retains; never negative. */
     public static long micros(AccountView account, Currency currency) {
-        return micros(
-                account, currency, Math.max(account.requirementMicros(currency), stressMicros(account, currency)));
+        return micros(account, currency, requiredMicros(account, currency));
+    }
+
+    /** {@link AccountMargin#requiredMicros} of the account as it is, which needs no scan. */
+    public static long requiredMicros(AccountView account, Currency currency) {
+        return Math.max(account.requirementMicros(currency), stressMicros(account, currency));
     }
 
     /** The same where the larger of margin and stress margin is known. */

@@ -34,6 +34,7 @@ public final class FirmContracts {
     final ContractDamages damages;
     private final ContractNotices notices;
     private final ContractDeadlines deadlines;
+    private final ContractHedges hedges;
 
     /** Runs the contracts of this grid. */
     public FirmContracts(Grid grid, Leases leases, Escrow escrow, Bills bills) {
@@ -43,6 +44,7 @@ public final class FirmContracts {
         damages = new ContractDamages(grid, escrow, bills);
         notices = new ContractNotices(grid);
         deadlines = new ContractDeadlines(grid);
+        hedges = new ContractHedges(grid);
         escrow.onAnswer(Escrow.Kind.CONTRACT, this::onHold);
     }
 
@@ -145,6 +147,7 @@ public final class FirmContracts {
                 return null;
             });
         }
+        hedges.doWork();
     }
 
     private void advance(FirmContract contract) {

@@ -311,6 +311,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     /** Moves the contracts on, and ends the tenders whose time is over or whose account is stopped. */
     public void doWork() {
         contracts.doWork();
+
         List<Tender> due = grid.tenders.open().stream()
                 .filter(tender ->
                         tender.isTesting || tender.expiresS <= grid.nowS() || !grid.mayTrade(tender.accountId))

@@ -72,6 +72,7 @@ public final class Collateral {
             case SetCollateralPrice c -> setPrice(c, venueNs);
             case DepositCollateral c -> deposit(c);
             case WithdrawCollateral c -> withdraw(c);
+            default -> throw new IllegalArgumentException("BackingDesk executes " + order);
         };
     }
 

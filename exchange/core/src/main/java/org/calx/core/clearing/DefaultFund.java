@@ -25,6 +25,11 @@ public final class DefaultFund {
         return ledger.fundPartMicros(accountId, currency);
     }
 
+    /** The part of the house's capital that no line has set aside, micros. */
+    public long freeCapitalMicros(Currency currency) {
+        return funds.freeCapitalMicros(currency);
+    }
+
     /** The house's own capital, micros. */
     public long capitalMicros(Currency currency) {
         return ledger.balanceMicros(HouseAccount.CAPITAL, currency);
@@ -56,6 +61,9 @@ public final class DefaultFund {
         long missing = capitalMicros - capitalMicros(currency);
         if (capitalMicros < 0 || missing > 0 && !ledger.hasRoomFor(HouseAccount.CAPITAL, currency, missing)) {
             return RejectReason.INVALID_PARAMETER;
+        }
+        if (-missing > freeCapitalMicros(currency)) {
+            return RejectReason.GUARANTEE_IN_USE;
         }
         ledger.postSigned(JournalKind.HOUSE_CAPITAL, HouseAccount.BANK, HouseAccount.CAPITAL, currency, missing);
         return RejectReason.NONE;

@@ -5,6 +5,7 @@ import org.calx.core.event.ExchangeEvents;
 import org.calx.core.ledger.HouseAccount;
 import org.calx.core.ledger.Ledger;
 import org.calx.core.margin.Margins;
+import org.calx.margin.internal.Guarantee;
 import org.calx.model.Currency;
 
 /** What accounts have: their cash, what they have gained since the last settlement, and what their collateral counts for. */
@@ -22,7 +23,9 @@ final class Funds {
         this.collateral = collateral;
         terms = new PaymentTerms(events);
         for (Currency currency : Currency.values()) {
-            gains[currency.ordinal()] = new SettledGains(currency, events, id -> standing.debtMicros(id, currency));
+            gains[currency.ordinal()] = new SettledGains(currency, events, id -> margins.backings()
+                    .of(id)
+                    .unfundedMicros(currency, standing.debtMicros(id, currency)));
         }
     }
 
@@ -33,10 +36,7 @@ final class Funds {
             return 0;
         }
         long netMicros = settled.netMicros(accountId) + Math.max(0, margins.unrealisedMicros(accountId, currency));
-        return netMicros <= 0
-                ? 0
-                : Math.clamp(
-                        settled.unpaidMicros() - ledger.balanceMicros(HouseAccount.CAPITAL, currency), 0, netMicros);
+        return netMicros <= 0 ? 0 : Math.clamp(settled.unpaidMicros() - freeCapitalMicros(currency), 0, netMicros);
     }
 
     /** Cash plus the value of all positions at their valuation prices since the last settlement. */
@@ -44,21 +44,34 @@ final class Funds {
         return Math.addExact(ledger.balanceMicros(accountId, currency), margins.unrealisedMicros(accountId, currency));
     }
 
-    /** What covers margin: equity, and what the account's collateral counts for. */
+    /** The house's capital that no line has set aside. */
+    long freeCapitalMicros(Currency currency) {
+        return ledger.balanceMicros(HouseAccount.CAPITAL, currency)
+                - margins.backings().of(Guarantee.HOUSE).givenMicros(currency);
+    }
+
+    /** Equity with contracts' secured gains, and without an overdraft that options are certain to repay. */
+    private long securedEquityMicros(int accountId, Currency currency) {
+        long micros = equityMicros(accountId, currency)
+                + margins.backings().of(accountId).gainMicros(currency);
+        return micros >= 0 ? micros : Math.min(0, micros + margins.certainGainMicros(accountId, currency));
+    }
+
+    /** What covers margin: secured equity, and what the account's collateral counts for. */
     long coverMicros(int accountId, Currency currency) {
-        return Math.addExact(equityMicros(accountId, currency), collateral.countedMicros(accountId, currency));
+        return Math.addExact(securedEquityMicros(accountId, currency), collateral.countedMicros(accountId, currency));
     }
 
     /** The same once the account must hold something for the product. */
     long coverMicros(int accountId, Currency currency, int productId) {
         long counted = collateral.countedMicros(accountId, currency, productId);
-        return Math.addExact(equityMicros(accountId, currency), counted);
+        return Math.addExact(securedEquityMicros(accountId, currency), counted);
     }
 
     /** What the account has to pay in: what its margin is not covered by, or what it owes in cash if that is more. Not above 0 for nothing. */
     long missingMicros(int accountId, Currency currency) {
         long uncovered = margins.requirementMicros(accountId, currency) - coverMicros(accountId, currency);
-        return Math.max(uncovered, -equityMicros(accountId, currency));
+        return Math.max(uncovered, -securedEquityMicros(accountId, currency));
     }
 
     /** The first currency in which the account has to pay in something; null for none. */
@@ -89,7 +102,9 @@ final class Funds {
         return freeMicros(accountId, currency, margins.retainedMicros(accountId, currency));
     }
 
-    private long freeMicros(int accountId, Currency currency, long requiredMicros) {
+    private long freeMicros(int accountId, Currency currency, long grossMicros) {
+        long requiredMicros =
+                Math.max(0, grossMicros - margins.backings().of(accountId).gainMicros(currency));
         long cash = ledger.balanceMicros(accountId, currency) - terms.heldMicros(accountId, currency);
         long equity = equityMicros(accountId, currency);
         if (collateral.countedMicros(accountId, currency) == 0) {

@@ -102,7 +102,7 @@ public final class Defaults {
         Currency currency = command.currency();
         long owed = Math.max(0, Math.negateExact(clearing.equityMicros(accountId, currency)));
         long own = fund.contributionMicros(accountId, currency);
-        long capital = fund.capitalMicros(currency);
+        long capital = fund.freeCapitalMicros(currency);
         SettledGains settled = clearing.variation().gains(currency);
         boolean reachesSettledGains =
                 poolsUnpaidGains.getAsBoolean() ? settled.hasOverdrawn() : settled.isOverdrawn(accountId);

@@ -113,6 +113,7 @@ final class AccessDesk {
         }
         Members members = venue.house.members;
         return members.accountsOf(accountId).stream().anyMatch(id -> status(id) != AccountStatus.CLOSED)
+                || venue.house.backing.guarantees.binds(accountId)
                 || IntStream.rangeClosed(1, venue.instruments.highestId())
                         .anyMatch(id -> venue.clearing.openValueMicros(accountId, id) != 0
                                 && !venue.instruments.isPremiumStyle(id))

@@ -272,6 +272,14 @@ public final class AccountDesk {
         }
     }
 
+    /** Sets the account's guarantee for another's stress margin, which its own funds cover. */
+    public void giveGuarantee(
+            CommandHeader header, int accountId, int beneficiaryId, Currency currency, long amountMicros) {
+        if (envelope.beginOwn(header, accountId)) {
+            end.finish(house.backing.guarantees.give(accountId, beneficiaryId, currency, amountMicros), 0);
+        }
+    }
+
     /** Sets how much more of the account's cash a service may hold. */
     public void setAllowance(
             CommandHeader header, int accountId, int agentSenderId, long amountMicros, Currency currency) {

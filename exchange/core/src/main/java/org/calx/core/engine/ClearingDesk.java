@@ -65,6 +65,7 @@ final class ClearingDesk {
     final FinalFixings finalFixings;
     final Holds holds;
     final DeclaredDefaults declared;
+    final BackingDesk backing;
     final HolidayDesk holidays;
     final PriceShareDesk priceShares;
     final IndexStates indexStates;
@@ -98,6 +99,7 @@ final class ClearingDesk {
         finalFixings = new FinalFixings(tables);
         holds = new Holds(tables);
         declared = new DeclaredDefaults(tables);
+        backing = new BackingDesk(venue);
         priceShares = new PriceShareDesk(venue.products, venue.events);
         indexStates = new IndexStates(venue);
         holidays = new HolidayDesk(venue.markets, venue.events);
@@ -131,7 +133,10 @@ final class ClearingDesk {
                         ? paymentTerms.set(c.productId(), c.paymentDays())
                         : RejectReason.UNKNOWN_PRODUCT;
             case SetHedger c -> hedgers.set(c);
-            case SetStressMargin c -> priceShares.set(c);
+            case SetStressMargin c -> {
+                venue.clearing.margins().recountAll();
+                yield priceShares.set(c);
+            }
             case SetPriceWidths c -> priceShares.set(c);
             case PublishIndexState c -> indexStates.publish(c);
             case SetHolidays c -> holidays.set(c);
@@ -160,6 +165,7 @@ final class ClearingDesk {
     /** Tells an account's rows of a state image. @return how many */
     int tellOf(int accountId) {
         return members.tellOf(accountId)
+                + backing.writeImage(accountId)
                 + giveUps.tellOf(accountId)
                 + exercises.tellOf(accountId)
                 + backstops.tellOf(accountId)

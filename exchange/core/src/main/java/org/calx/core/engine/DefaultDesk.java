@@ -135,6 +135,7 @@ record DefaultDesk(Venue venue) {
     }
 
     private DefaultShares allocate(CloseDefault command, Estate estate) {
+        venue.house.backing.guarantees.draw(command.accountId(), command.currency(), estate.shortfallMicros());
         int memberId = venue.house.members.memberOf(command.accountId());
         if (memberId != command.accountId()) {
             venue.house.members.payInDefault(

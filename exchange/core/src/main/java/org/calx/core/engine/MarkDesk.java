@@ -65,6 +65,7 @@ record MarkDesk(Venue venue) {
     private void apply(int instrumentId, long markMicros, long nowNs) {
         long previousMicros = venue.instruments.prices().valuationMicros(instrumentId);
         venue.clearing.margins().prices().applyMark(instrumentId, markMicros, nowNs);
+        venue.house.backing.recountFollowers();
         venue.funding.noteMark(instrumentId, previousMicros);
         venue.trading.triggers().noteMark(instrumentId);
     }

@@ -108,6 +108,7 @@ final class OperatorDesk {
                 venue.access.blocks(command) ? RejectReason.ACCOUNT_FROZEN : venue.outflows.check(command);
         reason = reason == RejectReason.NONE ? venue.bounds.check(command, nowNs) : reason;
         reason = reason == RejectReason.NONE ? execute(command, nowNs) : reason;
+        venue.house.backing.recountFollowers();
         if (reason == RejectReason.NONE) {
             venue.bounds.update(command);
         }
@@ -141,7 +142,7 @@ final class OperatorDesk {
             case LiquidateAccount c -> liquidate(c.accountId(), nowNs);
             case BeginPortfolioAuction c -> auctions.begin(c, nowNs);
             case CancelPortfolioAuction c -> auctions.cancel(c.accountId());
-            case CollateralOrder c -> clearing.collateral().carryOut(c, venue.clock.venueTimeNs(nowNs));
+            case CollateralOrder c -> venue.house.backing.carryOut(c, nowNs);
             case ClearingOrder.StepSettlement c -> settle(c.instrumentId(), c.businessDay(), nowNs, true);
             case ClearingOrder c -> venue.house.carryOut(c);
             case SetMarginCallTime c -> venue.calls.setTime(c.durationNs());
@@ -223,6 +224,9 @@ final class OperatorDesk {
             }
             if (venue.protocol.version() == ProtocolVersion.THIN_VENUE) {
                 clearing.variation().trackGains();
+            }
+            if (venue.protocol.version() == ProtocolVersion.KEPT_PROMISES) {
+                clearing.margins().beginNetting();
             }
         }
         return reason;

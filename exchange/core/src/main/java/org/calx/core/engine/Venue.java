@@ -222,6 +222,7 @@ final class Venue {
         }
         if (protocol.has(ProtocolVersion.KEPT_PROMISES)) {
             house.indexStates.writeTo(writer);
+            house.backing.writeTo(writer);
         }
     }
 
@@ -308,6 +309,7 @@ final class Venue {
         }
         if (protocol.has(ProtocolVersion.KEPT_PROMISES)) {
             house.indexStates.readFrom(reader);
+            house.backing.readFrom(reader);
         }
     }
 

@@ -217,8 +217,10 @@ final class MarginAudit {
                     exposure.months().isEmpty() ? 0 : required.get(i).requirementMicros();
         }
         for (int code = 0; code < sums.length; code++) {
-            long kept = requirements.micros(accountId, Currency.of(code));
-            Recount.check(sums[code], kept, "requirement of account", accountId);
+            Currency currency = Currency.of(code);
+            Recount.check(sums[code], requirements.scannedMicros(accountId, currency), "margin of account", accountId);
+            long kept = requirements.micros(accountId, currency);
+            Recount.check(requirements.countMicros(accountId, currency), kept, "requirement of account", accountId);
         }
     }
 

@@ -9,6 +9,7 @@ import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.margin.internal.Backings;
 import org.calx.model.AccountRisk;
 import org.calx.model.Currency;
 import org.calx.model.ProtocolVersion;
@@ -34,6 +35,8 @@ public final class Margins {
     private final RuleChanges rules;
     private final MarginAudit audit;
     private final StressMargins stress;
+    private final StressBooks books;
+    private final NetMargins net;
 
     /**
      * Margins of accounts that have nothing yet.
@@ -57,7 +60,9 @@ public final class Margins {
         totals = new AccountTotals(limits.maxAccounts());
         rates = new ContractRates(products, instruments, accounts);
         Credits credits = new Credits(limits.maxAccounts(), products, instruments, table, rates);
-        requirements = new Requirements(products, instruments, positions, table, rates, credits, totals, stale);
+        books = new StressBooks(products, instruments, positions, table);
+        net = new NetMargins(books, table);
+        requirements = new Requirements(products, instruments, positions, net, rates, credits, totals, stale);
         orderMargin = new OrderMargin(instruments, positions, table, rates, requirements);
         Contributions contributions = new Contributions(instruments, positions, table, rates);
         holdings = new Holdings(instruments, positions, table, totals, rates, contributions, requirements);
@@ -77,7 +82,7 @@ public final class Margins {
                 contributions,
                 sums,
                 workingOrders);
-        stress = new StressMargins(tables);
+        stress = new StressMargins(tables, books);
         backlog = new Backlog(step, stale, tables);
         Revaluation revaluation = new Revaluation(tables, backlog, requirements);
         prices = new PriceChanges(tables, backlog, revaluation, events);
@@ -181,11 +186,66 @@ public final class Margins {
      */
     public long orderStressMicros(
             int accountId, Instrument instrument, Side side, long priceTicks, long lots, boolean allReduce) {
+        return orderStressMicros(accountId, instrument, side, priceTicks, lots, allReduce, 0);
+    }
+
+    /** The same, but faster: a result of at most this cover may ignore that the order needs none. */
+    public long orderStressMicros(
+            int accountId,
+            Instrument instrument,
+            Side side,
+            long priceTicks,
+            long lots,
+            boolean allReduce,
+            long coverMicros) {
         if (!instrument.product().stress().isOn() && !instrument.isSpread()) {
             return 0;
         }
         revalue(accountId);
-        return stress.orderMicros(accountId, instrument, side, priceTicks, lots, allReduce);
+        return stress.orderMicros(accountId, instrument, side, priceTicks, lots, allReduce, coverMicros);
+    }
+
+    /** The stress loss that an order releases, if it lowers risk and the equity pays its immediate loss; else −1. */
+    public long releasedMicros(
+            int accountId, Instrument instrument, Side side, long priceTicks, long lots, long equityMicros) {
+        return stress.releasedMicros(accountId, instrument, side, priceTicks, lots, equityMicros);
+    }
+
+    /** What the account's books with options will still bring at any prices. */
+    public long certainGainMicros(int accountId, Currency currency) {
+        books.order.clear();
+        return net.certainGainMicros(accountId, currency);
+    }
+
+    /** The same with one more order. */
+    public long certainGainMicros(int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
+        books.order.set(instrument, side, priceTicks, lots, false);
+        return net.certainGainMicros(accountId, instrument.currency());
+    }
+
+    /** The accounts' guarantees, contracts and stress calls. */
+    public Backings backings() {
+        return books.backings;
+    }
+
+    /** Nets by delivery month from now on, as protocol version 14 does. */
+    public void beginNetting() {
+        books.nets = true;
+        recountAll();
+    }
+
+    /** Has every holder's requirement counted again when the command ends, after a change of the stress rules. */
+    public void recountAll() {
+        for (int id = 1; books.nets && id <= accounts.highestId(); id++) {
+            recount(id);
+        }
+    }
+
+    /** The same for one account. */
+    public void recount(int accountId) {
+        for (MarginRow row = table.rows().newest(accountId); row != null; row = row.nextOfAccount) {
+            requirements.touch(accountId, row.currency);
+        }
     }
 
     /** By how much that would rise with one more order; never below zero. Changes nothing. */
@@ -197,7 +257,8 @@ public final class Margins {
     /** Whether one more order surely raises it by no more than this; no says nothing. Needs no look at the account's positions. */
     public boolean isAddedAtMost(
             long micros, int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
-        return isAddedAtMost(micros, accounts.risk(accountId), instrument, side, priceTicks, lots);
+        return !net.concerns(accountId, instrument)
+                && isAddedAtMost(micros, accounts.risk(accountId), instrument, side, priceTicks, lots);
     }
 
     /** The same where the account's rating is at hand. */

@@ -23,12 +23,13 @@ final class Requirements {
     private final AccountTotals totals;
     private final StaleAccounts stale;
     private final OrderReach reach;
+    private final NetMargins net;
 
     Requirements(
             Products products,
             Instruments instruments,
             Positions positions,
-            MarginTable table,
+            NetMargins net,
             ContractRates rates,
             Credits credits,
             AccountTotals totals,
@@ -36,7 +37,8 @@ final class Requirements {
         this.products = products;
         this.instruments = instruments;
         this.positions = positions;
-        this.table = table;
+        this.net = net;
+        table = net.table();
         this.rates = rates;
         this.credits = credits;
         this.totals = totals;
@@ -61,6 +63,11 @@ final class Requirements {
 
     /** The same of one that was touched. */
     long countMicros(int accountId, Currency currency) {
+        return net.micros(accountId, currency, scannedMicros(accountId, currency));
+    }
+
+    /** The sum of its products' margins by their policies. */
+    long scannedMicros(int accountId, Currency currency) {
         credits.update(accountId);
         return table.sumMicros(accountId, currency);
     }
@@ -86,7 +93,14 @@ final class Requirements {
         long added = with - table.requirementMicros(row);
         CreditSpreads spreads = products.spreads().credits();
         int place = spreads.place(productId);
-        return place < 0 ? added : Math.addExact(added, creditsLostMicros(accountId, spreads, place));
+        added = place < 0 ? added : Math.addExact(added, creditsLostMicros(accountId, spreads, place));
+        Instrument instrument = instruments.row(instrumentId);
+        if (!net.concerns(accountId, instrument)) {
+            return added;
+        }
+        long scanned = Math.addExact(table.sumMicros(accountId, instrument.currency()), added);
+        return net.withMicros(accountId, instrument, side, priceTicks, lots, scanned, with)
+                - micros(accountId, instrument.currency());
     }
 
     /**

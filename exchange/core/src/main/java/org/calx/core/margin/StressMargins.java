@@ -1,11 +1,11 @@
 package org.calx.core.margin;
 
+import org.calx.core.margin.OrderLegs.Leg;
+import org.calx.core.margin.OrderLegs.State;
 import org.calx.core.position.Positions;
 import org.calx.core.reference.Instrument;
 import org.calx.core.reference.Instruments;
-import org.calx.core.reference.Product;
-import org.calx.core.reference.Products;
-import org.calx.core.reference.Spreads;
+import org.calx.margin.internal.RiskChange;
 import org.calx.margin.internal.StressLoss;
 import org.calx.model.Currency;
 import org.calx.model.OptionTerms;
@@ -20,75 +20,124 @@ final class StressMargins {
     /** A closing order may lose one part in this many of its lots' own stress margin without a check. */
     private static final int FREE_LOSS_DIVISOR = 10;
 
-    private final Products products;
     private final Instruments instruments;
     private final Positions positions;
     private final MarginTable table;
-    private final StressLoss loss = new StressLoss();
+    private final StressBooks books;
+    private final Leg first;
+    private final Leg second;
+    private final RiskChange change = new RiskChange();
 
-    // The order that is being checked: one leg, or the two of a spread.
-    private final Leg first = new Leg();
-    private final Leg second = new Leg();
-
-    // Where the order and all working orders on its side are reduce-only; 0 for nowhere.
-    private int reducedInstrumentId;
-    private Side reducingSide;
-
-    private static final class Leg {
-        private int instrumentId;
-        private int productId;
-        private Side side;
-        private long lots;
-        private long lossMicros;
-    }
-
-    StressMargins(Tables tables) {
-        products = tables.products();
+    StressMargins(Tables tables, StressBooks books) {
         instruments = tables.instruments();
         positions = tables.positions();
         table = tables.margins();
+        this.books = books;
+        first = books.order.first;
+        second = books.order.second;
     }
 
     /** The stress margin of the account's positions and working orders. */
     long micros(int accountId, Currency currency) {
-        reducedInstrumentId = 0;
-        return withoutOrderMicros(accountId, currency);
+        books.order.clear();
+        return books.backings.of(accountId).stressMicros(currency, sumMicros(accountId, currency, State.ABSENT));
     }
 
-    private long withoutOrderMicros(int accountId, Currency currency) {
-        clear(first);
-        clear(second);
-        return sumMicros(accountId, currency, false);
-    }
-
-    /** The cover that the account needs for one more order; 0 if the order needs no stress margin. */
-    long orderMicros(int accountId, Instrument instrument, Side side, long priceTicks, long lots, boolean allReduce) {
-        setLegs(instrument, side, priceTicks, lots, allReduce);
-        if (!isStressed(first) && !isStressed(second)) {
+    /**
+     * The cover that the account needs for one more order; 0 if the order needs no stress margin.
+     *
+     * @param coverMicros up to this, the result may ignore that the order lowers risk, which is slow to find out
+     */
+    long orderMicros(
+            int accountId,
+            Instrument instrument,
+            Side side,
+            long priceTicks,
+            long lots,
+            boolean allReduce,
+            long coverMicros) {
+        books.order.set(instrument, side, priceTicks, lots, allReduce);
+        if (!books.isStressed(first.productId) && !books.isStressed(second.productId)) {
             return 0;
         }
-        if (opens(accountId, first) || opens(accountId, second)) {
-            return sumMicros(accountId, instrument.currency(), false);
+        boolean opens = opens(accountId, first) || opens(accountId, second);
+        long grossMicros = sumMicros(accountId, instrument.currency(), opens ? State.WORKING : State.FILLED);
+        // A guaranteed order still needs a micro, so that the caller checks unpaid gains.
+        long micros = Math.max(
+                Long.signum(grossMicros),
+                books.backings.of(accountId).stressMicros(instrument.currency(), grossMicros));
+        if (micros <= coverMicros || givesUpJump(first) || givesUpJump(second)) {
+            return micros;
         }
-        if (givesUpJump(first) || givesUpJump(second)) {
-            return sumMicros(accountId, instrument.currency(), true);
+        long awayMicros = awayMicros(instrument, side, priceTicks);
+        boolean isFree = opens
+                ? lowersRisk(accountId, instrument, awayMicros)
+                : closesFreely(accountId, instrument, awayMicros, grossMicros);
+        return isFree ? 0 : micros;
+    }
+
+    private boolean closesFreely(int accountId, Instrument instrument, long awayMicros, long filledMicros) {
+        if (books.nets && compare(accountId).raisesRisk(instruments.spec(instrument.id()))) {
+            return false;
         }
         // A bad closing price could hand a friend the cover of the positions that stay.
-        long awayMicros = awayMicros(instrument, side, priceTicks);
-        if (awayMicros <= instrument.liquidationRangeMicros() && isSmallLoss(awayMicros)) {
-            return 0;
-        }
+        return awayMicros <= instrument.liquidationRangeMicros() && isSmallLoss(awayMicros)
+                || filledMicros <= sumMicros(accountId, instrument.currency(), State.ABSENT) - claimedMicros(accountId);
+    }
 
-        long filledMicros = sumMicros(accountId, instrument.currency(), true);
-        // Working orders may have claimed the same release.
-        long claimedMicros = table.atOnceMicros(table.rows().find(accountId, first.productId));
-        return filledMicros > withoutOrderMicros(accountId, instrument.currency()) - claimedMicros ? filledMicros : 0;
+    /** The immediate loss of the product's working orders, which may have claimed the same release. */
+    private long claimedMicros(int accountId) {
+        return table.atOnceMicros(table.rows().find(accountId, first.productId));
+    }
+
+    private long costMicros(int accountId) {
+        return StressLoss.plus(claimedMicros(accountId), first.lossMicros + second.lossMicros);
+    }
+
+    private boolean lowersRisk(int accountId, Instrument instrument, long awayMicros) {
+        // An order that could turn its position round is judged as a close ahead of the others.
+        boolean overshoots = opens(accountId, first)
+                && first.side.sign() * positions.lots(positions.find(accountId, first.instrumentId)) < 0;
+        return books.nets
+                && !overshoots
+                && awayMicros <= instrument.liquidationRangeMicros()
+                && compare(accountId)
+                        .lowersRisk(instruments.spec(instrument.id()), first.side, first.lots, costMicros(accountId));
+    }
+
+    /** The stress loss that an order releases, if it lowers risk and the equity pays its immediate loss; else −1. */
+    long releasedMicros(
+            int accountId, Instrument instrument, Side side, long priceTicks, long lots, long equityMicros) {
+        books.order.set(instrument, side, priceTicks, lots, false);
+        return books.isStressed(first.productId)
+                        && costMicros(accountId) <= equityMicros
+                        && lowersRisk(accountId, instrument, awayMicros(instrument, side, priceTicks))
+                ? change.releasedMicros()
+                : -1;
+    }
+
+    private RiskChange compare(int accountId) {
+        change.begin();
+        compare(accountId, first.productId);
+        if (second.productId != first.productId) {
+            compare(accountId, second.productId);
+        }
+        return change;
+    }
+
+    private void compare(int accountId, int productId) {
+        if (books.isStressed(productId)) {
+            books.read(accountId, productId, State.ABSENT);
+            change.add(books.net, false);
+            books.read(accountId, productId, State.FILLED);
+            change.add(books.net, true);
+        }
     }
 
     /** Whether an order could open a future at a loss against the mark, or close lots beyond the liquidation range. */
     boolean isOffMarket(
             int accountId, Instrument instrument, Side side, long priceTicks, long lots, boolean allReduce) {
-        setLegs(instrument, side, priceTicks, lots, allReduce);
+        books.order.set(instrument, side, priceTicks, lots, allReduce);
         long awayMicros = awayMicros(instrument, side, priceTicks);
         return opens(accountId, first) || opens(accountId, second)
                 ? awayMicros > 0 && !instrument.isPremiumStyle()
@@ -97,20 +146,6 @@ final class StressMargins {
 
     private long awayMicros(Instrument instrument, Side side, long priceTicks) {
         return side.sign() * (priceTicks * instrument.tickMicros() - markMicros(instrument));
-    }
-
-    private void setLegs(Instrument instrument, Side side, long priceTicks, long lots, boolean allReduce) {
-        int id = instrument.id();
-        reducedInstrumentId = allReduce ? id : 0;
-        reducingSide = side;
-        if (instrument.isSpread()) {
-            Spreads spreads = instruments.spreads();
-            setSpreadLeg(first, id, spreads.firstLeg(id), side, priceTicks, lots);
-            setSpreadLeg(second, id, spreads.secondLeg(id), side.opposite(), priceTicks, lots);
-        } else {
-            set(first, instrument, side, priceTicks, lots);
-            clear(second);
-        }
     }
 
     /** Whether the leg closes lots that gain more than the liquidation range from a fixing after their mark. */
@@ -132,10 +167,8 @@ final class StressMargins {
         if (closed.isPremiumStyle() && first.side == Side.SELL) {
             return true;
         }
-        begin(first.productId);
-        add(first.instrumentId, -first.side.sign() * first.lots, 0, 0);
         return StressLoss.times(first.lots * closed.unitsPerLot(), awayMicros)
-                <= loss.worstMicros() / FREE_LOSS_DIVISOR;
+                <= books.aloneMicros(first) / FREE_LOSS_DIVISOR;
     }
 
     private long markMicros(Instrument instrument) {
@@ -147,115 +180,25 @@ final class StressMargins {
                 - instruments.legPrices(instrument.id()).countedMicros(secondMicros);
     }
 
-    private void setSpreadLeg(Leg leg, int spreadId, int legId, Side side, long priceTicks, long lots) {
-        Spreads spreads = instruments.spreads();
-        set(
-                leg,
-                instruments.row(legId),
-                side,
-                spreads.reservedTicks(spreadId, legId, priceTicks),
-                spreads.legLots(spreadId, legId, lots));
-    }
-
-    private static void set(Leg leg, Instrument instrument, Side side, long priceTicks, long lots) {
-        leg.instrumentId = instrument.id();
-        leg.productId = instrument.productId();
-        leg.side = side;
-        leg.lots = lots;
-        leg.lossMicros = StressLoss.times(lots, ContractRates.lossAtOnceMicros(instrument, side.sign(), priceTicks));
-    }
-
-    private static void clear(Leg leg) {
-        leg.instrumentId = 0;
-        leg.productId = 0;
-    }
-
-    private boolean isStressed(Leg leg) {
-        return leg.productId != 0 && products.row(leg.productId).stress().isOn();
-    }
-
     private boolean opens(int accountId, Leg leg) {
-        if (leg.instrumentId == 0 || leg.instrumentId == reducedInstrumentId) {
+        if (leg.instrumentId == 0 || !books.order.canOpen(leg.instrumentId, leg.side)) {
             return false;
         }
         int row = positions.find(accountId, leg.instrumentId);
         return leg.lots + positions.openLots(row, leg.side) + leg.side.sign() * positions.lots(row) > 0;
     }
 
-    private long sumMicros(int accountId, Currency currency, boolean isFilled) {
-        long sum = first.productId == 0 ? 0 : productMicros(accountId, first.productId, isFilled);
-        if (second.productId != 0 && second.productId != first.productId) {
-            sum = StressLoss.plus(sum, productMicros(accountId, second.productId, isFilled));
+    private long sumMicros(int accountId, Currency currency, State state) {
+        long sum = books.stressMicros(accountId, first.productId, state);
+        if (second.productId != first.productId) {
+            sum = StressLoss.plus(sum, books.stressMicros(accountId, second.productId, state));
         }
         for (MarginRow row = table.rows().newest(accountId); row != null; row = row.nextOfAccount) {
             if (row.currency == currency && row.productId != first.productId && row.productId != second.productId) {
-                sum = StressLoss.plus(sum, productMicros(accountId, row.productId, isFilled));
+                sum = StressLoss.plus(sum, books.stressMicros(accountId, row.productId, state));
             }
         }
         return sum;
-    }
-
-    private long productMicros(int accountId, int productId, boolean isFilled) {
-        Product product = products.row(productId);
-        if (!product.stress().isOn()) {
-            return 0;
-        }
-        begin(productId);
-        int marginRow = table.rows().find(accountId, productId);
-        for (int row = table.rows().firstPosition(marginRow);
-                row != Positions.NONE;
-                row = positions.nextOfMargin(row)) {
-            int id = positions.instrumentId(row);
-            if (id != first.instrumentId && id != second.instrumentId) {
-                add(id, positions.lots(row), positions.openBuyLots(row), positions.openSellLots(row));
-            }
-        }
-        long legsMicros =
-                addLeg(accountId, productId, first, isFilled) + addLeg(accountId, productId, second, isFilled);
-        return loss.marginMicros(StressLoss.plus(table.atOnceMicros(marginRow), legsMicros));
-    }
-
-    private void begin(int productId) {
-        Product product = products.row(productId);
-        loss.begin(product.stress(), products.spec(productId), product.parameters(), product.lastFixingMicros());
-    }
-
-    /** Adds the leg's contract if it belongs to the product, and returns the leg's immediate loss. */
-    private long addLeg(int accountId, int productId, Leg leg, boolean isFilled) {
-        if (leg.productId != productId) {
-            return 0;
-        }
-        int row = positions.find(accountId, leg.instrumentId);
-        long workingLots = isFilled ? 0 : leg.lots;
-        add(
-                leg.instrumentId,
-                positions.lots(row) + (isFilled ? leg.side.sign() * leg.lots : 0),
-                positions.openBuyLots(row) + (leg.side == Side.BUY ? workingLots : 0),
-                positions.openSellLots(row) + (leg.side == Side.SELL ? workingLots : 0));
-        return leg.lossMicros;
-    }
-
-    private void add(int instrumentId, long lots, long buyLots, long sellLots) {
-        if (lots != 0 || buyLots != 0 || sellLots != 0) {
-            Instrument instrument = instruments.row(instrumentId);
-            Instrument future = instrument.base();
-            loss.move(
-                    instruments.spec(future.id()),
-                    future.valuationMicros(),
-                    future.curve().mark(),
-                    future.curve().impliedMicros(future.valuationMicros()),
-                    instruments.finalFixings(future.id()));
-            loss.add(
-                    instruments.spec(instrumentId),
-                    instrument.valuationMicros(),
-                    lots,
-                    canOpen(instrumentId, Side.BUY) ? buyLots : 0,
-                    canOpen(instrumentId, Side.SELL) ? sellLots : 0);
-        }
-    }
-
-    private boolean canOpen(int instrumentId, Side side) {
-        return instrumentId != reducedInstrumentId || side != reducingSide;
     }
 
     /** What the account's positions lose if every price review ends at the reference price; gains do not offset it. */

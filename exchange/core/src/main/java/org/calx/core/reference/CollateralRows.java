@@ -7,6 +7,9 @@ import org.calx.model.CollateralOrder.DepositCollateral;
 import org.calx.model.CollateralOrder.SetCollateralExclusion;
 import org.calx.model.CollateralOrder.SetCollateralKind;
 import org.calx.model.CollateralOrder.SetCollateralPrice;
+import org.calx.model.CollateralOrder.SetContractHedge;
+import org.calx.model.CollateralOrder.SetGuarantee;
+import org.calx.model.CollateralOrder.SetStressCall;
 import org.calx.model.CollateralOrder.WithdrawCollateral;
 import org.calx.model.Currency;
 
@@ -17,6 +20,9 @@ public final class CollateralRows {
     private static final int PRICE = 3;
     private static final int DEPOSIT = 4;
     private static final int WITHDRAWAL = 5;
+    private static final int GUARANTEE = 6;
+    private static final int CONTRACT_HEDGE = 7;
+    private static final int STRESS_CALL = 8;
 
     private CollateralRows() {}
 
@@ -38,6 +44,24 @@ public final class CollateralRows {
                 writer.writeInt(c.kindId());
                 writer.writeLong(c.priceMicros());
             }
+            case SetGuarantee c -> {
+                writer.writeInt(GUARANTEE);
+                writer.writeInt(c.accountId());
+                writer.writeInt(c.guarantorId());
+                writer.writeInt(c.currency().ordinal());
+                writer.writeLong(c.amountMicros());
+            }
+            case SetContractHedge c -> {
+                write(writer, CONTRACT_HEDGE, c.accountId(), c.productId(), c.contractId());
+                writer.writeInt(c.firstDay());
+                writer.writeInt(c.lastDay());
+                writer.writeLong(c.dailyUnits());
+                writer.writeLong(c.gainMicros());
+                writer.writeLong(c.securityMicros());
+                writer.writeLong(c.fixingMicros());
+            }
+            case SetStressCall c ->
+                write(writer, STRESS_CALL, c.accountId(), c.currency().ordinal(), c.called() ? 1 : 0);
             case DepositCollateral c -> write(writer, DEPOSIT, c.accountId(), c.kindId(), c.faceMicros());
             case WithdrawCollateral c -> write(writer, WITHDRAWAL, c.accountId(), c.kindId(), c.faceMicros());
         }
@@ -55,6 +79,21 @@ public final class CollateralRows {
         int order = reader.readInt();
         return switch (order) {
             case KIND -> read(reader);
+            case GUARANTEE ->
+                new SetGuarantee(reader.readInt(), reader.readInt(), Currency.of(reader.readInt()), reader.readLong());
+            case CONTRACT_HEDGE ->
+                new SetContractHedge(
+                        reader.readInt(),
+                        reader.readInt(),
+                        reader.readLong(),
+                        reader.readInt(),
+                        reader.readInt(),
+                        reader.readLong(),
+                        reader.readLong(),
+                        reader.readLong(),
+                        reader.readLong());
+            case STRESS_CALL ->
+                new SetStressCall(reader.readInt(), Currency.of(reader.readInt()), reader.readLong() != 0);
             case EXCLUSION -> new SetCollateralExclusion(reader.readInt(), reader.readInt(), reader.readInt() != 0);
             case PRICE -> new SetCollateralPrice(reader.readInt(), reader.readLong());
             case DEPOSIT -> new DepositCollateral(reader.readInt(), reader.readInt(), reader.readLong());

@@ -168,14 +168,22 @@ public final class PreTradeRisk {
         long free = Math.addExact(equity, collateral) - margins.requirementMicros(accountId, currency);
         // Most accounts have much more than any order could ask for.
         if (!limits.isOpeningFrozen(risk, instrument, floating, equity)
+                && !margins.backings().of(accountId).followsStress()
                 && margins.isAddedAtMost(free, risk, instrument, side, priceTicks, lots)) {
             return limits.check(risk, instrumentId, side, lots, lots, false);
         }
         long added = clearing.addedRequirementMicros(accountId, instrumentId, side, priceTicks, lots);
-        if (added > Math.max(0, free)) {
-            return RejectReason.INSUFFICIENT_MARGIN;
+        long cover = clearing.coverMicros(accountId, currency, instrumentId);
+        boolean isCovered = added <= Math.max(0, cover - margins.requirementMicros(accountId, currency));
+        RejectReason reason = isCovered
+                ? limits.check(accountId, instrumentId, side, lots, added > 0 && reach > 0)
+                : RejectReason.INSUFFICIENT_MARGIN;
+        if (reason == RejectReason.NONE || allReduce) {
+            return reason;
         }
-        return limits.check(accountId, instrumentId, side, lots, added > 0 && reach > 0);
+        // A hedge can add a premium or a calendar charge, which must not keep its holder from lowering its risk.
+        long released = margins.releasedMicros(accountId, instrument, side, priceTicks, lots, cover - collateral);
+        return released >= (isCovered ? 0 : added) ? limits.check(accountId, instrumentId, side, lots, false) : reason;
     }
 
     /**

@@ -1,7 +1,9 @@
 package org.calx.core.risk;
 
 import org.calx.core.clearing.Clearing;
+import org.calx.core.margin.Margins;
 import org.calx.core.reference.Instrument;
+import org.calx.model.Currency;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
 
@@ -22,11 +24,37 @@ record StressCheck(Clearing clearing) {
     /** The account's stress margin with the order if its cover is less than that, else 0. */
     long uncoveredMicros(
             int accountId, Instrument instrument, Side side, long priceTicks, long lots, boolean allReduce) {
-        long micros = clearing.margins().orderStressMicros(accountId, instrument, side, priceTicks, lots, allReduce);
+        if (!instrument.product().stress().isOn() && !instrument.isSpread()) {
+            return 0;
+        }
+        long coverMicros = clearing.coverMicros(accountId, instrument.currency(), instrument.id());
         // Unpaid gains cover nothing, or they could reach a friend as an option's premium.
-        micros += micros == 0 ? 0 : clearing.variation().unpaidGainsMicros(accountId, instrument.currency());
-        return micros > 0 && micros > clearing.coverMicros(accountId, instrument.currency(), instrument.id())
-                ? micros
-                : 0;
+        long unpaidMicros = clearing.variation().unpaidGainsMicros(accountId, instrument.currency());
+        long lostMicros = lostGainMicros(accountId, instrument, side, priceTicks, lots);
+        long micros = lostMicros
+                + clearing.margins()
+                        .orderStressMicros(
+                                accountId,
+                                instrument,
+                                side,
+                                priceTicks,
+                                lots,
+                                allReduce,
+                                coverMicros - unpaidMicros - lostMicros);
+        return micros > 0 && micros + unpaidMicros > coverMicros ? micros + unpaidMicros : 0;
+    }
+
+    /** The part of an overdraft that options are certain to repay, and no longer would be with the order. */
+    private long lostGainMicros(int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
+        Margins margins = clearing.margins();
+        Currency currency = instrument.currency();
+        long overdraftMicros = -clearing.equityMicros(accountId, currency)
+                - margins.backings().of(accountId).gainMicros(currency);
+        return overdraftMicros <= 0
+                ? 0
+                : Math.min(overdraftMicros, margins.certainGainMicros(accountId, currency))
+                        - Math.min(
+                                overdraftMicros,
+                                margins.certainGainMicros(accountId, instrument, side, priceTicks, lots));
     }
 }

@@ -142,6 +142,16 @@ final class AccountTypes {
                     unit = Units.MONEY)
             Optional<BigDecimal> stressMargin,
 
+            @Field(
+                    value = "Guarantees and lines in the account's favour, which lower its stress margin; absent if 0.",
+                    unit = Units.MONEY)
+            Optional<BigDecimal> guaranteed,
+
+            @Field(
+                    value = "Gains of contracts and options that count in the margin balance; absent if 0.",
+                    unit = Units.MONEY)
+            Optional<BigDecimal> securedGain,
+
             @Field(value = "Cash that can be withdrawn now.", unit = Units.MONEY)
             BigDecimal availableWithdrawalFunds,
 

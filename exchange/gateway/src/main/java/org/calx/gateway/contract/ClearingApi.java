@@ -9,8 +9,10 @@ import org.calx.gateway.contract.ClearingTypes.ExerciseRequest;
 import org.calx.gateway.contract.ClearingTypes.GiveUp;
 import org.calx.gateway.contract.ClearingTypes.GiveUpId;
 import org.calx.gateway.contract.ClearingTypes.GiveUpRequest;
+import org.calx.gateway.contract.ClearingTypes.GuaranteeLimit;
 import org.calx.gateway.contract.ClearingTypes.Hold;
 import org.calx.gateway.contract.ClearingTypes.InstructionRequest;
+import org.calx.gateway.contract.ClearingTypes.MarginGuarantee;
 import org.calx.gateway.contract.ClearingTypes.PortfolioAuction;
 import org.calx.gateway.contract.ClearingTypes.PortfolioBid;
 import org.calx.gateway.contract.ClearingTypes.Subaccount;
@@ -103,6 +105,20 @@ final class ClearingApi {
                             Access.READ,
                             "Lists what the venue's services hold of the account's cash, and may still hold.")
                     .returnsList(Hold.class),
+            MethodSpec.command(
+                            "private/calx.set_guarantee",
+                            Access.WITHDRAW,
+                            "Guarantees another account's stress margin. The amount is locked, and drawn if that account defaults.")
+                    .params(GuaranteeLimit.class)
+                    .errors(Errors.of(
+                            ErrorCode.INVALID_AMOUNT,
+                            RejectReason.GUARANTEE_IN_USE,
+                            RejectReason.GUARANTEE_NOT_FUNDED)),
+            MethodSpec.query(
+                            "private/calx.get_guarantees",
+                            Access.READ,
+                            "Lists the guarantees and lines that the account has received or given.")
+                    .returnsList(MarginGuarantee.class),
             MethodSpec.query(
                             "private/calx.get_portfolio_auctions",
                             Access.READ,

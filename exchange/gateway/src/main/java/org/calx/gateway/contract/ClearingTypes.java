@@ -104,6 +104,29 @@ final class ClearingTypes {
             @Field(value = "How much is exercised at expiry.", unit = Units.LOTS)
             long amount) {}
 
+    record GuaranteeLimit(
+            @Field(value = "The account whose stress margin is guaranteed.", min = 1)
+            int beneficiary,
+
+            @Field("The currency.") String currency,
+
+            @Field(value = "The limit, at least 100; 0 ends the guarantee.", unit = Units.MONEY, min = 0)
+            BigDecimal amount) {}
+
+    record MarginGuarantee(
+            @Field("`member`, `bank`, or `line` for a line from the house's capital.")
+            String kind,
+
+            @Field("The guarantor's account; 0 for a line.") int guarantor,
+
+            @Field("The account whose stress margin is guaranteed.")
+            int beneficiary,
+
+            @Field("The currency.") String currency,
+
+            @Field(value = "What can still be drawn.", unit = Units.MONEY)
+            BigDecimal amount) {}
+
     record Allowance(
             @Field(value = "The service's id, which the service publishes.", min = 1)
             int agentId,

@@ -99,7 +99,7 @@ final class MarginTypes {
             @Field(value = "The requirement afterwards.", unit = Units.MONEY)
             BigDecimal requirement,
 
-            @Field(value = "The difference.", unit = Units.MONEY)
+            @Field(value = "How much more the venue would hold, stress margin included.", unit = Units.MONEY)
             BigDecimal added,
 
             @Field(

@@ -23,6 +23,7 @@ import org.calx.view.ProductView;
 import org.calx.view.margin.AccountMargin;
 import org.calx.view.margin.Hypothesis;
 import org.calx.view.margin.HypotheticalOrder;
+import org.calx.view.margin.OrderRisk;
 import org.calx.view.margin.UnknownRiskException;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -52,15 +53,17 @@ final class MarginMethods {
         return ask(call, account -> {
             Currency currency = instrument.product.spec.currency();
             AccountMargin now = margin(account, Hypothesis.NOTHING);
-            long before = Math.max(now.requirementMicros(currency), now.stressMicros(currency));
+            long before = now.requiredMicros(currency);
             ObjectNode json = Json.object();
             for (Side side : Side.values()) {
-                Hypothesis one = Hypothesis.order(new HypotheticalOrder(instrument, side, ticks, lots));
-                AccountMargin with = margin(account, one);
+                HypotheticalOrder order = new HypotheticalOrder(instrument, side, ticks, lots);
+                AccountMargin with = margin(account, Hypothesis.order(order));
                 long stressMicros = with.stressMicros(currency);
                 long after = Math.max(
                         with.requirementMicros(currency),
-                        with.opensPosition(currency) ? stressMicros : now.stressMicros(currency));
+                        with.opensPosition(currency) || OrderRisk.of(now, order).raises()
+                                ? stressMicros
+                                : now.stressMicros(currency));
                 String name = side == Side.BUY ? "buy" : "sell";
                 json.put(name, Json.micros(after - before));
                 if (instrument.product.stressMargin().isOn()) {
@@ -124,7 +127,11 @@ final class MarginMethods {
                     after.requirementMicros(currency),
                     productIds,
                     after.stressMicros(currency),
-                    after.opensPosition(currency));
+                    after.opensPosition(currency)
+                            || single == null
+                                    && hypothesis.orders().stream().anyMatch(order -> OrderRisk.of(before, order)
+                                            .raises()));
+            totals.put("added", Json.micros(after.requiredMicros(currency) - before.requiredMicros(currency)));
             if (single != null && single.order().instrument().product.spec.currency() == currency) {
                 totals.put("accepted", single.isAccepted(totals.get("accepted").asBoolean(), before, after));
             }

@@ -12,6 +12,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent.AccountAssigned;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.ObligationShape;
+import org.calx.margin.internal.Guarantee;
 import org.calx.model.Currency;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.TransferPurpose;
@@ -49,6 +50,11 @@ final class ObligationMethods {
                         "private/calx.get_holds",
                         call -> list(
                                 call, id -> obligations().holds(id).stream().map(ObligationShape::hold)));
+        methods.bind("private/calx.set_guarantee", this::setGuarantee)
+                .bind(
+                        "private/calx.get_guarantees",
+                        call -> list(call, id -> context.mirror().accounts().get(id).cover().guarantees().stream()
+                                .map(ObligationMethods::guarantee)));
         registerPositions(methods);
     }
 
@@ -168,6 +174,31 @@ final class ObligationMethods {
                             return send.get();
                         },
                         Thread::startVirtualThread);
+    }
+
+    private CompletionStage<JsonNode> setGuarantee(Call call) {
+        int guarantorId = call.identity().accountId();
+        int accountId = count(call.params(), "beneficiary");
+        Currency currency = AccountMethods.settlement(call.params().text("currency"), context);
+        long micros = call.params().micros(AMOUNT);
+        if (accountId == guarantorId) {
+            throw RpcException.invalid("beneficiary", "must be another account");
+        }
+        if (micros != 0 && micros < Guarantee.MIN_MICROS) {
+            throw RpcException.invalid(AMOUNT, "must be at least 100, or 0 to end the guarantee");
+        }
+        return ok(
+                ProtocolVersion.KEPT_PROMISES,
+                client -> client.giveGuarantee(guarantorId, accountId, currency, micros));
+    }
+
+    private static ObjectNode guarantee(Guarantee guarantee) {
+        return Json.object()
+                .put("kind", guarantee.kind())
+                .put("guarantor", guarantee.guarantorId())
+                .put("beneficiary", guarantee.accountId())
+                .put("currency", guarantee.currency().name())
+                .put(AMOUNT, Json.micros(guarantee.amountMicros()));
     }
 
     private int instrumentId(Call call) {

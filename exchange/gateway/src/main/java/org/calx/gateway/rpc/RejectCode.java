@@ -157,6 +157,8 @@ public record RejectCode(int code, String symbol) {
             case HOUR_NOT_NEXT -> new RejectCode(20_189, "hour_not_next");
             case HOUR_NOT_OVER -> new RejectCode(20_190, "hour_not_over");
             case FIXINGS_INCOMPLETE -> new RejectCode(20_191, "fixings_incomplete");
+            case GUARANTEE_IN_USE -> new RejectCode(20_290, "guarantee_in_use");
+            case GUARANTEE_NOT_FUNDED -> new RejectCode(20_291, "guarantee_not_funded");
             case ALLOWANCE_EXCEEDED -> new RejectCode(20_192, "allowance_exceeded");
             case HOLD_EXCEEDED -> new RejectCode(20_193, "hold_exceeded");
             case INSTRUMENT_IN_USE -> new RejectCode(20_234, "instrument_in_use");

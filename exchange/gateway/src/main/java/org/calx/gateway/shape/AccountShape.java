@@ -5,6 +5,7 @@ import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.util.OptionalLong;
 import org.calx.gateway.json.Json;
+import org.calx.margin.internal.Backing;
 import org.calx.model.Currency;
 import org.calx.model.Side;
 import org.calx.view.AccountView;
@@ -158,9 +159,17 @@ public final class AccountShape {
                 account.balanceMicros(currency),
                 Withdrawable.micros(account, currency, Math.max(requirement, stressMicros)),
                 account.floatingMicros(currency),
-                account.collateral().countedMicros(currency),
+                account.coverMicros(currency) - account.equityMicros(currency),
                 requirement,
                 account.optionValueMicros(currency));
+        Backing backing = account.cover().backing();
+        if (backing.receivedMicros(currency) > 0) {
+            json.put("guaranteed", Json.micros(backing.receivedMicros(currency)));
+        }
+        long securedMicros = account.cover().equityMicros(currency) - account.equityMicros(currency);
+        if (securedMicros > 0) {
+            json.put("secured_gain", Json.micros(securedMicros));
+        }
         return MarginShape.addStress(json, account.coverMicros(currency), requirement, stressMicros);
     }
 

@@ -38,7 +38,7 @@ public final class MarginShape {
             long stressMicros,
             boolean opens) {
         long cover = Math.addExact(
-                account.equityMicros(currency),
+                account.cover().equityMicros(currency),
                 account.collateral().countedMicros(currency, newProductIds, account.balanceMicros(currency)));
         boolean passesStress = !opens || stressMicros <= Math.max(0, cover - account.unpaidGainsMicros(currency));
         ObjectNode json = Json.object()

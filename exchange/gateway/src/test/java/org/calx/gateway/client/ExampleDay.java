@@ -267,6 +267,9 @@ final class ExampleDay {
         venue.done(venue.operator.registerSender(20, SenderRole.SERVICE, 0));
         api.call("private/calx.set_allowance", "'agent_id':20,'currency':'USD','amount':500");
         api.each("private/calx.get_holds");
+        api.call("private/calx.set_guarantee", "'beneficiary':%d,'currency':'USD','amount':500", MAKER_ACCOUNT);
+        api.each("private/calx.get_guarantees");
+        api.call("private/calx.set_guarantee", "'beneficiary':%d,'currency':'USD','amount':0", MAKER_ACCOUNT);
     }
 
     private void exercise() {

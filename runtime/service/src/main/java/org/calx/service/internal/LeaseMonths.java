@@ -22,5 +22,11 @@ public record LeaseMonths(
             @Field("GPU-seconds; negative for those that the account provides.")
             long gpuS,
 
-            @Field("Their rent, with the same sign.") long micros) {}
+            @Field("Their rent, with the same sign.") long micros,
+
+            @Field("The GPU-seconds whose loss a firm contract calls in cash.")
+            long securedGpuS,
+
+            @Field("What those are worth on the curve when nothing is called.")
+            long securedMicros) {}
 }

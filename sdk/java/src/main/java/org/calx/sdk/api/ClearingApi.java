@@ -15,12 +15,8 @@ public final class ClearingApi {
     }
 
     /** Transfers cash between accounts of one clearing member. Optional: source, purpose. */
-    public static Request<TransferReceipt> submitTransferBetweenSubaccounts(
-            String currency, BigDecimal amount, long destination) {
-        return Request.of("private/submit_transfer_between_subaccounts", TransferReceipt.class)
-                .with("currency", currency)
-                .with("amount", amount)
-                .with("destination", destination);
+    public static Request<TransferReceipt> submitTransferBetweenSubaccounts(String currency, BigDecimal amount, long destination) {
+        return Request.of("private/submit_transfer_between_subaccounts", TransferReceipt.class).with("currency", currency).with("amount", amount).with("destination", destination);
     }
 
     /** Lists cash transfers between the account and others of its clearing member. Optional: count, offset. */
@@ -30,9 +26,7 @@ public final class ClearingApi {
 
     /** Offers part of a position to another account. Optional: amount, contracts. */
     public static Request<GiveUpId> giveUp(String instrumentName, long destination) {
-        return Request.of("private/calx.give_up", GiveUpId.class)
-                .with("instrument_name", instrumentName)
-                .with("destination", destination);
+        return Request.of("private/calx.give_up", GiveUpId.class).with("instrument_name", instrumentName).with("destination", destination);
     }
 
     /** Accepts, declines or withdraws a give-up. Optional: accepted. */
@@ -62,10 +56,7 @@ public final class ClearingApi {
 
     /** Commits the account to take over positions from liquidated accounts. */
     public static Request<String> setBackstop(String product, long amount, BigDecimal discount) {
-        return Request.of("private/calx.set_backstop", String.class)
-                .with("product", product)
-                .with("amount", amount)
-                .with("discount", discount);
+        return Request.of("private/calx.set_backstop", String.class).with("product", product).with("amount", amount).with("discount", discount);
     }
 
     /** Lists what remains of the account's backstop commitments. */
@@ -75,15 +66,22 @@ public final class ClearingApi {
 
     /** Sets how much more of the account's cash a service of the venue may hold. */
     public static Request<String> setAllowance(long agentId, String currency, BigDecimal amount) {
-        return Request.of("private/calx.set_allowance", String.class)
-                .with("agent_id", agentId)
-                .with("currency", currency)
-                .with("amount", amount);
+        return Request.of("private/calx.set_allowance", String.class).with("agent_id", agentId).with("currency", currency).with("amount", amount);
     }
 
     /** Lists what the venue's services hold of the account's cash, and may still hold. */
     public static Request<List<Hold>> getHolds() {
         return Request.of("private/calx.get_holds", new TypeReference<List<Hold>>() {});
+    }
+
+    /** Guarantees another account's stress margin. */
+    public static Request<String> setGuarantee(long beneficiary, String currency, BigDecimal amount) {
+        return Request.of("private/calx.set_guarantee", String.class).with("beneficiary", beneficiary).with("currency", currency).with("amount", amount);
+    }
+
+    /** Lists the guarantees and lines that the account has received or given. */
+    public static Request<List<MarginGuarantee>> getGuarantees() {
+        return Request.of("private/calx.get_guarantees", new TypeReference<List<MarginGuarantee>>() {});
     }
 
     /** Lists default auctions in which the account may bid, newest first. */
@@ -93,9 +91,7 @@ public final class ClearingApi {
 
     /** Bids for a defaulter's portfolio, replacing the account's earlier bid. */
     public static Request<PortfolioBid> bidForPortfolio(long auctionId, BigDecimal amount) {
-        return Request.of("private/calx.bid_for_portfolio", PortfolioBid.class)
-                .with("auction_id", auctionId)
-                .with("amount", amount);
+        return Request.of("private/calx.bid_for_portfolio", PortfolioBid.class).with("auction_id", auctionId).with("amount", amount);
     }
 
     /** Lists the account's physical deliveries. */

@@ -141,7 +141,6 @@ public final class Liquidator {
     }
 
     private static boolean isCovered(AccountView account, Currency currency) {
-        return account.coverMicros(currency) >= account.requirementMicros(currency)
-                && account.equityMicros(currency) >= 0;
+        return account.cover().missingMicros(currency) <= 0;
     }
 }

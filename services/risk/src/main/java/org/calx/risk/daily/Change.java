@@ -41,13 +41,15 @@ record Change(
         /** In micros. */
         FUND_CONTRIBUTION,
         /** The ordinal of a {@link Rating}. */
-        RATING;
+        RATING,
+        /** One account's shortfall in stress margin when it was announced, in micros. */
+        STRESS_CALL;
 
         /** A value as people read it. */
         String text(long value) {
             return switch (this) {
                 case SCAN_RANGE -> Figures.share(value).toPlainString();
-                case FUND_CONTRIBUTION -> new Money(value).toString();
+                case FUND_CONTRIBUTION, STRESS_CALL -> new Money(value).toString();
                 case RATING -> Rating.values()[(int) value].name();
                 default -> Long.toString(value);
             };

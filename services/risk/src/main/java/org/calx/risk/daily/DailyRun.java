@@ -52,8 +52,10 @@ final class DailyRun {
         run.products().stream()
                 .map(product -> product.spec.currency())
                 .distinct()
-                .forEach(currency ->
-                        reports.save(run.sql(), reports.stresses, currency.name(), fund.review(run, currency)));
+                .forEach(currency -> {
+                    reports.save(run.sql(), reports.stresses, currency.name(), fund.review(run, currency));
+                    new StressCalls(runtime, changes).review(run, currency);
+                });
         ratings.review(run);
         swaps.prune(run);
         OperatorWatch.prune(run);

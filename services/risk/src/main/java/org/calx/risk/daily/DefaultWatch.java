@@ -18,9 +18,9 @@ import org.calx.view.margin.Hypothesis;
 final class DefaultWatch {
     private DefaultWatch() {}
 
-    /** The house's capital and all fund contributions. */
+    /** The house's capital outside lines, and all fund contributions. */
     static long prefundedMicros(VenueMirror venue, Currency currency) {
-        return venue.accounts().houseCapitalMicros(currency) + FundCollection.collectedMicros(venue, currency);
+        return venue.accounts().freeCapitalMicros(currency) + FundCollection.collectedMicros(venue, currency);
     }
 
     /** The account's stress margin, with its working orders. */
@@ -42,14 +42,16 @@ final class DefaultWatch {
                 .sum();
     }
 
-    private static long uncoveredMicros(VenueMirror venue, AccountView account, Currency currency) {
+    static long uncoveredMicros(VenueMirror venue, AccountView account, Currency currency) {
         return Math.max(0, stressMicros(venue, account, currency) - account.coverMicros(currency));
     }
 
     /** Whether the uncovered stress loss exceeds the prefunded resources, and a holder of this product has a part in it. */
     static boolean isUnderfunded(VenueMirror venue, ProductView product) {
         Currency currency = product.spec.currency();
-        return ScanStep.stressBps(product) > 0
+        // Later versions call the holder alone; see StressCalls.
+        return !product.follows(ProtocolVersion.KEPT_PROMISES)
+                && ScanStep.stressBps(product) > 0
                 && venue.accounts().all().stream()
                         .filter(account ->
                                 held(account, currency).anyMatch(instrument -> instrument.product == product))
@@ -86,7 +88,8 @@ final class DefaultWatch {
     }
 
     private static String advice(VenueMirror venue, AccountView account, Currency currency, long debtMicros) {
-        long missingMicros = debtMicros - prefundedMicros(venue, currency);
+        long missingMicros =
+                debtMicros - account.cover().backing().receivedMicros(currency) - prefundedMicros(venue, currency);
         List<String> steps = new ArrayList<>();
         boolean isDeclared = venue.obligations().hasDeclaredDefault(account.accountId);
         if (!isDeclared

@@ -111,7 +111,7 @@ final class HedgeCash {
     }
 
     private static long openingMicros(AccountMargin margin, Currency currency) {
-        return Math.max(margin.requirementMicros(currency), margin.stressMicros(currency));
+        return margin.requiredMicros(currency);
     }
 
     private static CashNeed premiumAndFee(HypotheticalOrder order) {

@@ -54,7 +54,7 @@ final class MarginWarnings {
         long missingMicros = account.requirementMicros(currency)
                 + own.stream().mapToLong(change -> extraMicros(account, change)).sum()
                 - account.coverMicros(currency);
-        if (own.isEmpty() || missingMicros <= 0) {
+        if (own.isEmpty() || missingMicros <= warnedMicros(account, currency)) {
             return;
         }
         String name = "margin " + account.accountId + " " + own.getLast().id();
@@ -70,6 +70,15 @@ final class MarginWarnings {
             });
             sent.add(name);
         }
+    }
+
+    /** What an announced stress call, which has its own warning, will ask for. */
+    private long warnedMicros(AccountView account, Currency currency) {
+        return changes.find(
+                        new Change.Key(Change.Kind.STRESS_CALL, currency.name(), account.accountId),
+                        Change.State.ANNOUNCED)
+                .map(_ -> DefaultWatch.uncoveredMicros(runtime.venue(), account, currency))
+                .orElse(0L);
     }
 
     private long extraMicros(AccountView account, Change rise) {

@@ -64,10 +64,13 @@ class PrefundingTest {
         assertThat(venue.account(2).call(Currency.USD).orElseThrow().amountMicros())
                 .isEqualTo(6_750 * Currency.MICROS);
         assertThat(venue.wasCalled(2)).isTrue();
+        assertThat(venue.margin(1))
+                .as("the funded hedger stays below 35 % of 210,000")
+                .isLessThan(new BigDecimal(73_500));
         assertThat(venue.wasCalled(1)).isFalse();
     }
 
-    /** At 2.30 each short has 20,000, which covers 10 % of 115,000 but not the announced 35 %. Account 3 has 25,000 more. */
+    /** At 2.30 each short has 20,000, which covers 10 % of 115,000 but not its stress of 35 %. Account 3 has 25,000 more. */
     @Test
     void anAccountThatAnAnnouncedRiseWouldLeaveShortIsWarnedOnceBeforeItsCall() throws IOException {
         openThin();
@@ -83,10 +86,10 @@ class PrefundingTest {
         assertThat(warnings.at("/0/notice/amount").decimalValue()).isEqualByComparingTo("20250");
         assertThat(venue.wasCalled(2)).isFalse();
 
-        venue.done(venue.operator.setMark(RiskVenue.NEAR, 2_400_000));
+        venue.done(venue.operator.setMark(RiskVenue.NEAR, 2_900_000));
         venue.settleDown();
         assertThat(warnings().findValuesAsString("account_id"))
-                .as("a loss during the notice makes account 3 short too")
+                .as("a loss during the notice leaves account 3 short of the range that the jump has raised")
                 .containsExactlyInAnyOrder("2", "3");
     }
 

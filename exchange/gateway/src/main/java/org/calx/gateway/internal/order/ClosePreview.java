@@ -10,6 +10,7 @@ import org.calx.view.InstrumentView;
 import org.calx.view.OrderView;
 import org.calx.view.margin.AccountMargin;
 import org.calx.view.margin.HypotheticalOrder;
+import org.calx.view.margin.OrderRisk;
 
 /** Predicts the exchange's second check of a closing order, in which the other orders on its side do not stand in its way. */
 public record ClosePreview(AccountView account, HypotheticalOrder order, boolean isReduceOnly) {
@@ -21,10 +22,22 @@ public record ClosePreview(AccountView account, HypotheticalOrder order, boolean
      * @param after its margin with the order
      */
     public boolean isAccepted(boolean passesAsAnyOrder, AccountMargin before, AccountMargin after) {
+        Currency currency = order.instrument().product.spec.currency();
+        OrderRisk risk = OrderRisk.of(before, order);
+        if (risk.raises() && after.stressMicros(currency) > account.coverMicros(currency)) {
+            return false;
+        }
         long heldLots =
                 -order.side().sign() * account.position(order.instrument()).lots();
         if (isReduceOnly && heldLots <= 0) {
             return false;
+        }
+        long addedMicros = after.requirementMicros(currency) - before.requirementMicros(currency);
+        if (risk.lowers()
+                && (isCovered(before, after)
+                        || addedMicros <= risk.releasedMicros()
+                                && risk.costMicros() <= account.cover().equityMicros(currency))) {
+            return true;
         }
         if (passesAsAnyOrder
                 || order.lots() > heldLots
@@ -64,7 +77,7 @@ public record ClosePreview(AccountView account, HypotheticalOrder order, boolean
         Currency currency = order.instrument().product.spec.currency();
         long collateralMicros =
                 account.collateral().countedMicros(currency, List.of(), account.balanceMicros(currency));
-        long coverMicros = Math.addExact(account.equityMicros(currency), collateralMicros);
+        long coverMicros = Math.addExact(account.cover().equityMicros(currency), collateralMicros);
         return after.requirementMicros(currency) <= Math.max(before.requirementMicros(currency), coverMicros);
     }
 }

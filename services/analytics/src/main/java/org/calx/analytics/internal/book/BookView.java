@@ -23,6 +23,7 @@ import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
 import org.calx.view.PositionView;
 import org.calx.view.ProductView;
+import org.calx.view.margin.Withdrawable;
 
 /** The venue as one call sees it: its compute products with their prices, and an account's positions. */
 final class BookView {
@@ -80,7 +81,8 @@ final class BookView {
     }
 
     long marginMicros(Currency currency) {
-        return account.map(found -> found.requirementMicros(currency)).orElse(0L);
+        return account.map(found -> Withdrawable.requiredMicros(found, currency))
+                .orElse(0L);
     }
 
     /** The product that prices a model in a currency. If there is none, a note says so. */

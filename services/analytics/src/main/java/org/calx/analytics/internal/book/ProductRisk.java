@@ -17,6 +17,7 @@ import org.calx.analytics.internal.book.BookShapes.BookPart;
 import org.calx.analytics.internal.book.BookShapes.BookStress;
 import org.calx.analytics.internal.book.Market.Shift;
 import org.calx.pricing.numeric.Normal;
+import org.calx.service.internal.LeaseMonths.LeaseMonth;
 
 /** The Greeks, value at risk and stress of one product's holdings, all by full revaluation. */
 final class ProductRisk {
@@ -32,7 +33,7 @@ final class ProductRisk {
             "far_up_20", new Shift(0, 0.2, 0, 0),
             "volatility_up_20", new Shift(0, 0, 0.2, 0)));
 
-    private final String product;
+    final String product;
     private final Market market;
     private final List<Holding> holdings;
 
@@ -105,6 +106,26 @@ final class ProductRisk {
         return SCENARIOS.values().stream()
                 .mapToDouble(shift -> -change(which, shift))
                 .reduce(0, Math::max);
+    }
+
+    /** The most that a scenario takes in cash: losses that are paid at once, and firm contracts' calls for security. */
+    double cashLoss(List<LeaseMonth> leases) {
+        return SCENARIOS.values().stream()
+                .mapToDouble(shift ->
+                        security(leases, shift) - security(leases, Shift.NONE) - change(Holding::paysCash, shift))
+                .reduce(0, Math::max);
+    }
+
+    private double security(List<LeaseMonth> leases, Shift shift) {
+        Market moved = market.in(shift);
+        return Math.max(
+                0,
+                leases.stream()
+                        .mapToDouble(month -> month.securedMicros() / Market.MICROS
+                                - month.securedGpuS()
+                                        / Holding.HOUR_SECONDS
+                                        * moved.forward(YearMonth.parse(month.month())))
+                        .sum());
     }
 
     List<BookStress> stress() {

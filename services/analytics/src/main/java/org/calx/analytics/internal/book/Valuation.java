@@ -26,6 +26,7 @@ final class Valuation {
     private final Book book;
     private final BookView view;
     private final Map<String, List<Holding>> holdings = new TreeMap<>();
+    private final Map<String, List<LeaseMonth>> leasesAhead = new TreeMap<>();
     private final Map<String, ProductRisk> risks = new TreeMap<>();
 
     Valuation(Book book, BookView view, List<LeaseMonth> leases) {
@@ -39,7 +40,10 @@ final class Valuation {
         }
         leases.stream().filter(month -> !month.billed()).forEach(month -> view.productOf(
                         month.model(), month.currency())
-                .ifPresent(product -> add(product, Holding.of(month))));
+                .ifPresent(product -> {
+                    add(product, Holding.of(month));
+                    leasesAhead.computeIfAbsent(product, _ -> new ArrayList<>()).add(month);
+                }));
         holdings.forEach(
                 (product, held) -> risks.put(product, new ProductRisk(product, view.markets.get(product), held)));
     }
@@ -82,7 +86,8 @@ final class Valuation {
         BigDecimal valueAtRisk = round(sum(currency, ProductRisk::valueAtRisk), 2);
         BigDecimal stressLoss = round(sum(currency, risk -> risk.stressLoss(ProductRisk.ALL)), 2);
         BigDecimal cashNeed = round(
-                sum(currency, risk -> risk.stressLoss(Holding::paysCash)) + view.marginMicros(currency) / Market.MICROS,
+                sum(currency, risk -> risk.cashLoss(leasesAhead.getOrDefault(risk.product, List.of())))
+                        + view.marginMicros(currency) / Market.MICROS,
                 2);
         BigDecimal openHours = round(sum(currency, risk -> Math.abs(risk.delta(ProductRisk.ALL))), 0);
         BookLimits limits = book.limits();

@@ -286,6 +286,11 @@ final class ModelChecks {
         long added = margin.requirementMicros(account, currency) - before;
         account.orders.remove(order);
         boolean covered = added <= 0 || added <= margin.coverMicros(order.accountId, currency) - before;
+        boolean isCapped = order.quoteGroup != 0
+                && account.quoteGroups.get(order.quoteGroup).isCapped(instrument);
+        if (added > 0 && !isCapped && margin.stress().isExcused(order, covered ? 0 : added)) {
+            return RejectReason.NONE;
+        }
         if (!covered) {
             return RejectReason.INSUFFICIENT_MARGIN;
         }

@@ -51,6 +51,7 @@ final class ModelExercises {
                 new OptionTerms(order.futureId(), order.optionType(), order.strikeMicros()))));
         if (reason == RejectReason.NONE) {
             styles.put(order.instrumentId(), new ExerciseStyleSet(order.instrumentId(), order.style()));
+            state.instruments.get(order.instrumentId()).isExercised = true;
             state.say(styles.get(order.instrumentId()));
         }
         return reason;

@@ -48,6 +48,9 @@ final class ModelInstrument {
     /** Whether its holders deliver and take GPUs when it ends. */
     boolean isForward;
 
+    /** Whether it is an option that is exercised into its future. */
+    boolean isExercised;
+
     boolean expired;
     boolean isHaltedAlone;
     long valuationMicros;

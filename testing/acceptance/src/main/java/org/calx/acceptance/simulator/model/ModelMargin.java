@@ -1,6 +1,7 @@
 package org.calx.acceptance.simulator.model;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.calx.margin.SpreadBox;
 import org.calx.margin.SpreadCharges;
@@ -42,9 +43,18 @@ final class ModelMargin {
         return collateral;
     }
 
+    /** Equity without an overdraft that options are certain to repay. */
+    long securedEquityMicros(int accountId, Currency currency) {
+        long equity = equityMicros(accountId, currency);
+        return equity >= 0 || currency != Currency.USD
+                ? equity
+                : Math.min(0, equity + stress().certainGainMicros(state.accounts.get(accountId), List.of()));
+    }
+
     /** Equity, and what collateral covers besides. */
     long coverMicros(int accountId, Currency currency) {
-        return equityMicros(accountId, currency) + (currency == Currency.USD ? collateral.countedMicros(accountId) : 0);
+        return securedEquityMicros(accountId, currency)
+                + (currency == Currency.USD ? collateral.countedMicros(accountId) : 0);
     }
 
     /** What an account can pay: of its cash, and so that its margin stays covered. */
@@ -58,7 +68,7 @@ final class ModelMargin {
     /** What an account has to pay in, in dollars: for its margin, or because it owes that much. */
     long missingMicros(int accountId) {
         long required = requirementMicros(state.accounts.get(accountId), Currency.USD);
-        return Math.max(required - coverMicros(accountId, Currency.USD), -equityMicros(accountId, Currency.USD));
+        return Math.max(required - coverMicros(accountId, Currency.USD), -securedEquityMicros(accountId, Currency.USD));
     }
 
     /** Cash and the value of positions since the last settlement. */
@@ -90,7 +100,7 @@ final class ModelMargin {
         long sum = 0;
         for (ModelProduct product : state.products.values()) {
             if (product.spec.currency() == currency && product.parameters != null) {
-                sum += requirementMicros(account, product, creditMicros);
+                sum += stress().cappedMicros(account, product, requirementMicros(account, product, creditMicros));
             }
         }
         return sum;

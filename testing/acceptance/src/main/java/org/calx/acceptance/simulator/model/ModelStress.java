@@ -2,6 +2,7 @@ package org.calx.acceptance.simulator.model;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.calx.model.Currency;
 import org.calx.model.CurvePrice;
 import org.calx.model.FixingStatus;
@@ -41,13 +42,103 @@ record ModelStress(ModelState state, ModelMargin margin) {
         }
         boolean closes = closes(order);
         long micros = micros(account, legs, closes, order);
-        boolean isExempt = closes
-                && legs.stream().noneMatch(ModelStress::givesUpJump)
+        boolean closesFreely = closes
+                && !raisesRisk(order)
                 && (isNearMark(order)
                         || micros + atOnceMicros(account, legs.getFirst().instrument.product)
                                 <= micros(account, List.of(), false, order));
+        boolean isExempt =
+                legs.stream().noneMatch(ModelStress::givesUpJump) && (closes ? closesFreely : lowersRisk(order));
+        long overdraft = Math.max(0, -margin.equityMicros(order.accountId, Currency.USD));
+        micros = (isExempt ? 0 : micros)
+                + Math.min(overdraft, certainGainMicros(account, List.of()))
+                - Math.min(overdraft, certainGainMicros(account, legs));
         micros += micros == 0 ? 0 : Math.max(0, state.gains.retainedMicros(order.accountId));
-        return isExempt || micros <= margin.coverMicros(order.accountId, Currency.USD) ? 0 : micros;
+        return micros <= margin.coverMicros(order.accountId, Currency.USD) ? 0 : micros;
+    }
+
+    long certainGainMicros(ModelAccount account, List<ModelOrder> legs) {
+        return state.products.values().stream()
+                .filter(this::nets)
+                .mapToLong(product ->
+                        Math.max(0, -book(account, product, legs, false, null).largestMicros()))
+                .sum();
+    }
+
+    /** A product's margin, which is at most its largest loss. */
+    long cappedMicros(ModelAccount account, ModelProduct product, long scannedMicros) {
+        return nets(product)
+                ? Math.min(
+                        scannedMicros,
+                        Math.max(
+                                        0,
+                                        book(account, product, List.of(), false, null)
+                                                .largestMicros())
+                                + atOnceMicros(account, product))
+                : scannedMicros;
+    }
+
+    private boolean nets(ModelProduct product) {
+        return state.keepsPromises && product.stress.isOn();
+    }
+
+    /** By how much a figure of the account's books falls if the order fills. */
+    private long fall(ModelOrder order, ToLongFunction<ModelBook> figure) {
+        ModelAccount account = state.accounts.get(order.accountId);
+        return state.products.values().stream()
+                .filter(this::nets)
+                .mapToLong(product -> figure.applyAsLong(book(account, product, List.of(), false, order))
+                        - figure.applyAsLong(book(account, product, order.counted(), true, order)))
+                .sum();
+    }
+
+    private boolean raisesRisk(ModelOrder order) {
+        return fall(order, ModelBook::worstMicros) < 0
+                || order.instrument.isOption() && fall(order, book -> book.nakedUnits(false)) < 0;
+    }
+
+    private boolean lowersRisk(ModelOrder order) {
+        ModelInstrument of = order.instrument;
+        boolean protects = of.isOption()
+                && order.side == Side.BUY
+                && fall(order, book -> book.nakedUnits(true)) >= order.remainingLots * of.spec.unitsPerLot();
+        ModelOrder leg = order.counted().getFirst();
+        long closable = -leg.side.sign() * leg.instrument.positionLots(order.accountId);
+        boolean overshoots = closable > 0
+                && leg.remainingLots
+                                + ModelMargin.openLots(state.accounts.get(order.accountId), leg.instrument, leg.side)
+                        > closable;
+        return !overshoots
+                && awayMicros(order) <= of.curve.rangeMicros()
+                && (protects || fall(order, ModelBook::worstMicros) > costMicros(order) && !raisesRisk(order));
+    }
+
+    private long costMicros(ModelOrder order) {
+        return atOnceMicros(state.accounts.get(order.accountId), order.counted().getFirst().instrument.product)
+                + order.counted().stream().mapToLong(leg -> leg.mostMicros(0)).sum();
+    }
+
+    /** Whether an order that adds this much uncovered margin passes because it lowers risk. */
+    boolean isExcused(ModelOrder order, long uncoveredMicros) {
+        return !order.opensNothing
+                && lowersRisk(order)
+                && costMicros(order) <= margin.securedEquityMicros(order.accountId, Currency.USD)
+                && fall(order, ModelBook::worstMicros) >= uncoveredMicros;
+    }
+
+    private ModelBook book(
+            ModelAccount account, ModelProduct product, List<ModelOrder> legs, boolean areFilled, ModelOrder checked) {
+        ModelBook book = new ModelBook(state);
+        for (ModelInstrument each : product.live) {
+            long low = reachLots(account, each, Side.SELL, legs, areFilled);
+            long high = reachLots(account, each, Side.BUY, legs, areFilled);
+            boolean reduces = checked != null && checked.opensNothing && checked.instrument == each;
+            book.add(
+                    each,
+                    reduces && checked.side == Side.SELL ? Math.max(0, low) : low,
+                    reduces && checked.side == Side.BUY ? Math.min(0, high) : high);
+        }
+        return book;
     }
 
     RejectReason check(ModelOrder order) {
@@ -128,7 +219,10 @@ record ModelStress(ModelState state, ModelMargin margin) {
                     rise += lossMicros(each, low, high, 1, product.stress.upBps());
                     fall += lossMicros(each, low, high, -1, product.stress.downBps());
                 }
-                sum += Math.max(0, Math.max(rise, fall) + atOnce - product.stress.allowanceMicros());
+                long worst = nets(product)
+                        ? book(account, product, legs, areFilled, checked).worstMicros()
+                        : Math.max(rise, fall);
+                sum += Math.max(0, worst + atOnce - product.stress.allowanceMicros());
             }
         }
         return sum;
@@ -148,13 +242,7 @@ record ModelStress(ModelState state, ModelMargin margin) {
         if (lowLots == 0 && highLots == 0) {
             return 0;
         }
-        ModelInstrument future = contract.curve.base();
-        long reference = future.curve.mark == null ? future.valuationMicros : future.curve.mark.referenceMicros();
-        long start = sign
-                * Math.max(
-                        sign * reference,
-                        sign * future.valuationMicros + Math.max(0, sign * future.curve.jumpMicros()));
-        long moved = Math.max(0, start + sign * Math.ceilDiv(openMicros(future, start) * bps, 10_000));
+        long moved = movedMicros(contract.curve.base(), sign, bps);
         if (!contract.hasPremium()) {
             return Math.max(0, contract.valueMicros(sign > 0 ? lowLots : highLots, contract.valuationMicros - moved));
         }
@@ -180,5 +268,14 @@ record ModelStress(ModelState state, ModelMargin margin) {
             price = Math.max(price, future.product.fixings.get(latestDay).priceMicros());
         }
         return Math.ceilDiv(price * (last - first + 1 - fixed), last - first + 1);
+    }
+
+    static long movedMicros(ModelInstrument future, int sign, int bps) {
+        long reference = future.curve.mark == null ? future.valuationMicros : future.curve.mark.referenceMicros();
+        long start = sign
+                * Math.max(
+                        sign * reference,
+                        sign * future.valuationMicros + Math.max(0, sign * future.curve.jumpMicros()));
+        return Math.max(0, start + sign * Math.ceilDiv(openMicros(future, start) * bps, 10_000));
     }
 }

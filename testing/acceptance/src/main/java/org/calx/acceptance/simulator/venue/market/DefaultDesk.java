@@ -64,7 +64,7 @@ final class DefaultDesk implements Check {
             }
             estates.advance(customer, isLastDay);
             JsonNode summary = customer.summary();
-            if (number(summary, "equity") < 0) {
+            if (number(summary, "equity") + summary.path("secured_gain").asDouble(0) < 0) {
                 int day = daysInDefault.merge(customer, 1, Integer::sum);
                 if (day == 1 && !isLastDay && !Board.positions(customer).isEmpty() && random.nextBoolean()) {
                     auction(customer);
@@ -145,11 +145,16 @@ final class DefaultDesk implements Check {
         }
         priceForeignCash(defaulter);
         Map<Customer, BigDecimal> lost = losses();
+        Runnable checkGuarantors = Guarantors.watch(world, defaulter);
         SimulatedVenue.Result result = world.operate(
                 "default", "close", "--account", id, "--currency", world.setup().currency(), "--despite-assets");
         losses().forEach((customer, total) -> lost.put(customer, total.subtract(lost.get(customer))));
         lost.values().removeIf(loss -> loss.signum() <= 0);
         checkRank(defaulter, debt, lost);
+        Guarantors.checkLines(world);
+        if (lost.isEmpty()) {
+            checkGuarantors.run();
+        }
         if (day == MAX_DAYS && defaulter.money("equity").signum() < 0) {
             BigDecimal held = sum(defaulter.api().read("private/calx.get_holds", ""), "held");
             world.violate(
@@ -191,7 +196,7 @@ final class DefaultDesk implements Check {
         String paid = "%s owed %s, and others paid %s".formatted(defaulter, debt, lost);
         if (board.isWithinStress()) {
             world.violate(Promise.NOBODY_PAYS_FOR_ANOTHER, "loss-within-stress", paid);
-        } else if (capital().signum() > 0
+        } else if (capital().compareTo(Guarantors.lines(world)) > 0
                 || lost.values().stream()
                                 .reduce(BigDecimal.ZERO, BigDecimal::add)
                                 .compareTo(debt)

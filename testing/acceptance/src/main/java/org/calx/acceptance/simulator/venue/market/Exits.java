@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
 
 /** Holders who lower their risk. The venue must not ask them for more cash to do so. */
 record Exits(Board board) {
-    static final String CHECK = "risk-cannot-be-reduced";
-    static final String BY_OPTION = "by a protective option";
+    private static final String CHECK = "risk-cannot-be-reduced";
+    private static final String BY_OPTION = "by a protective option";
 
     List<Action> actions() {
         return List.of(

@@ -44,6 +44,7 @@ public final class MarketArea implements Area {
                         new PriceSetters(board, finance).actions(),
                         new Treasurers(board).actions(),
                         exits.actions(),
+                        new Guarantors(board).actions(),
                         hedgers.actions(),
                         house.actions(),
                         maker.actions(),
@@ -88,6 +89,7 @@ public final class MarketArea implements Area {
                     .forEach(position -> world.guard("closing", () -> exits.close(turn, position)));
         }
         PrivateDeals.endDeliveries(world, turn.customer());
+        Guarantors.end(turn.customer());
         world.guard("redeeming", () -> investors.leave(turn));
         world.guard("repaying", () -> borrowers.leave(turn));
     }

@@ -17,11 +17,7 @@ final class MarketFailures {
             KnownFailure.of(
                     "A broker sends no closing order to a thin book whose price is away from the mark.",
                     BrokerClients.CHECK,
-                    BrokerClients.LOCKED),
-            KnownFailure.of(
-                    "Stress margin ignores bought options, so a holder who lacks it cannot buy protection.",
-                    Exits.CHECK,
-                    Exits.BY_OPTION));
+                    BrokerClients.LOCKED));
 
     private MarketFailures() {}
 }

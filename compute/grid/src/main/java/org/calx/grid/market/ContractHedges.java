@@ -1,0 +1,184 @@
+package org.calx.grid.market;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.calx.grid.internal.ContractApi.ContractSide;
+import org.calx.grid.internal.ContractApi.FirmContractState;
+import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.FirmContract.Month;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.margin.WideMath;
+import org.calx.model.CollateralOrder.SetContractHedge;
+import org.calx.model.InstrumentSpec;
+import org.calx.model.ProtocolVersion;
+import org.calx.view.AccountView;
+import org.calx.view.ProductView;
+
+/**
+ * Reports each party's unpaid hours at a fixed price to the exchange, with the cash that secures their gain, so that they offset its
+ * futures. It compares with the exchange's state and sends what differs, so a crash or a restore does no harm.
+ */
+final class ContractHedges {
+    private static final long DAY_HOURS = 24;
+    private static final long DAY_S = DAY_HOURS * Amounts.HOUR_S;
+
+    /** Leaves most of the client's window to payments. */
+    private static final int MAX_IN_FLIGHT = 256;
+
+    private final Grid grid;
+    private final List<CompletableFuture<?>> inFlight = new ArrayList<>();
+
+    private record Key(int accountId, int productId, long contractId) {
+        static Key of(SetContractHedge row) {
+            return new Key(row.accountId(), row.productId(), row.contractId());
+        }
+    }
+
+    /** One day of an account's futures on one side. */
+    private record Day(int accountId, int productId, int sign, long day) {}
+
+    ContractHedges(Grid grid) {
+        this.grid = grid;
+    }
+
+    void doWork() {
+        inFlight.removeIf(CompletableFuture::isDone);
+        var venue = grid.runtime.venue();
+        if (!inFlight.isEmpty() || venue.venue().protocolVersion() < ProtocolVersion.KEPT_PROMISES.number()) {
+            return;
+        }
+        List<SetContractHedge> known = venue.accounts().backings().contracts();
+        Map<Key, SetContractHedge> left = new HashMap<>();
+        known.forEach(row -> left.put(Key.of(row), row));
+        Map<Day, Long> matchedUnitS = new HashMap<>();
+        for (FirmContract contract : grid.contracts.open()) {
+            for (ContractSide side : ContractSide.values()) {
+                grid.runtime
+                        .underlyings()
+                        .product(venue.listings(), contract.model, grid.settings.currency())
+                        .flatMap(product -> wanted(contract, side, product, matchedUnitS))
+                        .filter(row -> !row.equals(left.remove(Key.of(row))))
+                        .ifPresent(this::send);
+            }
+        }
+        known.stream()
+                .filter(row -> left.containsKey(Key.of(row)))
+                .forEach(row -> send(
+                        new SetContractHedge(row.accountId(), row.productId(), row.contractId(), 0, 0, 0, 0, 0, 0)));
+    }
+
+    private void send(SetContractHedge row) {
+        if (inFlight.size() < MAX_IN_FLIGHT) {
+            inFlight.add(grid.runtime
+                    .client()
+                    .setContractHedge(
+                            row.accountId(),
+                            row.productId(),
+                            row.contractId(),
+                            row.firstDay(),
+                            row.lastDay(),
+                            row.dailyUnits(),
+                            row.gainMicros(),
+                            row.securityMicros(),
+                            row.fixingMicros()));
+        }
+    }
+
+    private Optional<SetContractHedge> wanted(
+            FirmContract contract, ContractSide side, ProductView product, Map<Day, Long> matchedUnitS) {
+        boolean isBuyer = side == ContractSide.BUYER;
+        // The exchange takes one run of equal days, so a resold month ends it.
+        Predicate<Month> isWhole = month -> month.isUnpaid() && month.resoldUnitS == 0;
+        List<Month> months = contract.months.stream()
+                .dropWhile(isWhole.negate())
+                .takeWhile(isWhole)
+                .toList();
+        ContractValue value = new ContractValue(grid, contract);
+        if (!counts(contract, side)
+                || months.isEmpty()
+                || !value.isPriced()
+                || !product.stressMargin().isOn()) {
+            return Optional.empty();
+        }
+        int sign = isBuyer ? 1 : -1;
+        long gainMicros = sign * value.riseMicros(Month::isUnpaid);
+        // A loss that the party has not posted itself does not come back to it when prices turn.
+        if (-gainMicros > contract.party(side).heldMicros) {
+            return Optional.empty();
+        }
+        // The provider's security pays the holders of the paid months first.
+        long securityMicros = isBuyer
+                ? Math.max(
+                        0,
+                        contract.provider.securityMicros() - Math.max(0, value.riseMicros(month -> month.leaseId != 0)))
+                : contract.buyer.securityMicros();
+        AccountView account = grid.runtime.venue().accounts().get(contract.party(side).accountId);
+        long hedgedUnitS = 0;
+        for (Month month : gainMicros > 0 ? months : List.<Month>of()) {
+            hedgedUnitS += hedgedUnitS(account, product, month, sign * contract.gpus, matchedUnitS);
+        }
+        long unpaidUnitS = contract.months.stream()
+                .filter(Month::isUnpaid)
+                .mapToLong(month -> contract.gpus * (month.endS - month.startS))
+                .sum();
+        long hedgedMicros = WideMath.multiplyDivideDown(Math.max(0, gainMicros), hedgedUnitS, unpaidUnitS);
+        return Optional.of(new SetContractHedge(
+                account.accountId,
+                product.spec.productId(),
+                contract.id,
+                (int) Math.ceilDiv(months.getFirst().startS, DAY_S),
+                (int) (months.getLast().endS / DAY_S) - 1,
+                sign * contract.gpus * DAY_HOURS,
+                Math.clamp(hedgedMicros, 0, Math.clamp(gainMicros, 0, securityMicros)),
+                Math.max(0, securityMicros - gainMicros),
+                product.fixings.last().map(last -> last.fixing().priceMicros()).orElse(0L)));
+    }
+
+    /** Whether the party's default would bring the contract's gain to the clearing house. Financed rent belongs to an investor. */
+    private static boolean counts(FirmContract contract, ContractSide side) {
+        return contract.state == FirmContractState.ACTIVE
+                && contract.pricing == ContractPricing.FIXED
+                && contract.hasSecurity()
+                && contract.isTwoWay
+                && (side == ContractSide.BUYER || contract.financing == FirmContract.Financing.NONE);
+    }
+
+    /** The GPU-seconds of a month against which the account holds futures that no earlier contract has matched. */
+    private static long hedgedUnitS(
+            AccountView account, ProductView product, Month month, int signedGpus, Map<Day, Long> matchedUnitS) {
+        int sign = Integer.signum(signedGpus);
+        long sum = 0;
+        for (long day = month.startS / DAY_S; day < month.endS / DAY_S; day++) {
+            long futuresUnitS = -sign * futuresUnitS(account, product, day);
+            if (futuresUnitS > 0) {
+                Day key = new Day(account.accountId, product.spec.productId(), sign, day);
+                long unitS = Math.min(futuresUnitS - matchedUnitS.getOrDefault(key, 0L), Math.abs(signedGpus) * DAY_S);
+                matchedUnitS.merge(key, unitS, Long::sum);
+                sum += unitS;
+            }
+        }
+        return sum;
+    }
+
+    private static long futuresUnitS(AccountView account, ProductView product, long day) {
+        long sum = 0;
+        for (var position : account.positions()) {
+            InstrumentSpec spec = position.instrument().spec;
+            if (position.instrument().product == product
+                    && spec.kind().isOutright()
+                    && spec.firstFixingDay() <= day
+                    && day <= spec.lastFixingDay()) {
+                sum += position.units() * Amounts.HOUR_S / (spec.lastFixingDay() - spec.firstFixingDay() + 1);
+            }
+        }
+        return sum;
+    }
+}
