@@ -68,12 +68,7 @@ class AnalyticsTest {
                             api,
                             Optional.of(factors),
                             Optional.of(utilisation),
-                            new Desk(
-                                    runtime,
-                                    api,
-                                    Optional.empty(),
-                                    (product, _) -> IndexTracking.of(
-                                            product, Optional.empty(), Optional.empty(), Optional.empty()))),
+                            new Desk(runtime, api, Optional.empty(), AnalyticsTest::untracked)),
                     store);
             for (long nowNs = 0; nowNs < 10_000_000_000L; nowNs += 50_000_000) {
                 runtime.doWork(nowNs);
@@ -99,5 +94,9 @@ class AnalyticsTest {
             assertThatThrownBy(() -> api.call(METHOD, null, JsonMapper.shared().readTree("{\"product\":\"X\"}")))
                     .hasMessageContaining("product");
         }
+    }
+
+    private static IndexTracking untracked(String product, int accountId) {
+        return IndexTracking.of(product, Optional.empty(), Optional.empty(), Optional.empty());
     }
 }

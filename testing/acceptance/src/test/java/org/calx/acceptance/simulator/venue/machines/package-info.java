@@ -1,0 +1,2 @@
+/** Fixed stories with the machines of the venue simulator. */
+package org.calx.acceptance.simulator.venue.machines;
