@@ -22,26 +22,41 @@ export function InstanceDisk({ instance, currency }: { instance: Instance; curre
   const grow = async ({ size }: { size: string }) => {
     const growth = { name, disk_gb: Number(size) };
     const quote = await call<DiskQuote>('get_disk_quote', growth);
-    const proceed = () => allow(quote.allowance).then(() => call('grow_disk', { ...growth, max_disk_per_day: quote.disk_per_day }));
+    const proceed = () =>
+      allow(quote.allowance).then(() => call('grow_disk', { ...growth, max_disk_per_day: quote.disk_per_day }));
     return { review: i.diskCost(growth.disk_gb, amount(quote.disk_per_day)), proceed };
   };
   const { copy } = disk;
   return (
     <Panel title={i.disk}>
-      <Facts items={[
+      <Facts
+        items={[
           [i.savedCopy, copy ? <Time key="saved" s={copy.saved_s} /> : i.noCopy],
           [i.keptUntil, copy?.kept_until_s !== undefined && <Time key="kept" s={copy.kept_until_s} />],
           [i.volumes, disk.volumes.length > 0 && disk.volumes.join(', ')],
-        ]} />
+        ]}
+      />
       <Body>
         {disk.is_busy && <output>{i.diskBusy}</output>}
         {mayRent && disk.is_at_provider && (
           <Row>
-            <Ask label={i.grow} fields={[{ name: 'size', label: i.diskGb, number: 'whole', defaultValue: 2 * instance.disk_gb }]} onSubmit={grow} />
+            <Ask
+              label={i.grow}
+              fields={[{ name: 'size', label: i.diskGb, number: 'whole', defaultValue: 2 * instance.disk_gb }]}
+              onSubmit={grow}
+            />
             <Ask label={i.save} description={i.askSave} onSubmit={() => call('save_disk', { name })} />
-            {instance.state === 'stopped' && <Ask label={i.release} description={i.askRelease} onSubmit={() => call('save_disk', { name, release: true })} />}
+            {instance.state === 'stopped' && (
+              <Ask
+                label={i.release}
+                description={i.askRelease}
+                onSubmit={() => call('save_disk', { name, release: true })}
+              />
+            )}
             {copy && <Ask label={i.revert} description={i.askRevert} onSubmit={() => call('revert_disk', { name })} />}
-            {copy && <Ask label={i.dropCopy} description={i.askDropCopy} onSubmit={() => call('delete_disk_copy', { name })} />}
+            {copy && (
+              <Ask label={i.dropCopy} description={i.askDropCopy} onSubmit={() => call('delete_disk_copy', { name })} />
+            )}
           </Row>
         )}
         {copy && <Code>{`calx compute disk ${name} --fetch ${name}.tar`}</Code>}

@@ -51,7 +51,7 @@ export function InstancePage({ name, currency }: { name: string; currency: strin
               {hasDisk(instance) && <Connect instance={instance} />}
             </Columns>
             {hasDisk(instance) && <InstanceDisk instance={instance} currency={currency} />}
-{instance.job_id !== undefined && (
+            {instance.job_id !== undefined && (
               <Panel title={l.output}>
                 <Body>
                   <JobOutput key={instance.job_id} jobId={instance.job_id} />

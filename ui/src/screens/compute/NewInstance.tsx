@@ -55,7 +55,7 @@ export function NewInstance({ taken, currency }: { taken: string[]; currency: st
   const budget = text('budget').trim() ? readDecimal(text('budget')) : undefined;
   const env = Object.fromEntries(variables.map(([name]) => [name, text(`env.${name}`)]));
   const volumes = text('volumes').match(/[^\s,]+/g) ?? undefined;
-const isTaken = taken.includes(required.name);
+  const isTaken = taken.includes(required.name);
   const isComplete = Object.values(required).every(Boolean) && budget !== null;
   const spec = isComplete && !isTaken ? { ...required, template: template?.name, budget, env, volumes } : null;
   const { value: quote, error } = usePolled<InstanceQuote>('private/grid.get_instance_quote', spec);
@@ -88,7 +88,7 @@ const isTaken = taken.includes(required.name);
           { ...field('disk', i.diskGb), inputMode: 'numeric' },
           { ...field('days', i.keepDays), inputMode: 'numeric' },
           { ...field('volumes', i.volumes), hint: i.volumesHint, required: false, wide: true },
-{ ...field('budget', i.budget), hint: i.budgetHint, required: false, wide: true },
+          { ...field('budget', i.budget), hint: i.budgetHint, required: false, wide: true },
         ]}
         submit={quote?.obstacle ? i.wait : i.startNamed(required.name)}
         disabled={!quote || !mayRent}

@@ -61,7 +61,8 @@ const en = {
   save: 'Save a copy',
   askSave: 'The copy replaces the last one, and counts towards your storage quota.',
   release: 'Save and release',
-  askRelease: 'The rent ends once the disk is saved. The venue keeps the copy for 30 days, and it starts at any provider.',
+  askRelease:
+    'The rent ends once the disk is saved. The venue keeps the copy for 30 days, and it starts at any provider.',
   revert: 'Revert to the copy',
   askRevert: 'This stops the instance, and deletes all that it has written since the copy.',
   dropCopy: 'Discard the copy',

@@ -205,8 +205,7 @@ final class InstanceWatch implements Check {
         if (isOwnWish) {
             return;
         }
-        if (!scene.history.hasHeard(
-                box.owner, "rental_ending", box.view.get("disk_lease_id").asLong(), box.startedS)) {
+        if (!hasHeardOfDisk(box, box.view.get("disk_lease_id").asLong())) {
             scene.violate(
                     Promise.WORK_KEEPS_RUNNING,
                     "owner-not-notified",
@@ -247,5 +246,15 @@ final class InstanceWatch implements Check {
                     .filter(_ -> faults.stream().anyMatch(fault -> scene.history.lasted(fault, Duration.ofHours(1))));
         }
         return Optional.of("no-cause");
+    }
+
+    /** A notice names the lease that the disk had then, and it may have grown since. */
+    private boolean hasHeardOfDisk(Box box, long leaseId) {
+        return scene.history.hasHeard(box.owner, "rental_ending", leaseId, box.startedS)
+                || scene.deals
+                        .all()
+                        .filter(deal -> deal.view.notes().stream()
+                                .anyMatch(note -> note.text().endsWith("has grown, as lease " + leaseId)))
+                        .anyMatch(deal -> hasHeardOfDisk(box, deal.id()));
     }
 }
