@@ -6,7 +6,6 @@ import json
 import os
 import re
 import secrets
-import subprocess
 import sys
 import tarfile
 from collections.abc import Callable, Sequence
@@ -21,7 +20,7 @@ from calx.instances import Instances
 from calx.jobs import Jobs
 from calx.renting import is_unknown_method, own_quote
 from calx.request import R, Request
-from calx.ssh import Ssh, copy_between, remote_ends, target_of
+from calx.ssh import Ssh, copy_between, remote_ends, run_openssh, target_of
 
 # How long a call waits for a venue that is restarting.
 _PATIENCE_S = 60
@@ -53,7 +52,7 @@ def main(arguments: list[str] | None = None) -> int:
                 # OpenSSH would bury the reason under its own complaint.
                 with Client(options.url, client_id, secret, timeout_s=_PATIENCE_S) as client:
                     instance_commands.lease_of(client, target)
-            return _openssh(options, words[end + 1 :])
+            return run_openssh(options, words[end + 1 :])
         kind = colleagues.SharingClient if vars(options).get("share") else Client
         with kind(options.url, client_id, secret, timeout_s=_PATIENCE_S) as client:
             return _call(client, options)
@@ -272,20 +271,6 @@ def _bill(client: Client, query: dict[str, Any]) -> None:
         info = client.send(grid.get_info())
         window = f"Usage is billed after its dispute window of {info['dispute_window_s'] // 60} minutes."
         _say(f"{costs['accrued']} {info['currency']} more has accrued. {window}")
-
-
-def _openssh(options: argparse.Namespace, rest: list[str]) -> int:
-    target = target_of(options.paths) if options.command == "cp" else options.lease
-    ssh = Ssh(options.url, target, options.identity, options.job)
-    match options.command:
-        case "ssh-config":
-            print(ssh.config())
-            return 0
-        case "cp":
-            command = ssh.copy(options.paths)
-        case _:
-            command = ssh.command(options.arguments + rest)
-    return subprocess.call(command)
 
 
 def _offer(quote: grid.Quote, is_renewed: bool = False) -> str:

@@ -1,5 +1,6 @@
 """Stock OpenSSH to a lease, through the venue. The venue vouches for the other end, so no host key is checked."""
 
+import argparse
 import os
 import re
 import signal
@@ -158,3 +159,18 @@ def lease_of(paths: Sequence[str]) -> int:
     if len(paths) < 2 or len(leases) != 1 or len(remote) != (1 if paths[-1] in remote else len(paths) - 1):
         raise CalxError("either the sources or the target must be in one lease, such as 17:checkpoints")
     return leases.pop()
+
+
+def run_openssh(options: argparse.Namespace, rest: list[str]) -> int:
+    """Runs the command `ssh`, `ssh-config` or `cp`, and returns its exit code."""
+    target = target_of(options.paths) if options.command == "cp" else options.lease
+    ssh = Ssh(options.url, target, options.identity, options.job)
+    match options.command:
+        case "ssh-config":
+            print(ssh.config())
+            return 0
+        case "cp":
+            command = ssh.copy(options.paths)
+        case _:
+            command = ssh.command(options.arguments + rest)
+    return subprocess.call(command)

@@ -176,7 +176,6 @@ public final class GridProvider implements ServiceProvider {
         new ServingMethods(service.services, methods).declare();
         new BatchMethods(service, methods).declare();
         new InstanceMethods(service, methods).declare();
-        new DiskMethods(service, methods).declare();
         new RenewalMethods(service, methods).declare();
         new DeliveryMethods(service, methods).declare();
         new TransferMethods(service, methods).declare();

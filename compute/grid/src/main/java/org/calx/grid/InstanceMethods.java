@@ -117,16 +117,18 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
     }
 
     void declare() {
+        templates();
         starting();
         managing();
         providing();
+        new DiskMethods(service, methods).declare();
     }
 
     private InstanceView view(Instance instance) {
         return new InstanceViews(service.grid).view(instance);
     }
 
-    private void starting() {
+    private void templates() {
         methods.inMemory(
                 list(
                         "get_templates",
@@ -144,6 +146,9 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                 Optional.empty(),
                                 20)),
                 (_, _) -> service.grid.templates);
+    }
+
+    private void starting() {
         methods.stored(
                 query(
                                 "get_instance_quote",

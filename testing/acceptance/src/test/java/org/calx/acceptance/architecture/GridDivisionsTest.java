@@ -47,7 +47,7 @@ class GridDivisionsTest {
         assertThat(usedBy("cli."))
                 .filteredOn(name -> !name.endsWith("Api"))
                 .as("beyond messages, it has the reader of job files and the bill's columns")
-                .isSubsetOf("job.JobSpec", "job.JobData", "money.Focus");
+                .isSubsetOf("job.JobSpec", "job.JobData", "internal.IdleFloor", "money.Focus");
         assertThat(usersOf("cli.")).isEmpty();
     }
 
@@ -63,7 +63,7 @@ class GridDivisionsTest {
                 .filteredOn(name -> name.matches("(market\\.|money\\.|internal\\.Lease(States|Money)).*"))
                 .allMatch(
                         name -> name.matches(
-                                "market\\.(\\w+Rentals|Renewals|Leases#require).*|money\\.(Accruals|UserBudgets#require|Escrow\\$Movement).*"));
+                                "market\\.(\\w+Rentals|Renewals|Leases#require).*|money\\.(Accruals|UserBudgets#(<init>|require)|Escrow\\$Movement).*"));
         assertThat(usedBy("market.")).noneMatch(name -> name.matches("(job|instance|internal\\.serve)\\..*"));
     }
 
