@@ -9,8 +9,7 @@ export type AuctionView = { auction_id: number; provider: string; model: string;
 export type Availability = { simulated: boolean; slots: Array<FreeSlot> };
 export type BarCountries = { countries: Array<string> };
 export type BasisView = { quote_id: number; instrument_name: string; side: "buy" | "sell"; lots: number; basis: Decimal; grade: "a" | "b" | "c"; region?: string };
-export type BatchPlan = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote2; uploads: Array<LocalMount>; jobs: number; max_total?: Decimal; budget?: Decimal; is_queued: boolean; notes: Array<string> };
-export type BatchPlan2 = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote2; uploads: Array<LocalMount>; jobs: number; max_total?: Decimal; budget?: Decimal; is_queued: boolean; notes: Array<string>; commission_percent?: Decimal; own_hours?: OwnHours };
+export type BatchPlan = { folder?: string; is_beside_file: boolean; takes_tar: boolean; demand?: Demand; quote?: Quote2; uploads: Array<LocalMount>; jobs: number; max_total?: Decimal; budget?: Decimal; is_queued: boolean; notes: Array<string>; commission_percent?: Decimal; own_hours?: OwnHours };
 export type Bill = { rows: Array<Record<string, string>>; continuation?: string };
 export type BookDepth = { model: string; node_gpus: number; start_s: number; end_s: number; bids: Array<BookLevel>; offers: Array<BookLevel> };
 export type BookLevel = { price: Decimal; gpus: number; grade: "a" | "b" | "c"; region?: string; all_or_nothing: boolean; automatic: boolean; simulated: boolean };
@@ -239,7 +238,7 @@ export type Methods = {
   /** Lists the account's services with their replicas. */ 'private/grid.get_services': { params: Record<string, never>; result: Array<ServiceView> };
   /** Changes the most that a service may cost in all. */ 'private/grid.set_service_budget': { params: { name: string; budget: Decimal | number }; result: ServiceView };
   /** Ends a service and its replicas. */ 'private/grid.delete_service': { params: { name: string }; result: ServiceView };
-  /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. */ 'private/grid.plan_batch': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number; budget?: Decimal | number }; result: BatchPlan2 };
+  /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. */ 'private/grid.plan_batch': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number; budget?: Decimal | number }; result: BatchPlan };
   /** Runs such a file, and returns its first job. */ 'private/grid.run_batch': { params: { request_id: string; file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; array?: Array<string>; may_wait?: boolean; max_price?: Decimal | number; budget?: Decimal | number; max_total?: Decimal | number; archive?: string; folder_sha256?: string }; result: JobView };
   /** Lists the account's jobs, or those of an array, with their times and costs. */ 'private/grid.get_job_runs': { params: { array_id?: number; count?: number; continuation?: string }; result: JobRunPage };
   /** Cancels the jobs of an array that are not over. */ 'private/grid.cancel_array': { params: { array_id: number }; result: JobRunPage };

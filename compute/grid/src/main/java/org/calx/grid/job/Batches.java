@@ -70,8 +70,7 @@ public record Batches(TaskRunner runner) {
             notes.add("it waits, at no cost: " + e.reason());
         }
         picked.flatMap(JobRentals.Picked::ownHours).ifPresent(own -> notes.add(own.describe()));
-        boolean hasPrice = request.wish().choices().stream()
-                .allMatch(choice -> choice.demand().maxPrice().isPresent());
+        boolean hasPrice = request.wish().maxPrice().isPresent();
         BigDecimal maxTotal = picked.filter(_ -> !isQueued || !hasPrice)
                 .map(found -> found.quote().total())
                 .orElseGet(() -> waitingTotal(accountId, request));

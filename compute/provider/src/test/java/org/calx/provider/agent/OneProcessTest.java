@@ -87,24 +87,7 @@ class OneProcessTest extends AgentTestBase {
 
         LeaseView hedge = buyer.lease(convertHedge());
         long endS = signContract(hedge.endS());
-        long other = call(
-                        STRANGER,
-                        "rent",
-                        "'request_id': 'b', 'model': 'CPU', 'gpus': 1, 'hours': 48, 'start_s': %s",
-                        hedge.startS())
-                .get("lease_id")
-                .asLong();
-        call(
-                STRANGER,
-                "sell",
-                "'request_id': 'c', 'lease_id': %s, 'gpus': 1, 'node_gpus': 1, 'hours': 2, 'price': 1, 'start_s': %s",
-                other,
-                hedge.startS() + DAY_S);
-        call(
-                SELLER,
-                "rent",
-                "'request_id': 'd', 'model': 'CPU', 'gpus': 1, 'hours': 2, 'start_s': %s",
-                hedge.startS() + DAY_S);
+        tradeAround(hedge);
         passUntil(hedge.startS(), HOUR_S / 3);
         passUntil(hedge.endS() - HOUR_S, DAY_S / 2);
 
@@ -190,6 +173,28 @@ class OneProcessTest extends AgentTestBase {
                 .filter(each ->
                         List.of(each.info().arguments().orElse(new String[0])).equals(List.of(seconds)))
                 .findFirst();
+    }
+
+    /** A stranger reserves the other core, and resells some of it. */
+    private void tradeAround(LeaseView hedge) {
+        long other = call(
+                        STRANGER,
+                        "rent",
+                        "'request_id': 'b', 'model': 'CPU', 'gpus': 1, 'hours': 48, 'start_s': %s",
+                        hedge.startS())
+                .get("lease_id")
+                .asLong();
+        call(
+                STRANGER,
+                "sell",
+                "'request_id': 'c', 'lease_id': %s, 'gpus': 1, 'node_gpus': 1, 'hours': 2, 'price': 1, 'start_s': %s",
+                other,
+                hedge.startS() + DAY_S);
+        call(
+                SELLER,
+                "rent",
+                "'request_id': 'd', 'model': 'CPU', 'gpus': 1, 'hours': 2, 'start_s': %s",
+                hedge.startS() + DAY_S);
     }
 
     private void fund() {

@@ -230,8 +230,8 @@ public final class GridApi {
     }
 
     /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget. */
-    public static Request<BatchPlan2> planBatch(String file) {
-        return Request.of("private/grid.plan_batch", BatchPlan2.class).with("file", file);
+    public static Request<BatchPlan> planBatch(String file) {
+        return Request.of("private/grid.plan_batch", BatchPlan.class).with("file", file);
     }
 
     /** Runs such a file, and returns its first job. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget, max_total, archive, folder_sha256. */

@@ -1,7 +1,0 @@
-package org.calx.sdk.api.grid;
-
-import java.math.BigDecimal;
-import java.util.List;
-
-/** Generated; the API reference describes its fields. */
-public record BatchPlan2(String folder, boolean isBesideFile, boolean takesTar, Demand demand, Quote2 quote, List<LocalMount> uploads, long jobs, BigDecimal maxTotal, BigDecimal budget, boolean isQueued, List<String> notes, BigDecimal commissionPercent, OwnHours ownHours) {}
