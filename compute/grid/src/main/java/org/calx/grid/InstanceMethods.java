@@ -155,31 +155,7 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Returns what starting an instance costs, and what limits it.",
                                 new Disks.InstanceSpec(SPEC, Optional.empty()),
-                                new Quoted.InstanceQuote(
-                                        new InstanceQuote(
-                                                "north-1",
-                                                "DE",
-                                                false,
-                                                true,
-                                                IMAGE,
-                                                "H100",
-                                                1,
-                                                PRICE,
-                                                PRICE,
-                                                BUDGET,
-                                                new BigDecimal("168.0"),
-                                                20,
-                                                DISK_PER_DAY,
-                                                7,
-                                                Optional.empty(),
-                                                Optional.empty(),
-                                                new BigDecimal("3.02882"),
-                                                new BigDecimal("420.98914"),
-                                                Optional.empty()),
-                                        Quoted.EXAMPLE_PERCENT,
-                                        Optional.empty(),
-                                        Optional.of(Quoted.NOTICE_DAYS),
-                                        Optional.empty()))
+                                exampleQuote())
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, spec) -> service.instances.quoteTerms(caller.accountId(), spec));
         methods.stored(
@@ -276,5 +252,33 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                         .errors(NOT_AUTHORISED),
                 (_, request) ->
                         service.instanceWatch.sync(service.registry.authenticate(request.secret()), request.present()));
+    }
+
+    private static Quoted.InstanceQuote exampleQuote() {
+        return new Quoted.InstanceQuote(
+                new InstanceQuote(
+                        "north-1",
+                        "DE",
+                        false,
+                        true,
+                        IMAGE,
+                        "H100",
+                        1,
+                        PRICE,
+                        PRICE,
+                        BUDGET,
+                        new BigDecimal("168.0"),
+                        20,
+                        DISK_PER_DAY,
+                        7,
+                        Optional.empty(),
+                        Optional.empty(),
+                        new BigDecimal("3.02882"),
+                        new BigDecimal("420.98914"),
+                        Optional.empty()),
+                Quoted.EXAMPLE_PERCENT,
+                Optional.empty(),
+                Optional.of(Quoted.NOTICE_DAYS),
+                Optional.empty());
     }
 }

@@ -62,6 +62,29 @@ class KeptPlacesTest extends InstanceTestBase {
         return result;
     }
 
+    private void winAuction(int buyer, String id, long startS) {
+        JsonNode auction = call(
+                SELLER,
+                "create_auction",
+                "request_id",
+                id,
+                "cluster_id",
+                1,
+                "model",
+                "H100",
+                "nodes",
+                1,
+                "start_s",
+                startS,
+                "hours",
+                2,
+                "reserve_price",
+                1,
+                "closes_s",
+                market.nowS + 1);
+        call(buyer, "bid", "request_id", id, "auction_id", auction.get("auction_id"), "nodes", 1, "price", 2);
+    }
+
     /** Buys a node from an hour on. Returns the buyer's leases, which are none if nothing was for sale. */
     private List<LeaseView> buy(Way way, int buyer, int hour) {
         long startS = START_S + hour * HOUR;
@@ -72,38 +95,7 @@ class KeptPlacesTest extends InstanceTestBase {
                 case RENTAL -> market.rent(buyer, demand);
                 case OFFER -> market.offer(SELLER, 1, terms(8, hour, 2, "1.50"));
                 case RESALE -> market.resell(RIVAL, market.rent(RIVAL, demand).leaseId(), terms(8, hour, 2, "1.50"));
-                case AUCTION -> {
-                    JsonNode auction = call(
-                            SELLER,
-                            "create_auction",
-                            "request_id",
-                            id,
-                            "cluster_id",
-                            1,
-                            "model",
-                            "H100",
-                            "nodes",
-                            1,
-                            "start_s",
-                            startS,
-                            "hours",
-                            2,
-                            "reserve_price",
-                            1,
-                            "closes_s",
-                            market.nowS + 1);
-                    call(
-                            buyer,
-                            "bid",
-                            "request_id",
-                            id,
-                            "auction_id",
-                            auction.get("auction_id"),
-                            "nodes",
-                            1,
-                            "price",
-                            2);
-                }
+                case AUCTION -> winAuction(buyer, id, startS);
                 case CONTRACT -> {
                     JsonNode tender = call(
                                     buyer,
