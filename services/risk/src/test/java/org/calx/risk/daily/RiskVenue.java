@@ -75,7 +75,12 @@ final class RiskVenue extends ClockedVenue implements AutoCloseable {
         done(operator.registerSender(RISK, SenderRole.SERVICE, 0));
         done(operator.registerSender(PUBLISHER, SenderRole.PUBLISHER, 0));
         done(operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
-        done(operator.setPrivileges(RISK, PrivilegeSet.of(new RiskProvider().privileges())));
+        done(operator.setPrivileges(
+                RISK,
+                PrivilegeSet.of(new RiskProvider()
+                        .privileges().stream()
+                                .filter(each -> each.existsIn(protocol))
+                                .toList())));
         done(operator.setMarginCallTime(Duration.ofHours(2).toNanos()));
         list(NEAR, "H100-30JUN27", YearMonth.of(2027, 6));
         list(FAR, "H100-31JUL27", YearMonth.of(2027, 7));

@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 /** The house maker's customers: holders of capped hedges, who bring only the stated cash, and a reader of the list prices. */
 final class HouseCustomers {
     private static final String EXECUTE = "private/execute_block_trade";
+    private static final String COMPARE = "private/risk.compare_hedges";
     private static final String PREPARE = "private/risk.prepare_capped_hedge";
     private static final int HOUSE_ACCOUNT = 1000;
     private static final int MAX_HEDGERS = 4;
@@ -51,7 +52,7 @@ final class HouseCustomers {
 
     List<Action> actions() {
         return List.of(
-                board.inSession("market.house.cap", 0.2, this::open, PREPARE),
+                board.inSession("market.house.cap", 0.2, this::open, COMPARE, PREPARE),
                 board.inSession("market.house.close", 0.1, turn -> turn.any(holders)
                         .ifPresent(holder -> close(turn.as(holder.customer)))),
                 board.inSession("market.house.read-prices", 0.3, this::readPrices));
@@ -69,8 +70,7 @@ final class HouseCustomers {
                 .nextInt(1, Math.min(YEAR_MONTHS + 1, board.months().size()));
         String need = "'product': '%s', 'direction': '%s', 'amount': %d, 'months': %d"
                 .formatted(board.model(), Board.side(lots), Math.abs(lots), months);
-        JsonNode shown =
-                turn.call("private/risk.compare_hedges", need).get("ways").path(1);
+        JsonNode shown = turn.call(COMPARE, need).get("ways").path(1);
         if (!is(shown, "kind", "capped") || shown.has("obstacle")) {
             return;
         }
