@@ -23,7 +23,10 @@ async def roll(near: str, far: str) -> None:
         # Buying the spread buys the near month and sells the far one.
         ticker = await client.ticker(spreads[0])
         is_short = position["size"] < 0
-        enter, price = (client.buy, ticker["best_ask_price"]) if is_short else (client.sell, ticker["best_bid_price"])
+        # Orders in the two months imply a price too, even if the spread's own book is empty.
+        asks = [each for each in (ticker["best_ask_price"], ticker.get("implied_ask_price")) if each is not None]
+        bids = [each for each in (ticker["best_bid_price"], ticker.get("implied_bid_price")) if each is not None]
+        enter, price = (client.buy, min(asks, default=None)) if is_short else (client.sell, max(bids, default=None))
         if price is None:
             sys.exit(f"{spreads[0]} is not quoted")
         order = (await enter(spreads[0], abs(position["size"]), price, time_in_force="immediate_or_cancel"))["order"]

@@ -101,6 +101,7 @@ export function Ticket({ apiKey, texts, desk, instrument, onInstrument, onSent }
             <option value="">{texts.anyEffect}</option>
             <option value="close">{texts.close}</option>
             <option value="close_today">{texts.closeToday}</option>
+            <option value="close_yesterday">{texts.closeYesterday}</option>
           </select>
         </label>
         <Choice

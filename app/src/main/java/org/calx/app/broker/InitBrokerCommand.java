@@ -207,6 +207,8 @@ final class InitBrokerCommand implements Runnable {
         currency = %s
         http = "127.0.0.1:%d"
         protocols.fix.address = "127.0.0.1:%d"
+        # If your account at a venue lacks the funds for a client's close, the house takes the lots.
+        policy.house-fills-exits = true
         """.formatted(Secrets.randomHex(SECRET_BYTES), currency, httpPort, fixPort));
         for (Venue venue : all) {
             text.append("venues.%s {%n  type = calx, follow = true, url = %s%n  key = %s, secret = %s%n"

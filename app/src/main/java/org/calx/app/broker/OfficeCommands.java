@@ -188,7 +188,7 @@ final class OfficeCommands {
     @Command(
             name = "status",
             description =
-                    "Compare the broker's books with its venues', and show client money and margin calls. Fails on a break, a venue that is down or a shortfall.")
+                    "Compare the broker's books with its venues', and show client money, headroom and calls. Fails on a break, a venue that is down, a shortfall or an unpaid default fund.")
     static final class Status implements Runnable {
         @Mixin
         private BrokerApi api;
@@ -225,6 +225,7 @@ final class OfficeCommands {
                     }
                 }
             }
+            api.get("headroom").forEach(room -> printHeadroom(room, problems));
             JsonNode risk = api.get("house-risk").path("value_at_risk");
             if (risk.asDecimal().signum() > 0) {
                 System.out.println("house: value at risk " + amount(risk));
@@ -237,6 +238,35 @@ final class OfficeCommands {
                             call.path("date").asString()));
             if (!problems.isEmpty()) {
                 throw new UserError(ExitCode.FAILED, String.join("; ", problems));
+            }
+        }
+
+        private static void printHeadroom(JsonNode room, List<String> problems) {
+            System.out.printf(
+                    "headroom: %s %s, with %s of cover for clients' requirements of %s%n",
+                    amount(room.path("headroom")),
+                    room.path("currency").asString(),
+                    amount(room.path("cover")),
+                    amount(room.path("required")));
+            if (room.path("headroom").asDecimal().signum() < 0) {
+                problems.add("the headroom is " + amount(room.path("headroom"))
+                        + ", so a venue may reject a client's close: deposit as much there");
+            }
+            for (JsonNode fund : room.path("default_funds")) {
+                String text = "%s: default fund %s %s called, %s paid"
+                        .formatted(
+                                fund.path("venue").asString(),
+                                amount(fund.path("required")),
+                                fund.path("currency").asString(),
+                                amount(fund.path("paid")));
+                boolean changes = !fund.path("announced").equals(fund.path("required"));
+                System.out.println(text + (changes ? ", " + amount(fund.path("announced")) + " announced" : ""));
+                if (fund.path("required")
+                                .asDecimal()
+                                .compareTo(fund.path("paid").asDecimal())
+                        > 0) {
+                    problems.add(text + ": deposit the rest there");
+                }
             }
         }
     }

@@ -2,6 +2,7 @@ package org.calx.margin.internal;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.calx.model.ClearingOrder.SetStressMargin;
 import org.calx.model.CollateralOrder.SetContractHedge;
 import org.calx.model.CurvePrice;
@@ -31,6 +32,11 @@ public final class NetPosition {
     private boolean hasOptions;
     private long capsMicros;
     private long basisLossMicros;
+    private boolean canBeNegative;
+    private IntFunction<Range> published;
+
+    /** The prices of a month after the stressed fall and rise, in micros per unit. */
+    public record Range(long lowMicros, long highMicros) {}
 
     /** The listings and their prices in micros per unit, by instrument id. */
     public interface Prices {
@@ -71,9 +77,26 @@ public final class NetPosition {
             long lastFixingMicros,
             Backing backing) {
         move.begin(newRule, newProduct, parameters, lastFixingMicros);
-        rule = newRule;
         product = newProduct;
         fixingMicros = lastFixingMicros;
+        canBeNegative = product.productClass() == ProductClass.POWER;
+        published = null;
+        clear(newRule, backing);
+    }
+
+    /**
+     * Starts an empty position without contracts or allowance, for a program outside the venue.
+     *
+     * @param ranges by future, what the venue has published of {@link #range}
+     */
+    public void begin(IntFunction<Range> ranges, boolean hasNegativePrices) {
+        canBeNegative = hasNegativePrices;
+        published = ranges;
+        clear(SetStressMargin.none(0), Backing.NONE);
+    }
+
+    private void clear(SetStressMargin newRule, Backing backing) {
+        rule = newRule;
         contracts = backing.contracts;
         size = 0;
         hasOptions = false;
@@ -138,8 +161,7 @@ public final class NetPosition {
         NetMonth month = size == months.size() ? new NetMonth() : months.removeLast();
         months.add(from, month);
         size++;
-        month.begin(
-                prices.spec(futureId), prices.valuationMicros(futureId), product.productClass() == ProductClass.POWER);
+        month.begin(prices.spec(futureId), prices.valuationMicros(futureId), canBeNegative);
         return month;
     }
 
@@ -158,13 +180,7 @@ public final class NetPosition {
         long sum = 0;
         for (int i = 0; i < size; i++) {
             NetMonth month = months.get(i);
-            int id = month.future.instrumentId();
-            move.move(
-                    month.future,
-                    prices.valuationMicros(id),
-                    prices.mark(id),
-                    prices.impliedMicros(id),
-                    prices.fixedDays(id));
+            stress(month.future);
             sum = StressLoss.plus(sum, month.stress(move, direction));
         }
         for (int i = 0; withContracts && i < contracts.size(); i++) {
@@ -174,6 +190,26 @@ public final class NetPosition {
             }
         }
         return sum;
+    }
+
+    private void stress(InstrumentSpec future) {
+        int id = future.instrumentId();
+        if (published == null) {
+            move.move(
+                    future,
+                    prices.valuationMicros(id),
+                    prices.mark(id),
+                    prices.impliedMicros(id),
+                    prices.fixedDays(id));
+        } else {
+            move.moveTo(prices.valuationMicros(id), published.apply(id));
+        }
+    }
+
+    /** Where the stress takes a month. */
+    public Range range(int futureId) {
+        stress(prices.spec(futureId));
+        return new Range(move.lowMicros, move.highMicros);
     }
 
     private long offsetMicros(SetContractHedge contract) {
@@ -229,6 +265,11 @@ public final class NetPosition {
         return largestMicros == NetMonth.UNBOUNDED
                 ? micros
                 : Math.min(micros, Math.max(0, largestMicros) + immediateLossMicros);
+    }
+
+    /** What the venue holds for this position alone. The arguments are those of {@link #marginMicros}. */
+    public long requiredMicros(long scannedMicros, long immediateLossMicros) {
+        return Math.max(marginMicros(scannedMicros, immediateLossMicros), stressMicros(immediateLossMicros));
     }
 
     /** What a book with options will still bring at any final prices, such as the variation that a put will repay. */

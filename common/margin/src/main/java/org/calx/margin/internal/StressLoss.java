@@ -80,6 +80,13 @@ public final class StressLoss {
         fallLossMicros = plus(fallLossMicros, times(contract.unitsPerLot(), fallMicros));
     }
 
+    void moveTo(long priceMicros, NetPosition.Range range) {
+        lowStartMicros = priceMicros;
+        highStartMicros = priceMicros;
+        lowMicros = range.lowMicros();
+        highMicros = range.highMicros();
+    }
+
     private long moveMicros(InstrumentSpec future, long priceMicros, int fixedDays, int bps) {
         long movingMicros = Math.max(Math.abs(priceMicros), parameters.floorPriceMicros(future, product.tickMicros()));
         if (fixedDays > 0 && future.kind() == InstrumentKind.MONTH_FUTURE) {

@@ -17,6 +17,7 @@ import org.calx.margin.ProductMargin;
 import org.calx.margin.QuotedOrder;
 import org.calx.margin.ScanningRisk;
 import org.calx.margin.SpreadOrder;
+import org.calx.margin.internal.NetPosition;
 import org.calx.model.Currency;
 import org.calx.model.MarginPolicy;
 import org.calx.model.Months;
@@ -132,6 +133,11 @@ public final class AccountMargin {
             }
         }
         return sum;
+    }
+
+    /** Where the stated stress takes a future of a product that has stress margin. */
+    public NetPosition.Range stressRange(InstrumentView future) {
+        return stress().position(future.product, List.of()).range(future.spec.instrumentId());
     }
 
     /** What must be held for a product, in its parts. */

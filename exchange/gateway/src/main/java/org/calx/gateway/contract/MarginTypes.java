@@ -165,5 +165,19 @@ final class MarginTypes {
             @Field("Version of its risk array.") long arrayVersion,
 
             @Field(value = "The price that it is valued at.", unit = Units.PRICE)
-            BigDecimal valuationPrice) {}
+            BigDecimal valuationPrice,
+
+            @Field("For month futures and their options, if the product has stress margin.")
+            Optional<MonthStress> stress) {}
+
+    record MonthStress(
+            @Field("The future of its month.") String future,
+
+            @Field(value = "How far the stress lowers that future's valuation price.", unit = Units.PRICE)
+            BigDecimal fall,
+
+            @Field(value = "How far the stress raises it.", unit = Units.PRICE)
+            BigDecimal rise,
+
+            @Field("Whether the price can fall below 0.") boolean canBeNegative) {}
 }

@@ -4,6 +4,8 @@ import java.util.List;
 import org.calx.gateway.json.Json;
 import org.calx.margin.ProductMargin;
 import org.calx.model.Currency;
+import org.calx.model.InstrumentKind;
+import org.calx.model.ProductClass;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
@@ -85,14 +87,24 @@ public final class MarginShape {
             losses.add(Json.micros(loss));
         }
         ArrayNode instruments = json.putArray("instruments");
-        after.instruments(product).forEach(instrument -> instruments.add(instrument(instrument)));
+        after.instruments(product).forEach(instrument -> instruments.add(instrument(instrument, after)));
         return json;
     }
 
-    private static ObjectNode instrument(InstrumentView instrument) {
-        return Json.object()
+    private static ObjectNode instrument(InstrumentView instrument, AccountMargin margin) {
+        ObjectNode json = Json.object()
                 .put("instrument_name", instrument.spec.symbol())
                 .put("array_version", instrument.arrayVersion())
                 .put("valuation_price", Json.micros(instrument.valuationMicros()));
+        InstrumentView future = instrument.spec.isOption() ? instrument.underlying() : instrument;
+        if (instrument.product.stressMargin().isOn() && future.spec.kind() == InstrumentKind.MONTH_FUTURE) {
+            var range = margin.stressRange(future);
+            json.putObject("stress")
+                    .put("future", future.spec.symbol())
+                    .put("fall", Json.micros(future.valuationMicros() - range.lowMicros()))
+                    .put("rise", Json.micros(range.highMicros() - future.valuationMicros()))
+                    .put("can_be_negative", future.product.spec.productClass() == ProductClass.POWER);
+        }
+        return json;
     }
 }

@@ -49,6 +49,7 @@ final class OperatorWatch {
 
     private final Set<Integer> ordering = new TreeSet<>();
     private Privilege used;
+    private boolean setsHolidays;
 
     OperatorWatch(Settings.Watch settings, VenueMirror venue) {
         this.settings = settings;
@@ -59,6 +60,7 @@ final class OperatorWatch {
     void onEvent(Transaction sql, long nowNs, boolean lastOfCommand, ExchangeEvent event) {
         switch (event) {
             case ExchangeEvent.PrivilegeUsed e -> used = e.privilege();
+            case ExchangeEvent.HolidaysSet _ -> setsHolidays = true;
             case ExchangeEvent.OrderAccepted e -> ordering.add(e.accountId());
             case ExchangeEvent.Posted e -> touched.addAll(List.of(e.debitAccountId(), e.creditAccountId()));
             case ExchangeEvent.TradeBusted e -> touched.addAll(List.of(e.buyerAccountId(), e.sellerAccountId()));
@@ -86,6 +88,7 @@ final class OperatorWatch {
         touched.clear();
         ordering.clear();
         used = null;
+        setsHolidays = false;
     }
 
     private boolean isOperator(int senderId) {
@@ -111,7 +114,9 @@ final class OperatorWatch {
                         Shapes.RiskRule.SELF_DEALING,
                         nowNs,
                         action + " for related account " + accountId));
-        onAction(sql, operator, action, OVERRIDES.contains(used), nowNs);
+        // A calendar is one decision, though it takes a command for each market and month.
+        boolean isOverride = setsHolidays ? count(sql, operator, "holidays", nowNs) == 1 : OVERRIDES.contains(used);
+        onAction(sql, operator, action, isOverride, nowNs);
     }
 
     boolean isRelated(int senderId, int accountId) {

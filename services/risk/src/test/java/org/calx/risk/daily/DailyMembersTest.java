@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -167,7 +168,11 @@ class DailyMembersTest {
         done.accept(signed.setOperatorKey(RiskVenue.RISK, SenderRole.SERVICE, serviceKey.publicKey()));
         venue.hosted.signedWith(serviceKey).restart();
         done.accept(signed.deposit(1, Currency.USD, 1));
-        IntStream.range(0, 2).forEach(_ -> done.accept(signed.withdraw(1, Currency.USD, 1)));
+        done.accept(signed.withdraw(1, Currency.USD, 1));
+        // A year's holidays are the second override.
+        IntStream.rangeClosed(1, 12)
+                .forEach(month -> done.accept(
+                        signed.setHolidays(1, (int) LocalDate.of(2027, month, 1).toEpochDay(), 1)));
         venue.settleDown();
         assertThat(venue.report().path("alerts")).isEmpty();
 

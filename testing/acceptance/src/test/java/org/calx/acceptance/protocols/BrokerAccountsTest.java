@@ -138,6 +138,7 @@ class BrokerAccountsTest {
                                 .asLong(0)
                         == 3);
         assertThat(lots(1)).isZero();
+        assertThat(office("status")).contains("headroom: ", "sh: default fund 0.00 CNY called, 0.00 paid");
 
         order("ann", "sell", 2, "9.90", Map.of("trigger_price", "9.95", "position_effect", "close_today"));
         stop();
@@ -146,6 +147,10 @@ class BrokerAccountsTest {
         until("Bob's bid rests", () -> atVenue(3, "private/get_open_orders").size() == 1);
         atVenue(4, "private/sell?amount=1&price=9.95&instrument_name=" + FUTURE);
         until("the stop rests", () -> atVenue(2, "private/get_open_orders").size() == 1);
+        assertThat(atVenue(2, "private/get_open_orders")
+                        .at("/0/position_effect")
+                        .asString())
+                .isEqualTo("close_today");
         atVenue(4, "private/buy?amount=2&price=9.90&instrument_name=" + FUTURE);
         until("the stop has filled", () -> lots(2) == 1);
 

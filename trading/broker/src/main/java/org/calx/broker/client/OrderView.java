@@ -8,7 +8,7 @@ import org.calx.model.Side;
  * @param clientOrderId the latest, if the order was replaced
  * @param unknownLots sent to a venue that has not said what became of them
  * @param averagePriceMicros of the fills, markup included; 0 without fills
- * @param reason why it was cancelled, or empty
+ * @param reason why it was cancelled, or why an open order is not sent; otherwise empty
  */
 public record OrderView(
         long orderId,

@@ -57,6 +57,21 @@ final class Booking {
                 fee));
     }
 
+    /** Fills lots of an order against the house, which changes no position at a venue. */
+    void fillFromHouse(Parent parent, long lots, long priceMicros) {
+        Instrument instrument = parent.market.instrument();
+        state.house()
+                .account
+                .trade(
+                        state.nowNs,
+                        "order " + parent.id,
+                        instrument,
+                        parent.side.opposite(),
+                        lots,
+                        Amounts.value(instrument, lots, priceMicros));
+        fillParent(parent, Setup.HOUSE, lots, priceMicros);
+    }
+
     /** The value of the broker's lots at a venue's price, in its currency. */
     static long venueValueMicros(Listing listing, long lots, long venueMicros) {
         return Amounts.floor(

@@ -13,6 +13,9 @@ import org.calx.model.Side;
  * route suspect, which stops new children. It locks unless the other venues show the same move in time.
  */
 final class Breaker {
+    /** Starts the reason of a book that is sound but for its price. */
+    static final String FAR_PRICE = "price far from ";
+
     /** Leaves 100 ms of the 300 for the cancels. */
     private static final long CONFIRM_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -168,7 +171,7 @@ final class Breaker {
         if (deviates(listing, mark > 0 ? mark : listing.venueMarkMicros)) {
             failed.add("the mark");
         }
-        return failed.size() < 2 ? "" : "price far from " + String.join(" and ", failed);
+        return failed.size() < 2 ? "" : FAR_PRICE + String.join(" and ", failed);
     }
 
     private boolean deviates(Listing listing, long referenceMicros) {

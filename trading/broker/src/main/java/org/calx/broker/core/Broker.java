@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.calx.broker.client.OrderView;
 import org.calx.broker.evidence.Decision;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.setup.Setup;
+import org.calx.broker.venue.ChildReport;
 
 /** The broker's state machine. One thread at a time uses it. */
 public final class Broker {
@@ -124,7 +126,7 @@ public final class Broker {
         switch (message) {
             case Input.Connected _ -> reconciler.onConnected(route);
             case Input.Disconnected lost -> disconnect(route, lost.reason());
-            case Input.Report report -> work(children.onReport(route, report.report()));
+            case Input.Report report -> onReport(route, report.report());
             case Input.Fill fill -> work(children.onFill(route, fill.fill()));
             case Input.Corrected corrected -> restatements.onCorrection(route, corrected.correction());
             case Input.Break found -> route.flag(found.subject(), found.text());
@@ -148,6 +150,16 @@ public final class Broker {
             case Input.Mark mark ->
                 onListing(route, mark.symbol(), listing -> breaker.onMark(listing, mark.priceMicros()));
         }
+    }
+
+    private void onReport(Route route, ChildReport report) {
+        Child child = children.find(route, report.childId());
+        boolean wasLive = child != null && child.status != Child.Status.DONE;
+        children.onReport(route, report);
+        if (wasLive && report.status() == ChildReport.Status.REJECTED && child.lacksSharedFunds()) {
+            router.offerToHouse(child);
+        }
+        work(child);
     }
 
     private void disconnect(Route route, String reason) {
@@ -234,10 +246,13 @@ public final class Broker {
     /** The first inputs of a new journal file: the {@link #checkpoint} and what goes with it. Empty if there is none. */
     public List<Input> resumption() {
         return checkpoint()
-                .map(saved -> List.<Input>of(
-                        new Input.Resume(saved),
-                        new Input.Extended(changes.save(saved)),
-                        new Input.Extended(changes.saveClients())))
+                .map(saved -> Stream.concat(
+                                Stream.<Input>of(
+                                        new Input.Resume(saved),
+                                        new Input.Extended(changes.save(saved)),
+                                        new Input.Extended(changes.saveClients())),
+                                changes.saveStresses())
+                        .toList())
                 .orElse(List.of());
     }
 }

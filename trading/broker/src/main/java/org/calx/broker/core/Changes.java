@@ -52,6 +52,7 @@ final class Changes {
                 state.followed = rules.followed();
             }
             case Change.Policy policy -> state.laterPolicy = policy;
+            case Change.ExitRules rules -> state.exitRules = rules;
             case Change.SetFullName named -> setFullName(named.client(), named.fullName());
             case Change.RestoreClients saved -> restore(saved);
             case Change.News news -> onNews(state.route(news.venue()), news.news());
@@ -85,6 +86,13 @@ final class Changes {
                 route.risks.keySet().retainAll(route.series.keySet());
                 configurer.refresh();
             }
+            case VenueNews.Stresses stated -> {
+                route.stresses.putAll(stated.stresses());
+                route.stresses.values().removeIf(VenueNews.Stress.NONE::equals);
+                route.stresses.keySet().retainAll(route.series.keySet());
+            }
+            case VenueNews.Cover cover -> route.cover = cover;
+            case VenueNews.DefaultFund fund -> route.fund = fund;
             case VenueNews.Unchanged _ -> {
                 for (Listing listing : route.listings.values()) {
                     if (listing.mainFeed.book != null) {
@@ -224,6 +232,14 @@ final class Changes {
         state.oddLots.owed.putAll(saved.oddLots());
         state.oddLots.orderBias.putAll(saved.orderBias());
         saved.basisMicros().forEach((name, micros) -> state.market(name).basisMicros = micros);
+    }
+
+    /** Days that passed during a stop may end before a venue has stated its stress again. */
+    Stream<Input> saveStresses() {
+        return state.routes.values().stream()
+                .filter(route -> !route.stresses.isEmpty())
+                .map(route ->
+                        new Input.Extended(new Change.News(route.name(), new VenueNews.Stresses(route.stresses))));
     }
 
     Change.RestoreClients saveClients() {

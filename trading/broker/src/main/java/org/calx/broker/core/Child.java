@@ -3,6 +3,7 @@ package org.calx.broker.core;
 import java.util.HashSet;
 import java.util.Set;
 import org.calx.broker.venue.ChildOrder;
+import org.calx.model.PositionEffect;
 
 /** An order at a venue. Lots are the broker's; {@link #order} has the venue's. */
 final class Child {
@@ -72,6 +73,21 @@ final class Child {
             return 0;
         }
         return order.displayLots() == 0 ? openLots() : Math.min(openLots(), order.displayLots() * lotSize);
+    }
+
+    /** The effect in a client's own account. Lots that are held at another venue cannot be closed at this one. */
+    PositionEffect effect() {
+        boolean isHeldHere =
+                listing.market.listings.size() == 1 || -order.side().sign() * account.lots(listing) >= lots;
+        if (!parent.mustClose() || !isHeldHere) {
+            return PositionEffect.NONE;
+        }
+        return parent.effect.closes() ? parent.effect : PositionEffect.CLOSE;
+    }
+
+    /** Whether the venue has rejected it for lack of funds in the broker's account. */
+    boolean lacksSharedFunds() {
+        return !account.isClients() && reason.contains("not_enough_funds");
     }
 
     boolean rests() {

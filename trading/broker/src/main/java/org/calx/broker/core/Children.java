@@ -8,6 +8,7 @@ import org.calx.broker.routing.Strategy;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.VenueFill;
+import org.calx.model.PositionEffect;
 
 /** The life of child orders: sending, cancelling, and what venues say about them. */
 final class Children {
@@ -55,8 +56,12 @@ final class Children {
             close(child);
         } else {
             await(child, Child.Status.PENDING);
+            PositionEffect effect = child.effect();
             state.call(
-                    child.listing.route, child.account, port -> port.send(child.order), own -> own.send(child.order));
+                    child.listing.route,
+                    child.account,
+                    port -> port.send(child.order),
+                    own -> own.send(child.order, effect));
         }
     }
 
@@ -203,7 +208,7 @@ final class Children {
         if (report.status() == ChildReport.Status.REJECTED && isPassing(child)) {
             pause(child);
         } else if (report.status() == ChildReport.Status.REJECTED) {
-            if (child.account.isClients()) {
+            if (child.account.isClients() || state.exitRules != null && child.lacksSharedFunds()) {
                 // One client's lack of funds at the venue must not hold up the others.
                 parent.pausedUntilNs.put(child.listing.route.name(), state.nowNs + REJECT_PAUSE_NS);
             } else {
@@ -239,6 +244,7 @@ final class Children {
         return !state.isLegacy
                 && waits
                 && (parent.wasAccepted && child.rests()
+                        || child.lacksSharedFunds() && Exits.closes(state, parent)
                         || PASSING.matcher(child.reason).find());
     }
 

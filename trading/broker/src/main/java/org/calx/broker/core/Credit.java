@@ -9,6 +9,7 @@ import org.calx.broker.money.Account;
 import org.calx.broker.money.Amounts;
 import org.calx.broker.setup.Setup;
 import org.calx.model.Decimals;
+import org.calx.model.PositionEffect;
 import org.calx.model.Side;
 
 /** Pre-trade limits and credit. */
@@ -16,6 +17,7 @@ final class Credit {
     private final State state;
     private final Booking booking;
     final Margins margins;
+    final SharedCover sharedCover;
     private final Hedges hedges;
 
     Credit(State state, Booking booking) {
@@ -23,6 +25,7 @@ final class Credit {
         this.booking = booking;
         margins = new Margins(state);
         hedges = new Hedges(state, margins);
+        sharedCover = new SharedCover(state, margins);
     }
 
     /** Fat-finger checks of an order's terms. */
@@ -35,7 +38,9 @@ final class Credit {
                     BrokerException.Reason.ORDER_SIZE_LIMIT,
                     "an order may have at most " + limits.orderLots() + " lots");
         }
-        if (limitMicros > 0 && parent.side.sign() * (limitMicros - Intake.worstMicros(parent, 0)) > 0) {
+        if (limitMicros > 0
+                && parent.side.sign() * (limitMicros - Intake.worstMicros(parent, 0)) > 0
+                && !isPaidExit(parent, lots, limitMicros)) {
             throw new BrokerException(
                     BrokerException.Reason.PRICE_LIMIT,
                     "the limit is too far through the "
@@ -48,6 +53,23 @@ final class Credit {
                     "an order may be worth at most " + amount(limits.orderValueMicros()) + " "
                             + state.setup.currency());
         }
+    }
+
+    /** A thin book may be far from the mark. A client can close there with its own money, but cannot hand a friend the broker's. */
+    private boolean isPaidExit(Parent parent, long totalLots, long limitMicros) {
+        if (!Exits.wouldClose(state, parent, totalLots) || !Exits.isNearBook(parent, limitMicros)) {
+            return false;
+        }
+        Client owner = parent.client;
+        long lots = Math.max(0, totalLots - parent.filledLots);
+        long loss = Exits.lossMicros(state, parent, lots, limitMicros);
+        for (Parent open : owner.open) {
+            loss += open == parent ? 0 : Exits.lossMicros(state, open, open.unbookedLots(owner), worstMicros(open));
+        }
+        long margin = marginMicros(owner);
+        long funds = margin - deficitMicros(owner);
+        long remaining = margins.inBase(margins.byCurrency(owner, parent.market, parent.side.sign() * lots));
+        return loss <= funds && loss <= Math.max(funds, margin) - remaining;
     }
 
     /**
@@ -79,19 +101,23 @@ final class Credit {
         return true;
     }
 
-    /** A close-today order and the others among these may not exceed the lots that were opened on this business date. */
+    /** A close-today or close-yesterday order and the like among these may not exceed the lots of their dates. */
     private static void checkToday(Client owner, Parent parent, List<Parent> orders) {
-        if (!parent.closesToday()) {
+        if (!parent.closesToday() && parent.effect != PositionEffect.CLOSE_YESTERDAY) {
             return;
         }
-        long lots = parent.side.sign() * TodaysTrades.todayLots(owner.account, parent.market.name());
+        long todayLots = TodaysTrades.todayLots(owner.account, parent.market.name());
+        long lots = parent.side.sign()
+                * (parent.closesToday() ? todayLots : owner.account.lots(parent.market.name()) - todayLots);
         for (Parent open : orders) {
-            boolean counts = open.market == parent.market && open.side == parent.side && open.closesToday();
+            boolean counts = open.market == parent.market && open.side == parent.side && open.effect == parent.effect;
             lots += counts ? open.unbookedLots(owner) : 0;
         }
         if (lots > 0) {
             throw new BrokerException(
-                    BrokerException.Reason.POSITION_LIMIT, owner.name() + " has too few of today's lots left to close");
+                    BrokerException.Reason.POSITION_LIMIT,
+                    owner.name() + " has too few of " + (parent.closesToday() ? "today" : "yesterday")
+                            + "'s lots left to close");
         }
     }
 
@@ -116,6 +142,9 @@ final class Credit {
             return true;
         }
         checkAvailable(owner, 0);
+        if (Margins.isScanned(parent.market) && StressedBook.stress(parent.market) != null && !isHedge(owner, parent)) {
+            sharedCover.check(owner);
+        }
         return false;
     }
 
@@ -133,7 +162,10 @@ final class Credit {
     void onTime() {
         for (Market market : state.markets.values()) {
             for (Parent open : market.open) {
-                if (open.reliesOnPosition && open.cancelReason.isEmpty() && !state.isLegacy) {
+                if (open.reliesOnPosition
+                        && open.cancelReason.isEmpty()
+                        && open.displaced.isEmpty()
+                        && !state.isLegacy) {
                     review(open);
                 }
             }
@@ -154,7 +186,7 @@ final class Credit {
     }
 
     /** Whether an order exceeds what the earlier ones leave of the position. Later ones have been checked with it. */
-    private static boolean opens(Client owner, Parent parent) {
+    static boolean opens(Client owner, Parent parent) {
         long lots = parent.side.sign() * owner.account.lots(parent.market.name());
         for (Parent open : owner.open.subList(0, owner.open.indexOf(parent) + 1)) {
             boolean counts = open.market == parent.market && open.side == parent.side && open.cancelReason.isEmpty();

@@ -48,7 +48,17 @@ final class Hedges {
         return changeMicros(owner, parent.market, parent.side.sign() * parent.unbookedLots(owner));
     }
 
+    /** As at the venue, an option that gives no offset in the stress still counts as protection. */
     private long changeMicros(Client owner, Market market, long addedLots) {
+        long micros = changeMicros(margins, owner, market, addedLots);
+        if (!market.isOption()) {
+            return micros;
+        }
+        long scannedMicros = changeMicros(margins.scanned(), owner, market, addedLots);
+        return addedLots > 0 ? Math.min(micros, scannedMicros) : Math.max(micros, scannedMicros);
+    }
+
+    private static long changeMicros(Margins margins, Client owner, Market market, long addedLots) {
         return margins.inBase(margins.byCurrency(owner, market, addedLots)) - margins.inBase(margins.byCurrency(owner));
     }
 }

@@ -48,7 +48,7 @@ final class Intake {
                 : List.of();
         boolean substituted = !legs.isEmpty() && tryReserve(legs);
         if (!substituted) {
-            reserve(List.of(parent));
+            reserveOrGoAhead(parent);
         }
         accept(parent);
         if (substituted) {
@@ -103,14 +103,9 @@ final class Intake {
             throw new BrokerException(BrokerException.Reason.INVALID_REQUEST, e.getMessage());
         }
         Parent parent = new Parent(client, market, request, strategy, parameters, state.nowNs);
-        OrderConditions.resolve(parent, state.nowNs);
+        OrderConditions.resolve(state, parent);
         checkTerms(parent, parent.lots, parent.limitMicros);
-        State.require(
-                !parent.closesToday()
-                        || !"gtc".equals(request.parameters().get("time_in_force"))
-                        || parent.limitMicros == 0
-                        || parent.isImmediate(),
-                "a close_today limit order cannot be gtc");
+        OrderConditions.checkEffect(state, parent);
         checkStrategy(parent);
         parent.worstMicros = worstMicros(parent, parent.limitMicros);
         parent.owners =
@@ -210,6 +205,29 @@ final class Intake {
         } catch (BrokerException e) {
             parents.forEach(parent -> parent.owners.forEach(owner -> owner.open.remove(parent)));
             throw e;
+        }
+    }
+
+    private void reserveOrGoAhead(Parent parent) {
+        try {
+            reserve(List.of(parent));
+        } catch (BrokerException e) {
+            List<Parent> others = Exits.displaceable(state, parent);
+            if (others.isEmpty()) {
+                throw e;
+            }
+            List<Parent> open = parent.client.open;
+            List<Parent> before = List.copyOf(open);
+            open.removeAll(others);
+            try {
+                reserve(List.of(parent));
+            } finally {
+                open.removeAll(before);
+                open.addAll(0, before);
+            }
+            parent.displaced = others;
+            others.forEach(other -> other.stop("made way for the closing order " + parent.clientOrderId));
+            others.forEach(router::work);
         }
     }
 

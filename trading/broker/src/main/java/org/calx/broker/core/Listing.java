@@ -92,6 +92,14 @@ final class Listing {
         return (status == Status.OPEN || status == Status.PROBING) && !flooded;
     }
 
+    /** Whether only its price is in doubt, which at a followed venue or the only one may be a thin month's real price. */
+    boolean takesOnlyExits() {
+        return (status == Status.SUSPECT || status == Status.LOCKED)
+                && reason.startsWith(Breaker.FAR_PRICE)
+                && !flooded
+                && (route.follows || market.listings.size() == 1);
+    }
+
     /** The orders of one side: bids for {@code BUY}. */
     Depth depth(Side side) {
         return depths[side.ordinal()];

@@ -20,12 +20,28 @@ import org.calx.model.MarginPolicy;
 import org.calx.model.OptionType;
 import org.calx.model.ShortOptionMethod;
 
-/** A client's margin: the exchange's portfolio margin where a followed venue gives the parameters, else an amount per lot. */
+/** A client's margin: what a followed venue would hold for its book alone, else an amount per lot. */
 final class Margins {
     private final State state;
+    private final boolean withStress;
 
     Margins(State state) {
+        this(state, true);
+    }
+
+    private Margins(State state, boolean withStress) {
         this.state = state;
+        this.withStress = withStress;
+    }
+
+    /** The same without stress margin. */
+    Margins scanned() {
+        return new Margins(state, false);
+    }
+
+    /** The cover that positions and orders need at followed venues, whose equity leaves options out; in the broker's currency. */
+    long atVenueMicros(Client owner) {
+        return Math.max(0, inBase(portfolios(owner, owner.open, null, 0)) - BackOffice.optionValueMicros(state, owner));
     }
 
     /** What the positions need, by currency. The value of options is in a client's equity, so it does not reduce this. */
@@ -41,7 +57,8 @@ final class Margins {
             if (!isScanned(market)) {
                 sums.merge(
                         market.instrument().currency(),
-                        Math.abs(position.lots()) * market.instrument().marginMicros(),
+                        Math.abs(position.lots() + (market == traded ? addedLots : 0))
+                                * market.instrument().marginMicros(),
                         Long::sum);
             }
         });
@@ -95,7 +112,8 @@ final class Margins {
             }
             ProductCharges charges = new ProductCharges(
                     calendar, 0, 0, SpreadCharges.NONE, MarginPolicy.span(0, shortOption, ShortOptionMethod.SUM));
-            long required = PortfolioMargin.of(exposures, charges).requirementMicros();
+            long scanned = PortfolioMargin.of(exposures, charges).requirementMicros();
+            long required = withStress ? new StressedBook(state).requiredMicros(markets, exposures, scanned) : scanned;
             sums.merge(markets.getFirst().instrument().currency(), Math.max(0, required + optionValue), Long::sum);
         }
         return sums;

@@ -1,12 +1,17 @@
 package org.calx.broker.core;
 
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.calx.broker.client.BrokerException;
+import org.calx.broker.client.OrderRequest;
 import org.calx.broker.internal.Conditions;
 import org.calx.broker.money.Amounts;
 import org.calx.broker.routing.Strategy;
 import org.calx.broker.venue.VenuePort;
+import org.calx.model.PositionEffect;
+import org.calx.model.TimeInForce;
+import org.calx.model.internal.OrderRules;
 
 /** Gives a new order's {@link Conditions} and its type the meaning that they have at a venue. */
 final class OrderConditions {
@@ -17,16 +22,16 @@ final class OrderConditions {
      *
      * @throws BrokerException if they do not fit the order
      */
-    static void resolve(Parent parent, long nowNs) {
+    static void resolve(State state, Parent parent) {
         Conditions conditions = parent.conditions;
         if (conditions.trailMicros() > 0) {
             startTrail(parent);
         }
         if ("market_limit".equals(parent.request.parameters().get("type")) && parent.limitMicros == 0) {
-            parent.limitMicros = bestOppositeMicros(parent);
+            parent.limitMicros = bestOppositeMicros(state, parent);
         }
         if (conditions.expireMs() > 0) {
-            State.require(TimeUnit.MILLISECONDS.toNanos(conditions.expireMs()) > nowNs, "expire_time has passed");
+            State.require(TimeUnit.MILLISECONDS.toNanos(conditions.expireMs()) > state.nowNs, "expire_time has passed");
             boolean isMarket = parent.limitMicros == 0
                     && parent.strategy.when() == Strategy.When.NOW
                     && parent.how().takes();
@@ -47,6 +52,32 @@ final class OrderConditions {
         }
     }
 
+    /** The effect of a request whose parameters are valid. */
+    static PositionEffect effect(OrderRequest request, Conditions conditions) {
+        String word = request.parameters().getOrDefault("position_effect", "any");
+        PositionEffect stated =
+                "any".equals(word) ? PositionEffect.NONE : PositionEffect.valueOf(word.toUpperCase(Locale.ROOT));
+        return OrderRules.effect(stated, conditions.isReduceOnly());
+    }
+
+    /** Rejects an effect that does not fit the order's time in force. */
+    static void checkEffect(State state, Parent parent) {
+        boolean isCurrent = state.exitRules != null;
+        State.require(isCurrent || parent.effect != PositionEffect.CLOSE_YESTERDAY, "the parameter is unknown");
+        TimeInForce stated =
+                switch (parent.request.parameters().getOrDefault("time_in_force", "")) {
+                    case "gtc" -> TimeInForce.GOOD_TIL_CANCELLED;
+                    case "day" -> TimeInForce.DAY;
+                    case "ioc" -> TimeInForce.IMMEDIATE_OR_CANCEL;
+                    default -> null;
+                };
+        TimeInForce resolved = parent.limitMicros == 0 || parent.isImmediate()
+                ? OrderRules.marketTimeInForce(
+                        stated, parent.effect, parent.awaitsTrigger, isCurrent && parent.conditions.expireMs() > 0)
+                : OrderRules.restingTimeInForce(stated, parent.effect);
+        State.require(!OrderRules.outlivesItsLots(parent.effect, resolved), "a close_today order cannot be gtc");
+    }
+
     /** Without a trigger of its own it starts from the last trade, or before the first one from the mark. */
     private static void startTrail(Parent parent) {
         Market market = parent.market;
@@ -62,10 +93,11 @@ final class OrderConditions {
     }
 
     /** With the markup, and within the client's price band. */
-    private static long bestOppositeMicros(Parent parent) {
+    private static long bestOppositeMicros(State state, Parent parent) {
+        boolean isExit = Exits.wouldClose(state, parent, parent.lots);
         int sign = parent.side.sign();
         long best = parent.market.listings.stream()
-                .filter(Listing::isTrusted)
+                .filter(listing -> listing.isTrusted() || isExit && listing.takesOnlyExits())
                 .map(listing -> listing.depth(parent.side.opposite()).bestMicros())
                 .filter(price -> price > 0)
                 .min(Comparator.comparingLong(price -> sign * price))

@@ -12,10 +12,13 @@ import org.calx.broker.money.Amounts;
 import org.calx.broker.routing.Parameters;
 import org.calx.broker.routing.Strategy;
 import org.calx.broker.setup.Setup;
+import org.calx.model.PositionEffect;
 import org.calx.model.Side;
 
 /** A client's order. */
 final class Parent {
+    static final String NO_PRICE = "not sent: no venue shows a price and size that fit the order";
+
     /** A new quantity and limit, which apply once no live child conflicts with them. */
     record Replacement(String clientOrderId, long lots, long limitMicros) {}
 
@@ -40,6 +43,7 @@ final class Parent {
     final Snapshot arrival;
 
     final Conditions conditions;
+    final PositionEffect effect;
 
     final List<Child> children = new ArrayList<>();
     final List<Child> live = new ArrayList<>();
@@ -52,6 +56,9 @@ final class Parent {
     final List<Decision> recentDecisions = new ArrayList<>();
     /** The accounts that share it; the client's own unless it is allocated. */
     List<Client> owners;
+
+    /** The orders that are being cancelled to make way for this close. */
+    List<Parent> displaced = List.of();
 
     long id;
     String clientOrderId;
@@ -73,6 +80,8 @@ final class Parent {
     Replacement replacement;
     /** Why it is being cancelled, or empty. */
     String cancelReason = "";
+    /** Why it was not sent when it was last due, or empty. */
+    String unsentReason = "";
     /** Whether it has passed the account's checks only because it reduces or hedges a position. */
     boolean reliesOnPosition;
 
@@ -112,6 +121,7 @@ final class Parent {
         arrival = Snapshot.of(market, nowNs);
         triggerMicros = Parameters.triggerMicros(request.parameters());
         conditions = Parameters.conditions(request.parameters());
+        effect = OrderConditions.effect(request, conditions);
         awaitsTrigger = triggerMicros > 0;
         startedNs = nowNs;
         clientOrderId = request.clientOrderId();
@@ -148,9 +158,7 @@ final class Parent {
     }
 
     boolean mustClose() {
-        return "close".equals(request.parameters().get("position_effect"))
-                || closesToday()
-                || conditions.isReduceOnly();
+        return effect.closes() || conditions.isReduceOnly();
     }
 
     /** Whether its minimum has still to fill. */
@@ -159,7 +167,7 @@ final class Parent {
     }
 
     boolean closesToday() {
-        return "close_today".equals(request.parameters().get("position_effect"));
+        return effect == PositionEffect.CLOSE_TODAY;
     }
 
     /** A buy stop triggers at or above its price, and a sell stop at or below it. */
@@ -232,6 +240,11 @@ final class Parent {
         return side == Side.BUY ? Math.min(priceMicros, capMicros) : Math.max(priceMicros, capMicros);
     }
 
+    /** Ends an order that has found nothing, and adds what kept it from the venues. */
+    void giveUp(String reason) {
+        stop(unsentReason.isEmpty() || NO_PRICE.equals(unsentReason) ? reason : reason + "; " + unsentReason);
+    }
+
     void stop(String reason) {
         cancelReason = cancelReason.isEmpty() ? reason : cancelReason;
     }
@@ -259,7 +272,7 @@ final class Parent {
                 unknown,
                 Amounts.averagePrice(market.instrument(), filledLots, valueMicros),
                 commissionMicros,
-                status == OrderView.Status.FILLED ? "" : cancelReason,
+                status == OrderView.Status.FILLED ? "" : status == OrderView.Status.OPEN ? unsentReason : cancelReason,
                 arrival.timeNs());
     }
 }

@@ -18,6 +18,7 @@ import org.calx.broker.client.OrderView;
 import org.calx.broker.evidence.Decision;
 import org.calx.broker.internal.Directory;
 import org.calx.broker.internal.Exercise;
+import org.calx.broker.internal.Headroom;
 import org.calx.broker.internal.MarginCall;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.money.Account;
@@ -212,7 +213,7 @@ public final class Reports {
 
     private static List<BookView.Level> levels(Market market, Side side) {
         return market.listings.stream()
-                .filter(Listing::isTrusted)
+                .filter(listing -> listing.isTrusted() || listing.route.follows && listing.takesOnlyExits())
                 .flatMap(listing -> listing.depth(side).levels.stream()
                         .map(level -> new BookView.Level(
                                 listing.route.name(),
@@ -277,6 +278,11 @@ public final class Reports {
     public List<Segregation> segregation() {
         return Stream.concat(state.segregation.stream(), office.segregation().stream())
                 .toList();
+    }
+
+    /** The room in the broker's own accounts; empty until a followed venue has reported it. */
+    public Optional<Headroom> headroom() {
+        return credit.sharedCover.headroom();
     }
 
     /** Every venue. */

@@ -44,6 +44,7 @@ final class Route {
     final Map<String, Long> sizeMicros = new TreeMap<>();
     final Map<String, VenueNews.Risk> risks = new TreeMap<>();
     final Map<String, String> unlisted = new TreeMap<>();
+    final Map<String, VenueNews.Stress> stresses = new TreeMap<>();
     /** The broker's own account. */
     final VenueAccount main = new VenueAccount("");
 
@@ -80,6 +81,10 @@ final class Route {
     long cashMicros;
     /** As the venue last reported it, or null. */
     VenueState.Account account;
+    /** Of the broker's own account; null until a followed venue has reported it. */
+    VenueNews.Cover cover;
+
+    VenueNews.DefaultFund fund = new VenueNews.DefaultFund(0, 0, 0);
 
     String name() {
         return venue.name();

@@ -44,6 +44,10 @@ final class Router {
         boolean isHeld = parent.awaitsTrigger
                 || parent.triggerMicros > 0 && survey(parent).lit.isEmpty();
         parent.startedNs = isHeld ? state.nowNs : parent.startedNs;
+        if (isHeld && !parent.awaitsTrigger) {
+            explain(survey(parent));
+        }
+        isHeld |= Exits.awaitsDisplaced(state, parent);
         if (parent.end == null && !settle(parent) && !isHeld) {
             advance(parent);
             maintain(parent);
@@ -54,7 +58,7 @@ final class Router {
             }
             boolean missedMinimum = parent.awaitsMinimum() && parent.live.isEmpty();
             if (parent.isImmediate() || missedMinimum) {
-                parent.stop(missedMinimum ? "no venue has filled min_quantity" : "immediate or cancel");
+                parent.giveUp(missedMinimum ? "no venue has filled min_quantity" : "immediate or cancel");
                 settle(parent);
             }
         }
@@ -63,7 +67,7 @@ final class Router {
     /** Carries out a cancel or a replacement as far as the venues allow. @return whether the order may not route */
     private boolean settle(Parent parent) {
         if (state.nowNs >= expiryNs(parent)) {
-            parent.stop("no liquidity within the price band");
+            parent.giveUp("no liquidity within the price band");
         }
         if (parent.conditions.expireMs() > 0
                 && TimeUnit.NANOSECONDS.toMillis(state.nowNs) >= parent.conditions.expireMs()) {
@@ -218,6 +222,7 @@ final class Router {
         Selection selection = new Selection(state, survey);
         List<Slice> slices = selection.choose(lots);
         if (slices.isEmpty() && parent.awaitsMinimum()) {
+            explain(survey);
             return;
         }
         if (slices.isEmpty()
@@ -232,8 +237,10 @@ final class Router {
             slices = selection.restCheapest(lots);
         }
         if (slices.isEmpty()) {
+            explain(survey);
             return;
         }
+        parent.unsentReason = "";
         Decision decision = survey.decision(lots);
         long slowestNs = 0;
         for (Slice slice : slices) {
@@ -253,6 +260,44 @@ final class Router {
         parent.recentDecisions.add(decision);
         if (parent.recentDecisions.size() > KEPT_DECISIONS) {
             parent.recentDecisions.remove(1);
+        }
+    }
+
+    /**
+     * Lets the house fill a close that would have traded but for the broker's lack of funds. The client gets no better than the mark, so a
+     * friend's quote takes nothing from the house.
+     */
+    void offerToHouse(Child rejected) {
+        Parent parent = rejected.parent;
+        if (!Exits.closes(state, parent) || !state.exitRules.houseFills() || rejected.rests()) {
+            return;
+        }
+        int sign = parent.side.sign();
+        long priceMicros = sign * Math.max(sign * rejected.priceMicros(), sign * parent.market.markMicros);
+        long lots = Math.min(rejected.lots, parent.lots - parent.filledLots - parent.committedLots());
+        boolean isWanted = parent.replacement == null
+                && (parent.cancelReason.isEmpty() || parent.isImmediate())
+                && sign * (parent.venueLimitMicros() - priceMicros) >= 0;
+        if (isWanted && lots > 0 && survey(parent).ladder().sweep(lots) == 0) {
+            booking.fillFromHouse(parent, lots, priceMicros);
+            rejected.listing.route.flag(
+                    "exit " + rejected.order.id(),
+                    "of %s lacked funds at the venue, so the house took %d lots of %s; deposit there, and close them"
+                            .formatted(parent.client.name(), lots, parent.market.name()));
+        }
+    }
+
+    /** Notes why nothing of an order that is due is at a venue. */
+    private void explain(Survey survey) {
+        Parent parent = survey.parent;
+        String text = survey.obstacles();
+        if (state.exitRules == null || !parent.live.isEmpty()) {
+            parent.unsentReason = "";
+        } else if (text.isEmpty()) {
+            parent.unsentReason = Parent.NO_PRICE;
+        } else {
+            String answer = parent.children.isEmpty() ? "" : parent.children.getLast().reason;
+            parent.unsentReason = "not sent to " + text + (answer.isEmpty() ? "" : " (last answer: " + answer + ")");
         }
     }
 

@@ -48,6 +48,8 @@ final class State implements Prices {
 
     /** Null while the journal so far was written by release 038e8265 or an earlier one. */
     Change.Policy laterPolicy;
+    /** Null while it was written by release 75f6a60d or an earlier one. */
+    Change.ExitRules exitRules;
 
     List<String> followed = List.of();
     /** As the file has it. {@link #setup} adds what venues have listed and operators have changed. */

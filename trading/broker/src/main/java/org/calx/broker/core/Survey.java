@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.calx.broker.client.Instrument;
 import org.calx.broker.evidence.Decision;
 import org.calx.broker.routing.Ladder;
@@ -35,11 +36,32 @@ final class Survey {
     private final List<Decision.Exclusion> excluded = new ArrayList<>();
     private final State state;
     private final Ladder ladder;
+    /** Whether the order closes, and the usual routes cannot fill it. */
+    private boolean needsExit;
 
     Survey(State state, Ladder ladder, Parent parent) {
         this.state = state;
         this.ladder = ladder;
         this.parent = parent;
+        collect();
+        long wantedLots = parent.lots - parent.filledLots;
+        if (Exits.closes(state, parent) && ladder().sweep(wantedLots) < wantedLots) {
+            needsExit = true;
+            lit.clear();
+            dark.clear();
+            excluded.clear();
+            collect();
+        }
+    }
+
+    /** What keeps the order from each venue that it may not use; empty if it may use all. */
+    String obstacles() {
+        return excluded.stream()
+                .map(each -> each.venue() + ": " + each.reason())
+                .collect(Collectors.joining("; "));
+    }
+
+    private void collect() {
         for (Listing listing : parent.market.listings) {
             String obstacle = obstacle(listing);
             Offer offer = obstacle.isEmpty() ? new Offer(listing, venueLimit(listing), capacityLots(listing)) : null;
@@ -71,7 +93,7 @@ final class Survey {
             return "does not support the strategy";
         } else if (listing.flooded) {
             return "abnormal traffic";
-        } else if (route.venue.dark() || listing.isTrusted()) {
+        } else if (route.venue.dark() || listing.isTrusted() || needsExit && listing.takesOnlyExits()) {
             return "";
         }
         return listing.status == Listing.Status.NO_BOOK ? "no book" : listing.reason;
@@ -131,12 +153,21 @@ final class Survey {
 
     /** Venues do not net against each other, so each needs the broker's funds for its own position. */
     private long capacityLots(Listing listing) {
+        if (needsExit) {
+            return Long.MAX_VALUE;
+        }
         if (listing.status == Listing.Status.PROBING) {
             return listing.live.isEmpty() ? listing.contract.lotSize() : 0;
         }
         Route route = listing.route;
         Instrument instrument = listing.market.instrument();
-        if (route.account == null
+        // With one venue, the order's acceptance has checked its exact requirement.
+        boolean isChecked = route.cover != null
+                && state.followed.size() == 1
+                && Margins.isScanned(listing.market)
+                && StressedBook.stress(listing.market) != null;
+        if (isChecked
+                || route.account == null
                 || instrument.marginMicros() == 0
                 || route.accountOf(parent.client).isClients()) {
             return Long.MAX_VALUE;

@@ -189,6 +189,8 @@ final class Methods {
                         Reports::accounts,
                         "routes",
                         Reports::routes,
+                        "headroom",
+                        reports -> reports.headroom().stream().toList(),
                         "segregation",
                         Reports::segregation,
                         "house-risk",

@@ -25,6 +25,13 @@ public sealed interface Change {
         public static final Policy DEFAULT = new Policy(0, 990_000);
     }
 
+    /**
+     * Follows each {@link Policy}. Until the first one, a journal is replayed by the rules of release 75f6a60d.
+     *
+     * @param houseFills whether the house fills a closing order for which the broker's account at the venue lacks the funds
+     */
+    record ExitRules(boolean houseFills) implements Change {}
+
     /** Sets the name on a client's statements; an empty one removes it. */
     record SetFullName(String client, String fullName) implements Change {
         /** What {@link #isValid} checks. */

@@ -18,6 +18,29 @@ public sealed interface VenueNews {
     /** Margin parameters by symbol. */
     record Risks(Map<String, Risk> risks) implements VenueNews {}
 
+    /** The stated stress by symbol. */
+    record Stresses(Map<String, Stress> stresses) implements VenueNews {}
+
+    /**
+     * How far the stated stress moves an instrument's month, per unit.
+     *
+     * @param future the symbol of that month
+     */
+    record Stress(String future, long fallMicros, long riseMicros, boolean canBeNegative) {
+        /** Of an instrument without stress margin. */
+        public static final Stress NONE = new Stress("", 0, 0, false);
+    }
+
+    /** What counts against the requirement of the broker's own account: its margin balance and guarantees. */
+    record Cover(long micros) implements VenueNews {}
+
+    /**
+     * The broker's part of the venue's default fund.
+     *
+     * @param announcedMicros what will be required after a running notice; without one, what is required now
+     */
+    record DefaultFund(long requiredMicros, long paidMicros, long announcedMicros) implements VenueNews {}
+
     /** Every book is still as it was last reported. */
     record Unchanged() implements VenueNews {}
 

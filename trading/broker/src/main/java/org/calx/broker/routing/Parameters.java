@@ -115,11 +115,12 @@ public record Parameters(
 
     private static void checkEffectAndTrigger(Strategy strategy, Map<String, String> texts) {
         String effect = texts.getOrDefault("position_effect", "any");
-        if (!List.of("any", "open", "close", "close_today").contains(effect)) {
-            throw new IllegalArgumentException("position_effect must be any, open, close or close_today");
+        if (!List.of("any", "open", "close", "close_today", "close_yesterday").contains(effect)) {
+            throw new IllegalArgumentException(
+                    "position_effect must be any, open, close, close_today or close_yesterday");
         }
-        if ("close_today".equals(effect) && texts.containsKey("allocate")) {
-            throw new IllegalArgumentException("a close_today order cannot be allocated");
+        if (effect.startsWith("close_") && texts.containsKey("allocate")) {
+            throw new IllegalArgumentException("a " + effect + " order cannot be allocated");
         }
         Conditions conditions = conditions(texts);
         if (conditions.isReduceOnly() && texts.containsKey("allocate")) {

@@ -69,6 +69,7 @@ public record BrokerConfig(
                 .features());
         // Only checked here, because this record has no place for it.
         laterPolicy(file);
+        exitRules(file);
         Map<String, VenuePort> spareFeeds = new TreeMap<>();
         for (String name : ports.keySet()) {
             String section = SetupReader.path("venues", name) + ".spare-feed";
@@ -115,6 +116,10 @@ public record BrokerConfig(
                 file.has(confidence)
                         ? file.decimal(confidence, MICRO_DIGITS, MIN_CONFIDENCE_PPM, MAX_CONFIDENCE_PPM)
                         : Change.Policy.DEFAULT.varConfidencePpm());
+    }
+
+    static Change.ExitRules exitRules(ConfigFile file) {
+        return new Change.ExitRules(file.yes("policy.house-fills-exits", false));
     }
 
     private static String secret(ConfigFile file, String key) {

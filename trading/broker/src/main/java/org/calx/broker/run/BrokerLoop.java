@@ -85,6 +85,7 @@ final class BrokerLoop {
                 .toList();
         engine.apply(nowNs, new Input.Extended(new Change.Rules(followed)));
         engine.apply(nowNs, new Input.Extended(BrokerConfig.laterPolicy(config.file())));
+        engine.apply(nowNs, new Input.Extended(BrokerConfig.exitRules(config.file())));
         engine.apply(nowNs, new Input.Start(config.setup()));
         directory = engine.broker().reports().directory();
     }

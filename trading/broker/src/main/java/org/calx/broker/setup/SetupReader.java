@@ -45,6 +45,7 @@ public final class SetupReader {
             "exposure",
             "freeze-percent",
             "day-ends",
+            "house-fills-exits",
             "var-limit",
             "var-confidence",
             "deviation-percent",

@@ -65,6 +65,7 @@ public final class Rig {
         engine = new Engine(broker, new MemoryJournal(), venues);
         apply(new Input.Extended(new Change.Rules(followed)));
         apply(new Input.Extended(Change.Policy.DEFAULT));
+        apply(new Input.Extended(new Change.ExitRules(false)));
         apply(new Input.Start(setup));
         setup.venues().forEach(this::connect);
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.broker.internal.VenueNews;
+import org.calx.model.PositionEffect;
 
 /**
  * The accounts that clients have of their own at a venue, with the broker as their clearing member. The port reports each with
@@ -14,6 +15,11 @@ public interface ClientAccounts {
     interface Orders {
         /** Sends an order. */
         void send(ChildOrder order);
+
+        /** Sends an order with its client's position effect, if the venue knows effects. */
+        default void send(ChildOrder order, PositionEffect effect) {
+            send(order);
+        }
 
         /** Asks to cancel an order. */
         void cancel(ChildOrder order);

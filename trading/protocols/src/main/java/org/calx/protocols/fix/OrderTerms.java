@@ -33,7 +33,7 @@ final class OrderTerms {
     static final int STOP_PX = 99;
     static final String TRIGGER = "trigger_price";
 
-    private static final Map<String, String> EFFECTS = Map.of("C", "close", "T", "close_today");
+    private static final Map<String, String> EFFECTS = Map.of("C", "close", "T", "close_today", "Y", "close_yesterday");
     private static final String EFFECT = "position_effect";
     static final String FOK = "4";
     static final String FOK_STRATEGY = "whole-fill";
@@ -113,7 +113,7 @@ final class OrderTerms {
                 Tag.TIME_IN_FORCE + " contradicts time_in_force");
         parameters.putIfAbsent(TIME_IN_FORCE, wanted);
         String effect = message.text(POSITION_EFFECT);
-        require(Set.of("", "O", "C", "T").contains(effect), "tag " + POSITION_EFFECT + " must be O, C or T");
+        require(Set.of("", "O", "C", "T", "Y").contains(effect), "tag " + POSITION_EFFECT + " must be O, C, T or Y");
         String given = parameters.get(EFFECT);
         require(
                 effect.isEmpty()

@@ -29,6 +29,7 @@ final class CalxRisks {
     private final RpcAdapter venue;
     private final RpcRows rows;
     private final Map<String, VenueNews.Risk> known = new HashMap<>();
+    private final Map<String, VenueNews.Stress> knownStresses = new HashMap<>();
     private final Map<String, Long> dueNs = new HashMap<>();
     private CompletableFuture<?> reading = CompletableFuture.completedFuture(null);
 
@@ -40,6 +41,7 @@ final class CalxRisks {
     /** Makes it read and report everything again. */
     void reset() {
         known.clear();
+        knownStresses.clear();
         dueNs.clear();
     }
 
@@ -49,6 +51,7 @@ final class CalxRisks {
             return;
         }
         known.keySet().retainAll(rows.symbols());
+        knownStresses.keySet().retainAll(rows.symbols());
         dueNs.keySet().retainAll(rows.symbols());
         List<Series> live = rows.symbols().stream()
                 .filter(symbol -> !rows.isExpired(symbol))
@@ -56,6 +59,7 @@ final class CalxRisks {
                 .flatMap(row -> RpcRows.series(row).stream())
                 .toList();
         Map<String, VenueNews.Risk> changed = new TreeMap<>();
+        Map<String, VenueNews.Stress> stresses = new TreeMap<>();
         Map<String, CompletableFuture<Long>> calendars = new HashMap<>();
         List<CompletableFuture<?>> answers = new ArrayList<>();
         live.stream()
@@ -68,7 +72,10 @@ final class CalxRisks {
                             .thenCombine(
                                     calendars.computeIfAbsent(
                                             series.product(), product -> calendarMicros(product, live)),
-                                    (margin, calendar) -> risk(series, margin, calendar))
+                                    (margin, calendar) -> {
+                                        noteStress(series.name(), margin, stresses);
+                                        return risk(series, margin, calendar);
+                                    })
                             .thenAccept(risk -> {
                                 dueNs.put(series.name(), nowNs + REFRESH_NS);
                                 if (!risk.equals(known.put(series.name(), risk))) {
@@ -78,10 +85,28 @@ final class CalxRisks {
                 });
         reading = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .whenComplete((_, _) -> {
+                    // An instrument can be traded once it has its risk, so its stress comes first.
+                    if (!stresses.isEmpty()) {
+                        listener.accept(new VenueNews.Stresses(stresses));
+                    }
                     if (!changed.isEmpty()) {
                         listener.accept(new VenueNews.Risks(changed));
                     }
                 });
+    }
+
+    private void noteStress(String symbol, JsonNode margin, Map<String, VenueNews.Stress> changed) {
+        JsonNode row = margin.path("instruments").path(0).path("stress");
+        VenueNews.Stress stress = row.isObject()
+                ? new VenueNews.Stress(
+                        row.path("future").asString(),
+                        RpcRows.micros(row, "fall"),
+                        RpcRows.micros(row, "rise"),
+                        row.path("can_be_negative").asBoolean(false))
+                : VenueNews.Stress.NONE;
+        if (!stress.equals(knownStresses.put(symbol, stress))) {
+            changed.put(symbol, stress);
+        }
     }
 
     /** The margin of the product of these positions. */

@@ -18,6 +18,7 @@ import org.calx.connect.internal.rpc.RpcOrders;
 import org.calx.connect.internal.rpc.Trade;
 import org.calx.connect.rpc.RpcException;
 import org.calx.maker.port.Throttle;
+import org.calx.model.PositionEffect;
 import tools.jackson.databind.JsonNode;
 
 /** The child orders in one account at a Calx or Deribit venue. It runs on the polling thread. */
@@ -110,6 +111,11 @@ final class RpcTrading implements ClientAccounts.Orders {
 
     @Override
     public void send(ChildOrder order) {
+        send(order, PositionEffect.NONE);
+    }
+
+    @Override
+    public void send(ChildOrder order, PositionEffect effect) {
         String obstacle = !session.isReady()
                 ? "not connected"
                 : !session.isListed(order.symbol())
@@ -119,7 +125,7 @@ final class RpcTrading implements ClientAccounts.Orders {
             session.listener().onReport(VenueSettings.notSent(order, obstacle));
             return;
         }
-        session.orDisconnect(place(order).handle((result, error) -> {
+        session.orDisconnect(place(order, effect).handle((result, error) -> {
             if (error == null) {
                 result.trades().forEach(this::onTrade);
                 onOrder(result.order());
@@ -130,11 +136,11 @@ final class RpcTrading implements ClientAccounts.Orders {
         }));
     }
 
-    private CompletableFuture<RpcOrders.Result> place(ChildOrder order) {
+    private CompletableFuture<RpcOrders.Result> place(ChildOrder order, PositionEffect effect) {
         String name = names.of(order.id());
         LimitOrder terms = terms(order, order.lots());
         if (isCalx) {
-            return venue.orders().placeOnce(order.symbol(), terms, name);
+            return venue.orders().placeOnce(order.symbol(), terms, name, effect);
         }
         return rows.instrument(order.symbol()).isCalx()
                 ? venue.orders().place(order.symbol(), terms, name)

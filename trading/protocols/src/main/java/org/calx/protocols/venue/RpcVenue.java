@@ -61,6 +61,7 @@ final class RpcVenue implements VenuePort, ClientAccounts, RpcAdapter.Listener, 
     private final RpcMarketData marketData;
     private final CalxRisks risks;
     private final CalxFollower follower;
+    private final CalxCover cover;
     private final RpcTrading trading;
     private final CalxClients clients;
     private VenueListener listener;
@@ -84,6 +85,9 @@ final class RpcVenue implements VenuePort, ClientAccounts, RpcAdapter.Listener, 
         risks = new CalxRisks(venue, rows);
         trading = new RpcTrading(this, venue, rows, names, throttle, settings.isCalx());
         clients = new CalxClients(new CalxClient.Shared(settings, this, venue, rows, names, notices));
+        cover = settings.follow() == null
+                ? null
+                : new CalxCover(venue, settings.follow().currency());
         follower = settings.follow() == null
                 ? null
                 : new CalxFollower(venue, rows, names, settings.follow(), marketData, clients);
@@ -116,6 +120,7 @@ final class RpcVenue implements VenuePort, ClientAccounts, RpcAdapter.Listener, 
     @Override
     public void resume(VenueNews.Position position) {
         follower.resume(position);
+        cover.reset();
         marketData.repeatMarks();
         marketData.repeatBooks();
         clients.repeatStates();
@@ -200,6 +205,7 @@ final class RpcVenue implements VenuePort, ClientAccounts, RpcAdapter.Listener, 
         }
         // The fills of the time without a connection must be booked before the settlements that followed them.
         if (follows() && isReconciled) {
+            cover.poll(nowNs, listener::onNews);
             follower.poll(
                     nowNs,
                     listener::onNews,

@@ -83,8 +83,7 @@ class BrokerOrderCasesTest {
         days(List.of());
         for (OrderCase.Step step : given.steps()) {
             if (!"expect".equals(step.verb())
-                    && (!Collections.disjoint(step.terms().keySet(), UNSUPPORTED)
-                            || "close_yesterday".equals(step.terms().get("effect")))) {
+                    && !Collections.disjoint(step.terms().keySet(), UNSUPPORTED)) {
                 assertThat(isAccepted(step)).as(step.line()).isFalse();
                 return;
             }

@@ -8,6 +8,7 @@ import org.calx.model.ProductClass;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.TimeInForce;
 import org.calx.model.internal.ApiVersion;
+import org.calx.model.internal.OrderRules;
 import org.calx.view.InstrumentView;
 
 /**
@@ -50,12 +51,13 @@ public final class OrderMeaning {
         if (priceTicks != 0 && !takesPrice()) {
             return OrderProblem.MARKET_HAS_PRICE;
         }
-        resolveEffect();
-        timeInForce = type == OrderType.MARKET && !isForAuction ? marketTimeInForce() : restingTimeInForce();
+        effect = OrderRules.effect(effect, reduceOnly);
+        reduceOnly |= effect.closes();
+        timeInForce = type == OrderType.MARKET && !isForAuction
+                ? OrderRules.marketTimeInForce(timeInForce, effect, isStop, hasEndTime)
+                : OrderRules.restingTimeInForce(timeInForce, effect);
         resolvePrice();
-        return effect == PositionEffect.CLOSE_TODAY && timeInForce == TimeInForce.GOOD_TIL_CANCELLED
-                ? OrderProblem.CLOSE_TODAY_OUTLIVES_DAY
-                : null;
+        return OrderRules.outlivesItsLots(effect, timeInForce) ? OrderProblem.CLOSE_TODAY_OUTLIVES_DAY : null;
     }
 
     /** Whether a stated price would be the order's limit, by its type, pricing and version. */
@@ -84,30 +86,6 @@ public final class OrderMeaning {
         return effect == PositionEffect.CLOSE_YESTERDAY && protocolVersion < ProtocolVersion.THIN_VENUE.number()
                 ? OrderProblem.CLOSE_YESTERDAY_IS_LATER
                 : null;
-    }
-
-    /** Many clients send "open" by default, so reduce-only overrules it. */
-    private void resolveEffect() {
-        if (reduceOnly && effect == PositionEffect.OPEN) {
-            effect = PositionEffect.NONE;
-        }
-        reduceOnly |= effect.closes();
-    }
-
-    private TimeInForce restingTimeInForce() {
-        if (timeInForce != null) {
-            return timeInForce;
-        }
-        return effect == PositionEffect.CLOSE_TODAY ? TimeInForce.DAY : TimeInForce.GOOD_TIL_CANCELLED;
-    }
-
-    /** A market order never rests, so day and GTC can only say how long a stop waits. An IOC stop waits until it is cancelled. */
-    private TimeInForce marketTimeInForce() {
-        if (timeInForce != null && !timeInForce.mayRest()) {
-            return timeInForce;
-        }
-        boolean endsEarlier = isStop && (hasEndTime || timeInForce == TimeInForce.DAY);
-        return endsEarlier ? restingTimeInForce() : TimeInForce.IMMEDIATE_OR_CANCEL;
     }
 
     /** No order trades beyond a price that it states. */

@@ -59,6 +59,7 @@ final class JavaSources {
             "OrderBook.indicative_index_price",
             "Ticker.indicative_index_price",
             "TickerChange.indicative_index_price",
+            "ValuedInstrument.stress",
             "Offer.cpus",
             "Offer.memory_gib",
             "Offer.disk_gib",

@@ -2,10 +2,12 @@ package org.calx.connect.internal.rpc;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.calx.connect.internal.LimitOrder;
 import org.calx.connect.rpc.RpcSocket;
+import org.calx.model.PositionEffect;
 
 /** Sends requests about orders, each once. A future fails with an {@link RpcException}. */
 public final class RpcOrders {
@@ -31,6 +33,19 @@ public final class RpcOrders {
                 : place(symbol, order, label, Map.of("client_order_id", label));
     }
 
+    /** The same with a position effect. A resting order lasts as long as its effect allows. */
+    public CompletableFuture<Result> placeOnce(String symbol, LimitOrder order, String label, PositionEffect effect) {
+        if (effect == PositionEffect.NONE) {
+            return placeOnce(symbol, order, label);
+        }
+        Map<String, Object> extra = new HashMap<>(Map.of(
+                "client_order_id", label, "position_effect", effect.name().toLowerCase(Locale.ROOT)));
+        if (effect == PositionEffect.CLOSE_TODAY) {
+            extra.put("time_in_force", "good_til_day");
+        }
+        return place(symbol, order, label, extra);
+    }
+
     /** For Deribit, which has no client order ids, but drops an order that arrives late. */
     public CompletableFuture<Result> placeUntil(String symbol, LimitOrder order, String label, long deadlineMs) {
         return place(symbol, order, label, Map.of("valid_until", deadlineMs));
@@ -42,7 +57,7 @@ public final class RpcOrders {
         params.putAll(Map.of("instrument_name", symbol, "type", "limit", "label", label));
         switch (order.life()) {
             case DAY -> params.put("time_in_force", "good_til_day");
-            case GOOD_TILL_CANCELLED -> params.put("time_in_force", "good_til_cancelled");
+            case GOOD_TILL_CANCELLED -> params.putIfAbsent("time_in_force", "good_til_cancelled");
             case IMMEDIATE_OR_CANCEL -> params.put("time_in_force", "immediate_or_cancel");
             case FILL_OR_KILL -> params.put("time_in_force", "fill_or_kill");
             case AT_CLOSE -> params.put("auction", "closing");

@@ -21,6 +21,7 @@ import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.service.method.ApiJson;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,15 +29,13 @@ import tools.jackson.databind.JsonNode;
  * to the broker's. The broker runs only while they trade, because skipped time would break its connection.
  */
 final class BrokerClients {
-    static final String CHECK = "broker-client-cannot-close";
-    static final String NO_FUNDS = "the shared account lacks the stress margin";
-    static final String OWN_ESTIMATE = "the broker expects a margin that the venue does not ask";
-    static final String LOCKED = "the broker locks a book away from the mark";
+    private static final String CHECK = "broker-client-cannot-close";
 
     private static final List<String> CLIENTS = List.of("ann", "bob", "cem", "dora");
     private static final BigDecimal OWN_FUNDS = BigDecimal.valueOf(5_000);
     private static final Duration ROUTING = Duration.ofMillis(150);
     private static final Duration PATIENCE = Duration.ofSeconds(12);
+    private static final Duration FUNDING = Duration.ofSeconds(2);
     private static final int MAX_ORDERS = 6;
     private static final int MAX_SLICES = 10;
     private static final int COMMISSION_PER_LOT = 2;
@@ -82,8 +81,10 @@ final class BrokerClients {
             broker = running;
             if (isNew) {
                 CLIENTS.forEach(client -> admit(dealer, client));
+                world.venue().runFor(FUNDING);
             }
             compareLots(world);
+            CLIENTS.forEach(client -> compareMargin(world, client));
             for (int step = dealer.random().nextInt(6, 12); step > 0; step--) {
                 String client = dealer.pick(CLIENTS);
                 double before = cashLessCost(client);
@@ -170,33 +171,41 @@ final class BrokerClients {
                                     "direction",
                                     Board.side(-lots))
                             .isEmpty()) {
-                boolean lacksFunds = !answer.has("error")
-                        && number(
-                                        Board.hedgeCash(
-                                                account,
-                                                name,
-                                                lots - Integer.signum(lots) * whole(order, "filled_lots"),
-                                                price),
-                                        "deposit_now")
-                                > 0;
                 List<JsonNode> listing = rows(broker.call("GET", "routes", "").at("/0/listings"), "instrument", name);
                 world.violate(
                         Promise.WAY_OUT,
                         CHECK,
                         "%s cannot close %s lots of %s against a resting order at %s: %s %s"
-                                .formatted(client, -lots, name, price, order, listing),
-                        lacksFunds
-                                ? NO_FUNDS
-                                : rows(listing, "status", "locked").isEmpty() ? ownReason(client) : LOCKED);
+                                .formatted(client, -lots, name, price, order, listing));
             }
             cancelRest(client);
         });
     }
 
-    private String ownReason(String client) {
-        return lastOrder(client).path("decisions").toString().contains("no funds")
-                ? OWN_ESTIMATE
-                : "for another reason";
+    /** Without options or orders, a client's margin is what the venue would hold for its lots alone. */
+    private void compareMargin(World world, String client) {
+        JsonNode credit = broker.call("GET", "account", "'client': '%s'", client);
+        Map<String, Integer> held = lots(List.of(credit));
+        if (held.isEmpty()) {
+            return;
+        }
+        JsonNode answer = account.api()
+                .read(
+                        "private/calx.what_if",
+                        "'add_positions': false, 'simulated_positions': %s",
+                        ApiJson.MAPPER.writeValueAsString(held));
+        JsonNode alone = rows(
+                        answer.get("currencies"), "currency", world.setup().currency())
+                .getFirst();
+        double expected = Math.max(
+                number(alone, "requirement"), alone.path("stress_margin").asDouble(0));
+        if (Math.abs(number(credit, "margin") - expected) > ROUNDING) {
+            world.violate(
+                    Promise.MONEY_IS_EXPLAINED,
+                    "broker-margin",
+                    "%s is charged %s for %s, and the venue holds %s"
+                            .formatted(client, credit.get("margin"), held, cents(expected)));
+        }
     }
 
     private JsonNode submit(World world, String client, String name, int lots, BigDecimal price) {

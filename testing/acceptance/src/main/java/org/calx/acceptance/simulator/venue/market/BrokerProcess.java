@@ -30,6 +30,7 @@ final class BrokerProcess implements AutoCloseable {
         this.world = world;
         Path file = world.setup().write("broker.conf", """
                 operator-secret = %s, currency = %s, http = "%s", data = %s
+                policy.house-fills-exits = true
                 venues.calx { type = calx, follow = true, url = "%s", key = "%s", secret = "%s", products = [%s] }
                 """.formatted(
                         SECRET,

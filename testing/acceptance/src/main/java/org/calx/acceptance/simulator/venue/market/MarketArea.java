@@ -96,7 +96,7 @@ public final class MarketArea implements Area {
 
     @Override
     public List<KnownFailure> knownFailures() {
-        return MarketFailures.ALL;
+        return List.of();
     }
 
     @Override
