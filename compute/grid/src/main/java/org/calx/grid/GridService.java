@@ -65,11 +65,12 @@ import org.calx.service.Service;
 import org.calx.service.account.HeldCashMove;
 import org.calx.service.account.Holdings;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.AccountFacts;
 import org.calx.service.store.Transaction;
 import org.calx.support.internal.due.DueWork;
 
 /** Puts the parts of the service together, and runs their timed work. */
-final class GridService implements Service, AutoCloseable {
+final class GridService implements AccountFacts.DefersGains, Service, AutoCloseable {
     private static final long FORWARDS_EVERY_S = 10;
     private static final long FILES_EVERY_S = 60;
 
@@ -194,6 +195,11 @@ final class GridService implements Service, AutoCloseable {
             cardDesk.cards().erase(accountId);
             return new Departure(grid).erase(accountId);
         });
+    }
+
+    @Override
+    public List<AccountFacts.DeferredGain> deferredGains(int accountId) {
+        return grid.transact(() -> new MonthUsage(grid).deferredGains(accountId));
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.calx.grid.api.Hedging.ConversionState;
 import org.calx.grid.internal.ContractValue;
@@ -14,6 +13,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Conversion;
 import org.calx.grid.state.Grid;
 import org.calx.service.account.Holdings.BilledUsage;
+import org.calx.service.internal.AccountFacts.DeferredGain;
 
 /** What an account was billed this month. The gain of converted futures is spread over the hours that they became. */
 record MonthUsage(Grid grid) {
@@ -31,6 +31,24 @@ record MonthUsage(Grid grid) {
 
     /** By model. Needs a transaction. */
     List<BilledUsage> of(int accountId) {
+        return sums(accountId).entrySet().stream()
+                .map(sum -> new BilledUsage(
+                        sum.getKey(),
+                        grid.settings.currency().name(),
+                        PaymentCause.hours(sum.getValue().unitS),
+                        Amounts.decimal(sum.getValue().costMicros)))
+                .toList();
+    }
+
+    /** By model. Needs a transaction. */
+    List<DeferredGain> deferredGains(int accountId) {
+        return sums(accountId).entrySet().stream()
+                .map(sum -> new DeferredGain(
+                        sum.getKey(), grid.settings.currency().name(), Amounts.decimal(sum.getValue().deferredMicros)))
+                .toList();
+    }
+
+    private Map<String, Sum> sums(int accountId) {
         YearMonth month = monthOf(grid.nowS());
         Map<String, Sum> sums = new TreeMap<>();
         grid.sql()
@@ -59,16 +77,7 @@ record MonthUsage(Grid grid) {
                         Sum::plus);
             }
         }
-        return sums.entrySet().stream()
-                .map(sum -> new BilledUsage(
-                        sum.getKey(),
-                        grid.settings.currency().name(),
-                        PaymentCause.hours(sum.getValue().unitS),
-                        Amounts.decimal(sum.getValue().costMicros),
-                        Optional.of(sum.getValue().deferredMicros)
-                                .filter(micros -> micros != 0)
-                                .map(Amounts::decimal)))
-                .toList();
+        return sums;
     }
 
     private static long gainMicros(Conversion conversion) {

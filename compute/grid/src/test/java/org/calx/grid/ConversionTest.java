@@ -239,7 +239,10 @@ class ConversionTest extends ConversionTestBase {
         var usage = market.grid.service.holdings(ALICE).usage().getFirst();
         assertThat(usage.cost()
                         .subtract(new BigDecimal("4380"))
-                        .add(usage.deferredGain().orElseThrow()))
+                        .add(((GridService) market.grid.service)
+                                .deferredGains(ALICE)
+                                .getFirst()
+                                .amount()))
                 .as("the net cost")
                 .isPositive()
                 .isEqualByComparingTo(usage.hours().multiply(new BigDecimal("2.60")));

@@ -105,11 +105,11 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
     /** Where an instance with a disk starts: on its node, unless only another can start it, or has its account's idle hours. */
     InstanceRentals.Place place(Instance draft) {
         InstanceRentals.Place home = rentals.home(draft, InstanceSpecs.needs(draft));
-        if (home.obstacle().isEmpty() && home.isPaid()) {
+        if (home.obstacle().isEmpty() && rentals.isPaid(draft, home)) {
             return home;
         }
         return target(draft, Long.MAX_VALUE, Long.MAX_VALUE)
-                .filter(other -> home.obstacle().isPresent() || other.isPaid())
+                .filter(other -> home.obstacle().isPresent() || rentals.isPaid(draft, other))
                 .orElse(home);
     }
 
@@ -128,9 +128,9 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
     boolean seeksOwnHours(Instance instance) {
         return instance.storage.problem == null
                 && acceptedTarget(instance)
-                        .filter(InstanceRentals.Place::isPaid)
+                        .filter(place -> rentals.isPaid(instance, place))
                         .isPresent()
-                && !rentals.home(instance, InstanceSpecs.needs(instance)).isPaid();
+                && !rentals.isPaid(instance, rentals.home(instance, InstanceSpecs.needs(instance)));
     }
 
     /**
@@ -229,7 +229,7 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
         }
         return rentals.findFree(instance, needs, cluster -> rentals.diskPriceMicros(cluster) <= maxDiskPriceMicros)
                 .filter(place -> place.node().id != instance.nodeId
-                        && (place.priceMicros() <= maxPriceMicros || place.isPaid()));
+                        && (place.priceMicros() <= maxPriceMicros || rentals.isPaid(instance, place)));
     }
 
     private Optional<InstanceRentals.Place> acceptedTarget(Instance instance) {

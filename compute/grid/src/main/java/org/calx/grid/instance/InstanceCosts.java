@@ -52,7 +52,7 @@ record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Re
                 Optional.of(InstanceRentals.offerEndS(grid, draft)).filter(endS -> endS != Long.MAX_VALUE),
                 Optional.of(Math.max(paidS, InstanceRentals.maxDiskEndS(grid, draft)))
                         .filter(endS -> endS != Long.MAX_VALUE),
-                place.ownHours()
+                rentals.ownHours(draft, place)
                         .map(Quoted.OwnHours::held)
                         .orElse(first.total())
                         .add(Amounts.decimal(

@@ -181,7 +181,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         }
         return rentals.findFree(
                         instance, needs, cluster -> rentals.diskPriceMicros(cluster) <= instance.diskPriceMicros)
-                .filter(place -> place.priceMicros() <= instance.priceMicros || place.isPaid());
+                .filter(place -> place.priceMicros() <= instance.priceMicros || rentals.isPaid(instance, place));
     }
 
     private Optional<Runnable> waited(Instance instance) {
@@ -201,7 +201,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             InstanceRentals.Place place = rentals.home(instance, InstanceSpecs.needs(instance));
             obstacle = place.obstacle()
                     .orElse(
-                            place.priceMicros() <= instance.priceMicros || place.isPaid()
+                            place.priceMicros() <= instance.priceMicros || rentals.isPaid(instance, place)
                                     ? null
                                     : "the price is above the " + Amounts.decimal(instance.priceMicros)
                                             + " that you accepted");

@@ -183,7 +183,7 @@ public final class Instances {
             throw GridErrors.NO_CAPACITY.because(quote.obstacle().get());
         }
         if (quote.obstacle().isEmpty()
-                && !place.isPaid()
+                && !rentals.isPaid(draft, place)
                 && !mayWaitAtHome
                 && request.maxPrice()
                         .filter(max -> max.compareTo(quote.price()) < 0)

@@ -69,7 +69,8 @@ public record Batches(TaskRunner runner) {
             }
             notes.add("it waits, at no cost: " + e.reason());
         }
-        picked.flatMap(JobRentals.Picked::ownHours).ifPresent(own -> notes.add(own.describe()));
+        picked.flatMap(_ -> runner.rentals().ownHours(accountId, request.wish(), needs, nodes))
+                .ifPresent(own -> notes.add(own.describe()));
         boolean hasPrice = request.wish().maxPrice().isPresent();
         BigDecimal maxTotal = picked.filter(_ -> !isQueued || !hasPrice)
                 .map(found -> found.quote().total())
@@ -99,12 +100,11 @@ public record Batches(TaskRunner runner) {
             return request.wish().leaseId() != 0
                     ? Optional.empty()
                     : runner.rentals()
-                            .pick(
+                            .ownHours(
                                     accountId,
                                     request.wish(),
                                     request.needs(),
-                                    request.members().getFirst().spec().nodes())
-                            .ownHours();
+                                    request.members().getFirst().spec().nodes());
         } catch (ApiException mustWait) {
             return Optional.empty();
         }

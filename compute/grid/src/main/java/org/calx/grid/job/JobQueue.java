@@ -144,7 +144,7 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
         try {
             grid.actor.set(job.accountId, job.userId);
             if (job.wish.leaseId() == 0) {
-                requireMoney(job, rentals.pick(job).held());
+                requireMoney(job, rentals.held(job));
             }
             // The id is longer than any of a caller's, and new after a rejected hold.
             Lease lease = lease(job, job.wish, Digests.hex("job " + job.id) + "." + job.retryS);

@@ -48,17 +48,16 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
      *
      * @param obstacle why the node cannot start it now
      */
-    public record Place(
-            Node node, Quote quote, long priceMicros, Optional<String> obstacle, Optional<Quoted.OwnHours> ownHours) {
-        /** A place whose hours are all bought. */
-        public Place(Node node, Quote quote, long priceMicros, Optional<String> obstacle) {
-            this(node, quote, priceMicros, obstacle, Optional.empty());
-        }
+    public record Place(Node node, Quote quote, long priceMicros, Optional<String> obstacle) {}
 
-        /** Whether the account's own hours cover the first hour, so that its price does not matter. */
-        public boolean isPaid() {
-            return ownHours.filter(own -> own.held().signum() == 0).isPresent();
-        }
+    /** The idle hours of its account that an instance would use at a place. */
+    public Optional<Quoted.OwnHours> ownHours(Instance instance, Place place) {
+        return own(instance).describe(ownFirst(instance, place.node, Long.MAX_VALUE));
+    }
+
+    /** Whether the account's own hours cover the first hour at a place, so that its price does not matter. */
+    public boolean isPaid(Instance instance, Place place) {
+        return ownHours(instance, place).filter(own -> own.held().signum() == 0).isPresent();
     }
 
     /**
@@ -92,7 +91,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                                 && disksAt(node.cluster) < Storing.MAX_DISKS)
                 .filter(match ->
                         bought.isEmpty() || match.heldMicros() <= bought.get().priceMicros() * want.units())
-                .map(match -> place(instance, match, Optional.empty()))
+                .map(match -> place(match, Optional.empty()))
                 .or(() -> bought);
     }
 
@@ -125,13 +124,8 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 .orElse(bought);
     }
 
-    private Place place(Instance instance, Match match, Optional<String> obstacle) {
-        return new Place(
-                match.placements().getFirst().node,
-                match.quote(),
-                match.priceMicros(),
-                obstacle,
-                own(instance).describe(match));
+    private static Place place(Match match, Optional<String> obstacle) {
+        return new Place(match.placements().getFirst().node, match.quote(), match.priceMicros(), obstacle);
     }
 
     private Optional<Place> findTaken(Instance instance, Set<String> needs) {
@@ -152,7 +146,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         Optional<Long> soldS = noticeDays
                 .map(_ -> new Tenancy(grid, place.node, grid.nowS()).soldS(want))
                 .filter(atS -> atS != Tenancy.NEVER && place.obstacle.isEmpty());
-        return new Quoted.InstanceQuote(quote, grid.commission.quoted(), place.ownHours, noticeDays, soldS);
+        return new Quoted.InstanceQuote(quote, grid.commission.quoted(), ownHours(instance, place), noticeDays, soldS);
     }
 
     private static String noneFree(Instance instance) {
@@ -190,7 +184,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 .filter(match -> freeGb(match.placements().getFirst().node) >= instance.diskGb
                         && disksAt(match.cluster()) < Storing.MAX_DISKS)
                 .findFirst()
-                .map(match -> place(instance, match, obstacle));
+                .map(match -> place(match, obstacle));
     }
 
     /** @throws ApiException with the market's own reason, if it has no such machines for a lease either */
@@ -237,7 +231,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                     "gpus", "must be at most " + node.spec.units() + ", which the node with its disk has");
         }
         Match match = ownFirst(instance, node, Long.MAX_VALUE);
-        return place(instance, match, Optional.ofNullable(obstacle(instance, node, match, needs)));
+        return place(match, Optional.ofNullable(obstacle(instance, node, match, needs)));
     }
 
     private Match match(Instance instance, Node node) {

@@ -32,26 +32,37 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     public record Found(Quote quote, Set<String> features) {}
 
     /** The best match among a job's choices, and the demand that it satisfies. @param features what its cluster supports */
-    public record Picked(Demand demand, Quote quote, Set<String> features, Optional<Quoted.OwnHours> ownHours) {
-        /** Machines that are all bought. */
-        public Picked(Demand demand, Quote quote, Set<String> features) {
-            this(demand, quote, features, Optional.empty());
-        }
+    public record Picked(Demand demand, Quote quote, Set<String> features) {}
 
-        /** What is held at the start. */
-        public BigDecimal held() {
-            return ownHours.map(Quoted.OwnHours::held).orElse(quote.total());
-        }
+    /**
+     * The buyer's idle hours that the best match would use.
+     *
+     * @throws ApiException saying why none of the choices is free
+     */
+    public Optional<Quoted.OwnHours> ownHours(int buyer, Wish wish, Set<String> needs, int nodes) {
+        return own(buyer)
+                .describe(new JobChoices(this, buyer, needs, nodes, among(wish, List.of()))
+                        .pick(wish)
+                        .match());
     }
 
     /** @throws ApiException saying why none of the choices is free */
     public Picked pick(int buyer, Wish wish, Set<String> needs, int nodes) {
-        return picked(buyer, new JobChoices(this, buyer, needs, nodes, among(wish, List.of())).pick(wish));
+        return picked(new JobChoices(this, buyer, needs, nodes, among(wish, List.of())).pick(wish));
     }
 
     /** The same for a job that waits. */
     public Picked pick(Job job) {
-        return picked(job.accountId, choose(job, job.wish));
+        return picked(choose(job, job.wish));
+    }
+
+    /** What would be held at the start of a job that waits. */
+    public BigDecimal held(Job job) {
+        Match match = choose(job, job.wish).match();
+        return own(job.accountId)
+                .describe(match)
+                .map(Quoted.OwnHours::held)
+                .orElse(match.quote().total());
     }
 
     private Predicate<Cluster> among(Wish wish, List<Long> avoidedClusters) {
@@ -59,12 +70,9 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 !avoidedClusters.contains(cluster.id) && wish.providers().allows(grid, cluster);
     }
 
-    private Picked picked(int buyer, JobChoices.Picked picked) {
+    private static Picked picked(JobChoices.Picked picked) {
         return new Picked(
-                picked.demand(),
-                picked.match().quote(),
-                picked.match().cluster().features,
-                own(buyer).describe(picked.match()));
+                picked.demand(), picked.match().quote(), picked.match().cluster().features);
     }
 
     /** Rents the best match among a job's choices for as long as it runs. */

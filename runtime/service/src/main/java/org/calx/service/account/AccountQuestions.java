@@ -82,6 +82,11 @@ public final class AccountQuestions {
         return ask(new FactClient<>(facts.holdings(), peer), new OfAccount(accountId));
     }
 
+    /** See {@link AccountFacts#deferredGains}. */
+    public CompletableFuture<List<AccountFacts.DeferredGain>> deferredGains(int accountId) {
+        return ask(new FactClient<>(facts.deferredGains(), peer), new OfAccount(accountId));
+    }
+
     /** One for each movement; see {@link Service#purpose}. */
     public CompletableFuture<List<PaymentPurpose>> purposes(int accountId, List<HeldCashMove> moves) {
         return purposes(accountId, moves, List.of());
@@ -118,6 +123,12 @@ public final class AccountQuestions {
     public static void declare(ServiceApi api, ServiceRuntime runtime, Service service) {
         AccountFacts facts = new AccountFacts(api.name());
         facts.holdings().serve(api, of -> service.holdings(of.accountId()));
+        facts.deferredGains()
+                .serve(
+                        api,
+                        of -> service instanceof AccountFacts.DefersGains owner
+                                ? owner.deferredGains(of.accountId())
+                                : List.of());
         facts.purposes()
                 .serve(
                         api,

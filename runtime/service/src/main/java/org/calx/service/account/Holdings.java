@@ -84,16 +84,7 @@ public record Holdings(
             @Field("The model.") String model,
             @Field("The currency of the cost.") String currency,
             @Field("GPU-hours or core-hours.") BigDecimal hours,
-            @Field("All charges, less credits.") BigDecimal cost,
-
-            @Field(
-                    "The gain of this month's converted futures, less the gain that belongs to the converted hours billed this month.")
-            Optional<BigDecimal> deferredGain) {
-        /** Without conversions. */
-        public BilledUsage(String model, String currency, BigDecimal hours, BigDecimal cost) {
-            this(model, currency, hours, cost, Optional.empty());
-        }
-    }
+            @Field("All charges, less credits.") BigDecimal cost) {}
 
     /** Something with a deadline. */
     public record Attention(

@@ -1,5 +1,6 @@
 package org.calx.service.internal;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +60,18 @@ public record AccountFacts(String owner) {
 
             @Field("`en` or `zh`, if they have chosen one.") Optional<String> language) {}
 
+    /** The gain of this month's converted futures, less the part that belongs to the hours billed this month. */
+    public record DeferredGain(
+            @Field("The model.") String model,
+            @Field("The currency.") String currency,
+            @Field("Negative for a loss.") BigDecimal amount) {}
+
+    /** A service that turns futures into hours. */
+    public interface DefersGains {
+        /** By model. */
+        List<DeferredGain> deferredGains(int accountId);
+    }
+
     /** Notices that the owner may delete. */
     public record Confirmed(
             @Field("The names of the notices that the caller has stored.")
@@ -86,7 +99,7 @@ public record AccountFacts(String owner) {
     /** The facts behind an owner's declaration, in a fixed order. */
     Stream<Fact<?, ?>> of(Set<AccountFact> declared) {
         return declared.stream().sorted().flatMap(fact -> switch (fact) {
-            case HOLDINGS -> Stream.of(holdings());
+            case HOLDINGS -> Stream.of(holdings(), deferredGains());
             case PURPOSES -> Stream.of(purposes(), links(), linksForStatements());
             case NOTICES -> Stream.of(notices());
             case CONTACTS -> Stream.of(contacts());
@@ -97,6 +110,11 @@ public record AccountFacts(String owner) {
     /** What an account has at the owner. */
     public Fact<OfAccount, Holdings> holdings() {
         return Fact.ofPeer(owner, "holdings", HOME, Fact.query(owner, "calx_holdings"), ACCOUNT, Holdings.NONE);
+    }
+
+    /** The gains on an account's futures that belong to hours which the owner has yet to bill. */
+    public Fact<OfAccount, List<DeferredGain>> deferredGains() {
+        return list("deferred_gains", HOME, Fact.query(owner, "calx_deferred_gains"), ACCOUNT, DeferredGain.class);
     }
 
     /** What keeps an account open at the owner. Every service answers it. */

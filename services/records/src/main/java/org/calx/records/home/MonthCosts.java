@@ -17,6 +17,7 @@ import org.calx.model.ProductSpec;
 import org.calx.records.home.Summary.MonthCost;
 import org.calx.service.Underlyings;
 import org.calx.service.account.Holdings.BilledUsage;
+import org.calx.service.internal.AccountFacts.DeferredGain;
 import org.calx.support.Money;
 import org.calx.support.Rounding;
 import org.calx.view.InstrumentView;
@@ -30,7 +31,16 @@ final class MonthCosts {
 
     /** A model appears if it was billed, or if the account is long its futures. */
     static List<MonthCost> of(
-            Underlyings underlyings, YearMonth month, Collection<PositionView> positions, List<BilledUsage> usage) {
+            Underlyings underlyings,
+            YearMonth month,
+            Collection<PositionView> positions,
+            List<BilledUsage> usage,
+            List<DeferredGain> gains) {
+        Map<Key, BigDecimal> deferred = gains.stream()
+                .collect(Collectors.toMap(
+                        gain -> new Key(underlyings.modelName(gain.model()), gain.currency()),
+                        DeferredGain::amount,
+                        BigDecimal::add));
         Map<Key, List<BilledUsage>> bills = usage.stream()
                 .collect(Collectors.groupingBy(
                         billed -> new Key(underlyings.modelName(billed.model()), billed.currency())));
@@ -44,7 +54,11 @@ final class MonthCosts {
         return Stream.concat(bills.keySet().stream(), hedges.keySet().stream())
                 .distinct()
                 .sorted(Comparator.comparing(Key::model).thenComparing(Key::currency))
-                .map(key -> cost(key, bills.getOrDefault(key, List.of()), hedges.getOrDefault(key, List.of())))
+                .map(key -> cost(
+                        key,
+                        bills.getOrDefault(key, List.of()),
+                        hedges.getOrDefault(key, List.of()),
+                        deferred.getOrDefault(key, BigDecimal.ZERO)))
                 .filter(cost -> cost.hedgedHours() > 0 || bills.containsKey(new Key(cost.model(), cost.currency())))
                 .toList();
     }
@@ -56,7 +70,8 @@ final class MonthCosts {
                 && month.equals(YearMonth.from(LocalDate.ofEpochDay(spec.lastFixingDay())));
     }
 
-    private static MonthCost cost(Key key, List<BilledUsage> bills, List<PositionView> hedges) {
+    private static MonthCost cost(
+            Key key, List<BilledUsage> bills, List<PositionView> hedges, BigDecimal deferredGain) {
         List<PositionView> futures = hedges.stream()
                 .filter(position -> position.instrument().spec.kind() == InstrumentKind.MONTH_FUTURE)
                 .toList();
@@ -66,9 +81,7 @@ final class MonthCosts {
         BigDecimal result = Balances.decimal(hedges.stream()
                         .mapToLong(position -> position.sinceEntryMicros() + position.realisedMicros())
                         .sum())
-                .subtract(bills.stream()
-                        .flatMap(billed -> billed.deferredGain().stream())
-                        .reduce(BigDecimal.ZERO, BigDecimal::add));
+                .subtract(deferredGain);
         BigDecimal cost = bills.stream().map(BilledUsage::cost).reduce(BigDecimal.ZERO, BigDecimal::add);
         return new MonthCost(
                 key.model(),

@@ -17,9 +17,11 @@ import org.calx.model.Currency;
 import org.calx.records.home.Summary.OpenPosition;
 import org.calx.service.ServiceMethods;
 import org.calx.service.account.AccountFact;
+import org.calx.service.account.AccountQuestions;
 import org.calx.service.account.Holdings;
 import org.calx.service.account.Holdings.Attention;
 import org.calx.service.account.Holdings.Concern;
+import org.calx.service.internal.AccountFacts.DeferredGain;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ApiException;
@@ -98,17 +100,36 @@ record Summaries(Context context) {
 
     private Summary summary(int accountId) {
         Map<String, CompletableFuture<Holdings>> asked = new TreeMap<>();
-        context.owners(AccountFact.HOLDINGS)
-                .forEach((name, owner) ->
-                        asked.put(name, owner.holdings(accountId).exceptionally(_ -> null)));
+        Map<String, AccountQuestions> owners = context.owners(AccountFact.HOLDINGS);
+        owners.forEach(
+                (name, owner) -> asked.put(name, owner.holdings(accountId).exceptionally(_ -> null)));
+        List<DeferredGain> gains = new ArrayList<>();
         List<Holdings> answers = new ArrayList<>();
         List<String> unavailable = new ArrayList<>();
-        asked.forEach((name, answer) ->
-                Optional.ofNullable(answer.join()).ifPresentOrElse(answers::add, () -> unavailable.add(name)));
-        return context.transactAndWait(sql -> summary(sql, accountId, answers, unavailable));
+        asked.forEach((name, answer) -> {
+            Holdings holdings = answer.join();
+            List<DeferredGain> deferred = holdings == null || holdings.usage().isEmpty()
+                    ? List.of()
+                    : owners.get(name)
+                            .deferredGains(accountId)
+                            .exceptionally(_ -> null)
+                            .join();
+            if (holdings == null || deferred == null) {
+                unavailable.add(name);
+            } else {
+                answers.add(holdings);
+                gains.addAll(deferred);
+            }
+        });
+        return context.transactAndWait(sql -> summary(sql, accountId, answers, gains, unavailable));
     }
 
-    private Summary summary(Transaction sql, int accountId, List<Holdings> answers, List<String> unavailable) {
+    private Summary summary(
+            Transaction sql,
+            int accountId,
+            List<Holdings> answers,
+            List<DeferredGain> gains,
+            List<String> unavailable) {
         VenueMirror venue = context.runtime().venue();
         AccountView account = venue.accounts()
                 .find(accountId)
@@ -135,7 +156,8 @@ record Summaries(Context context) {
                         context.runtime().underlyings(),
                         YearMonth.from(today),
                         account.positions(),
-                        all(answers, Holdings::usage)),
+                        all(answers, Holdings::usage),
+                        gains),
                 Stream.concat(marginCalls(venue, account), all(answers, Holdings::attention).stream())
                         .sorted(Comparator.comparing(Attention::kind).thenComparingLong(Attention::leftS))
                         .toList(),
