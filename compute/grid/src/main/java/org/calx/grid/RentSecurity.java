@@ -41,7 +41,7 @@ record RentSecurity(Grid grid, Escrow escrow) {
                 .ifPresent(contract -> {
                     long micros = Math.clamp(payout.micros(), 0, contract.provider.heldMicros);
                     grid.changed(contract).financing = Financing.PAID_OUT;
-                    contract.provider.heldMicros -= micros;
+                    contract.provider.takeHeld(micros);
                     escrow.pay(
                             contract.provider.accountId,
                             payout.account(),

@@ -96,7 +96,7 @@ record CustomerMethods(Bridge bridge, ServiceMethods<Book> methods) {
 
     private void transfers() {
         Transfer example = new Transfer(Kind.WITHDRAWAL, State.HOLDING, 1);
-        example.micros = 10_000_000;
+        example.fixAmount(10_000_000);
         methods.stored(
                 command(
                                 "withdraw",
@@ -140,7 +140,7 @@ record CustomerMethods(Bridge bridge, ServiceMethods<Book> methods) {
 
     private void locks() {
         Transfer example = new Transfer(Kind.LOCK, State.HOLDING, 1);
-        example.micros = 10_000_000;
+        example.fixAmount(10_000_000);
         methods.stored(
                 command(
                                 "lock",
@@ -325,7 +325,7 @@ record CustomerMethods(Bridge bridge, ServiceMethods<Book> methods) {
     }
 
     private Transfer lock(Book book, Transfer t, Lock request) {
-        t.micros = Amounts.micros("amount", request.amount());
+        t.fixAmount(Amounts.micros("amount", request.amount()));
         t.hashlock = bytes32("hashlock", request.hashlock());
         t.toAccountId = request.toAccount();
         t.expiresS = request.expiresS();

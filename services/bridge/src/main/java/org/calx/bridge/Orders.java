@@ -49,7 +49,7 @@ record Orders(Settings settings, Cash cash) {
 
     Transfer payment(Book book, Transfer t, String address, long micros) {
         t.address = address;
-        t.micros = micros;
+        t.fixAmount(micros);
         return issue(book, t, Action.WITHDRAW, Abi.hex(0), micros, 0, "");
     }
 
@@ -147,7 +147,7 @@ record Orders(Settings settings, Cash cash) {
             return;
         }
         Transfer t = new Transfer(Kind.DEPOSIT, State.HOLDING, (int) message.accountId());
-        t.micros = message.micros();
+        t.fixAmount(message.micros());
         t.address = message.sender();
         t.requestKey = book.qualified("message " + message.number());
         if (t.accountId == settings.accountId()) {

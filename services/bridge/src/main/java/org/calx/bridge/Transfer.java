@@ -89,4 +89,12 @@ final class Transfer {
                 Optional.ofNullable(note),
                 Optional.of(chainId).filter(chain -> chain > 0));
     }
+
+    /** Gives a transfer its amount, which holds and signed orders rely on and so never changes. */
+    void fixAmount(long amountMicros) {
+        if (micros != 0 && micros != amountMicros) {
+            throw new IllegalStateException("transfer " + id + " already has another amount");
+        }
+        micros = amountMicros;
+    }
 }

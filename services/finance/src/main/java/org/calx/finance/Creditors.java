@@ -159,4 +159,9 @@ record Creditors(Books books, DefaultCase open) {
             }
         }
     }
+
+    /** What a foreclosure has written off stays on the list as unpaid. */
+    static void recordWriteOff(DefaultCase.Debt debt, Facility loan) {
+        debt.unpaidMicros = loan.term.writtenOff + loan.line.writtenOff;
+    }
 }

@@ -106,7 +106,7 @@ record Defaults(Books books) {
             if (debt.kind == ClaimKind.LOAN
                     && books.get(Facility.class, debt.documentId) instanceof Facility loan
                     && loan.state == LoanState.FORECLOSED) {
-                debt.unpaidMicros = loan.term.writtenOff + loan.line.writtenOff;
+                Creditors.recordWriteOff(debt, loan);
                 move(open, DefaultStage.ENDED);
             }
         }

@@ -206,6 +206,53 @@ public final class FirmContract extends Document {
         public boolean isWaiting() {
             return pendingMicros > 0 || !pendingGuaranteesMicros.isEmpty();
         }
+
+        /** Makes it secure at signing what it already stands to owe. A gain needs no security. */
+        public void secureUpfront(long exposureMicros) {
+            upfrontMicros = Math.max(0, exposureMicros);
+        }
+
+        /** Records that the exchange is asked for an instalment, security, or both. */
+        public void requestHold(long rentMicros, long securityMicros) {
+            pendingMicros = rentMicros + securityMicros;
+            pendingRentMicros = rentMicros;
+        }
+
+        /** Ends that request with the cash that is now held, which is 0 after a rejection. */
+        public void finishHold(long micros) {
+            pendingMicros = 0;
+            pendingRentMicros = 0;
+            heldMicros += micros;
+        }
+
+        /** Adds a guarantor's cash that the exchange has held. */
+        public void addGuarantee(int guarantorId, long micros) {
+            guaranteesMicros.merge(guarantorId, micros, Long::sum);
+        }
+
+        /** Takes up to this much of a guarantor's cash, and returns the micros taken. */
+        public long drawGuarantee(int guarantorId, long maxMicros) {
+            long micros = Math.min(maxMicros, guaranteesMicros.get(guarantorId));
+            addGuarantee(guarantorId, -micros);
+            return micros;
+        }
+
+        /** Ends all guarantees, and returns the micros of each guarantor. */
+        public Map<Integer, Long> takeGuarantees() {
+            Map<Integer, Long> taken = new TreeMap<>(guaranteesMicros);
+            guaranteesMicros.clear();
+            return taken;
+        }
+
+        /** Takes held cash out of the contract. The caller pays it, returns it, or gives it to a lease. */
+        public void takeHeld(long micros) {
+            heldMicros -= micros;
+        }
+
+        /** Adds cash that the exchange already holds, such as a conversion's deposit. */
+        public void addHeld(long micros) {
+            heldMicros += micros;
+        }
     }
 
     /** The party on a side. */
@@ -259,5 +306,37 @@ public final class FirmContract extends Document {
     @Override
     public int counterparty() {
         return provider.accountId;
+    }
+
+    /** Adds rent that the buyer no longer owes through the provider's fault. */
+    public void addRecourse(long micros) {
+        recourseMicros += micros;
+    }
+
+    /** Binds both parties, once their cash is held. */
+    public void sign() {
+        state = FirmContractState.ACTIVE;
+    }
+
+    /** Calls off a contract whose cash could not be held. */
+    public void reject(String why) {
+        state = FirmContractState.REJECTED;
+        reason = why;
+    }
+
+    /** Ends the contract through one side's default. */
+    public void terminate(ContractSide side, String why) {
+        state = FirmContractState.TERMINATED;
+        defaulter = side;
+        reason = why;
+    }
+
+    /** Records that nothing is owed any more. A contract that was still active is completed. */
+    public void close() {
+        isClosed = true;
+        cureDueS = 0;
+        if (state == FirmContractState.ACTIVE) {
+            state = FirmContractState.COMPLETED;
+        }
     }
 }

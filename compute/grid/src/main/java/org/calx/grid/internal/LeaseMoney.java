@@ -8,7 +8,7 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 
 /**
- * The only class that changes what is held, paid and billed for a lease. Each operation marks what it changes for storing.
+ * The only class that changes what is held, paid and billed for a lease, and the cash of the orders and bonds behind it. Each operation marks what it changes for storing.
  *
  * <p>Callers send the payments. The exchange holds one total for an account, so moving cash between its leases needs none.
  */
@@ -27,6 +27,34 @@ public record LeaseMoney(Grid grid) {
     /** Drops a hold that the exchange has rejected. */
     public void dropHold(Lease lease) {
         changed(lease).pendingMicros = 0;
+    }
+
+    /** Records what the exchange is asked to hold for a new order: a bid's value, or the loss of an offer of unpaid hours. */
+    public void secure(Order draft, long micros) {
+        draft.heldMicros = micros;
+    }
+
+    /** Records that an order keeps only this much, and returns the micros that are free. */
+    public long reduceHold(Order order, long keptMicros) {
+        long freedMicros = order.heldMicros - keptMicros;
+        order.heldMicros = keptMicros;
+        return freedMicros;
+    }
+
+    /** Records that the exchange is asked to hold more for a provider's bond. */
+    public void requestBond(Account provider, long micros) {
+        grid.changed(provider).bondPendingMicros = micros;
+    }
+
+    /** Ends that request with the cash that is now held, which is 0 after a rejection. */
+    public void finishBond(Account provider, long micros) {
+        grid.changed(provider).bondPendingMicros = 0;
+        provider.bondMicros += micros;
+    }
+
+    /** Records that part of a bond is returned. */
+    public void releaseBond(Account provider, long micros) {
+        grid.changed(provider).bondMicros -= micros;
     }
 
     /** Moves the price of a fill from the bid to its lease. */

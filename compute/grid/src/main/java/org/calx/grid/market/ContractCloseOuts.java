@@ -50,7 +50,7 @@ record ContractCloseOuts(Grid grid, FirmContracts contracts, ContractSecurities 
                 unpaid.stream().filter(month -> month.resoldUnitS == 0).toList();
         long riseMicros = value.riseMicros(repriced::contains);
         long gainMicros = damages.closeOut(contract, ContractSide.PROVIDER, riseMicros, 0);
-        contract.recourseMicros += gainMicros;
+        contract.addRecourse(gainMicros);
         contract.runOnRentMicros = value.rentMicros(Month::isUnpaid) - gainMicros;
         contract.runOnS = unpaid.getFirst().startS;
         contract.pricing = ContractPricing.INDEX;
@@ -66,9 +66,9 @@ record ContractCloseOuts(Grid grid, FirmContracts contracts, ContractSecurities 
         // The paid months keep their price, so a rise on them stays secured.
         long keptMicros =
                 Math.clamp(value.riseMicros(month -> !repriced.contains(month)), 0, contract.provider.heldMicros);
-        contract.provider.heldMicros -= keptMicros;
+        contract.provider.takeHeld(keptMicros);
         securities.releaseAll(contract);
-        contract.provider.heldMicros = keptMicros;
+        contract.provider.addHeld(keptMicros);
         contract.reason =
                 "closed out in the provider's default, for %s to the %s; the machines run on at the index until the buyer terminates"
                         .formatted(

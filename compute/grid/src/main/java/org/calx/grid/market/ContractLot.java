@@ -132,7 +132,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
                         .lease(contract.accountId, Lease.Origin.HEDGE, null))
                 .toList();
         long rentMicros = new ContractValue(grid, contract).rentMicros(month);
-        contract.buyer.heldMicros -= rentMicros;
+        contract.buyer.takeHeld(rentMicros);
         for (Lease lease : parts) {
             long micros = lease == parts.getLast()
                     ? rentMicros

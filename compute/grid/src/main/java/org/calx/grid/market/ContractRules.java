@@ -2,7 +2,6 @@ package org.calx.grid.market;
 
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.ContractApi.FirmContractState;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.ModelCurve;
 import org.calx.grid.state.Account;
@@ -49,7 +48,7 @@ record ContractRules(Grid grid) {
     void makeFirm(Lease converted, Conversion conversion) {
         FirmContract contract = new FirmContract();
         contract.id = converted.id;
-        contract.state = FirmContractState.ACTIVE;
+        contract.sign();
         contract.accountId = converted.accountId;
         contract.buyer.accountId = converted.accountId;
         contract.provider.accountId = converted.seller;
@@ -59,8 +58,7 @@ record ContractRules(Grid grid) {
         contract.priceMicros = converted.priceMicros();
         contract.basisMicros = conversion.basisMicros;
         contract.provider.depositPercent = conversion.depositPercent;
-        contract.provider.heldMicros = conversion.depositMicros;
-        grid.changed(conversion).depositMicros = 0;
+        contract.provider.addHeld(ConversionSecurity.takeDeposit(grid.changed(conversion)));
         FirmContract.Month month = new FirmContract.Month();
         month.startS = converted.startS;
         month.endS = converted.endS;

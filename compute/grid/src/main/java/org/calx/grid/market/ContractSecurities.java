@@ -32,8 +32,7 @@ record ContractSecurities(Grid grid, Escrow escrow) {
     /** Asks for a party's cash, which may be an instalment, security, or both. */
     void hold(FirmContract contract, Party party, long rentMicros, long securityMicros) {
         grid.changed(contract);
-        party.pendingMicros = rentMicros + securityMicros;
-        party.pendingRentMicros = rentMicros;
+        party.requestHold(rentMicros, securityMicros);
         escrow.hold(
                 Escrow.Kind.CONTRACT,
                 party.accountId,
@@ -80,7 +79,7 @@ record ContractSecurities(Grid grid, Escrow escrow) {
 
     private void release(FirmContract contract, Party party, long micros) {
         grid.changed(contract);
-        party.heldMicros -= micros;
+        party.takeHeld(micros);
         escrow.release(party.accountId, micros, PaymentCause.ofContract(contract.id, Purpose.BOND));
     }
 
@@ -90,9 +89,10 @@ record ContractSecurities(Grid grid, Escrow escrow) {
             if (party == contract.buyer || contract.financing != FirmContract.Financing.DEPOSIT_WAITS) {
                 release(contract, party, party.heldMicros);
             }
-            party.guaranteesMicros.forEach((accountId, micros) ->
-                    escrow.release(accountId, micros, PaymentCause.ofContract(contract.id, Purpose.BOND)));
-            party.guaranteesMicros.clear();
+            party.takeGuarantees()
+                    .forEach((accountId, micros) ->
+                            escrow.release(accountId, micros, PaymentCause.ofContract(contract.id, Purpose.BOND)));
+
             party.callDueS = 0;
         }
     }
@@ -129,7 +129,7 @@ record ContractSecurities(Grid grid, Escrow escrow) {
         Party party = contract.buyer.involves(accountId) ? contract.buyer : contract.provider;
         long micros = party.pendingGuaranteesMicros.remove(accountId);
         if (isAccepted) {
-            party.guaranteesMicros.merge(accountId, micros, Long::sum);
+            party.addGuarantee(accountId, micros);
         }
     }
 }

@@ -31,7 +31,7 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
     /** Books the exchange's answer to a hold of the buyer's rent, or of the provider's deposit. */
     void onHold(Conversion conversion, Lease lease, Escrow.Movement hold, boolean isAccepted) {
         if (hold.accountId() == conversion.seller) {
-            grid.changed(conversion).depositMicros = isAccepted ? hold.micros() : 0;
+            new ConversionSecurity(grid, escrow).onHold(conversion, hold, isAccepted);
         } else if (isAccepted) {
             new LeaseMoney(grid).confirmHold(lease, hold.micros());
         } else {

@@ -29,8 +29,19 @@ record ConversionSecurity(Grid grid, Escrow escrow) {
 
     /** Returns the deposit of a conversion that yields no lease. */
     void release(Conversion conversion) {
-        escrow.release(conversion.seller, conversion.depositMicros, cause(conversion));
-        grid.changed(conversion).depositMicros = 0;
+        escrow.release(conversion.seller, takeDeposit(grid.changed(conversion)), cause(conversion));
+    }
+
+    /** Books the exchange's answer to the hold of the deposit. */
+    void onHold(Conversion conversion, Escrow.Movement hold, boolean isAccepted) {
+        grid.changed(conversion).depositMicros = isAccepted ? hold.micros() : 0;
+    }
+
+    /** Takes the whole deposit out of a conversion, and returns its micros. */
+    static long takeDeposit(Conversion conversion) {
+        long micros = conversion.depositMicros;
+        conversion.depositMicros = 0;
+        return micros;
     }
 
     private static PaymentCause cause(Conversion conversion) {

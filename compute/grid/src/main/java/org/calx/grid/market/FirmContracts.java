@@ -78,9 +78,7 @@ public final class FirmContracts {
             return;
         }
         long rentMicros = party.pendingRentMicros;
-        party.pendingMicros = 0;
-        party.pendingRentMicros = 0;
-        party.heldMicros += isAccepted ? hold.micros() : 0;
+        party.finishHold(isAccepted ? hold.micros() : 0);
         if (contract.state == FirmContractState.PENDING) {
             onSigningHold(contract, side, hold.micros(), reason);
         } else if (rentMicros > 0 && isAccepted) {
@@ -101,7 +99,7 @@ public final class FirmContracts {
             long depositMicros = new ContractValue(grid, contract).depositMicros(ContractSide.PROVIDER);
             securities.hold(contract, contract.provider, 0, depositMicros + contract.provider.upfrontMicros);
         } else {
-            contract.state = FirmContractState.ACTIVE;
+            contract.sign();
             roll(contract, contract.months.getFirst());
             notices.both(contract, "signed", 0, 0);
         }
@@ -109,9 +107,8 @@ public final class FirmContracts {
 
     /** The tender opens again, without the answer of a provider who cannot pay. */
     private void reject(FirmContract contract, ContractSide side, long micros, RejectReason reason) {
-        contract.state = FirmContractState.REJECTED;
-        contract.reason = "the exchange cannot hold the " + (side == ContractSide.BUYER ? "buyer's " : "provider's ")
-                + Amounts.decimal(micros) + (side == ContractSide.BUYER ? ": " + reason.text() : "");
+        contract.reject("the exchange cannot hold the " + (side == ContractSide.BUYER ? "buyer's " : "provider's ")
+                + Amounts.decimal(micros) + (side == ContractSide.BUYER ? ": " + reason.text() : ""));
         leases.free(grid.leases.get(contract.id));
         close(contract);
         Tender tender = grid.changed(grid.tenders.find(contract.tenderId).orElseThrow());
@@ -226,11 +223,7 @@ public final class FirmContracts {
             return;
         }
         securities.releaseAll(contract);
-        contract.isClosed = true;
-        contract.cureDueS = 0;
-        if (contract.state == FirmContractState.ACTIVE) {
-            contract.state = FirmContractState.COMPLETED;
-        }
+        contract.close();
     }
 
     /** Cancels the unpaid months, frees their nodes, and makes the defaulter pay the other party's loss. */
@@ -247,7 +240,7 @@ public final class FirmContracts {
         }
 
         long cancelledMicros = value.rentMicros(Month::isUnpaid);
-        contract.recourseMicros += isBuyer ? 0 : cancelledMicros;
+        contract.addRecourse(isBuyer ? 0 : cancelledMicros);
         boolean endsLeases = !isBuyer && (contract.runOnS == 0 || contract.cureDueS != 0);
         if (endsLeases) {
             for (Lease lease : parts(contract).filter(Lease::isLive).toList()) {
@@ -266,10 +259,12 @@ public final class FirmContracts {
             }
         }
         if (contract.defaulter == null) {
-            contract.state = FirmContractState.TERMINATED;
-            contract.defaulter = defaulter;
-            contract.reason = reason
-                    + (gainMicros == 0 ? "" : "; the other party pays its gain of " + Amounts.decimal(gainMicros));
+            contract.terminate(
+                    defaulter,
+                    reason
+                            + (gainMicros == 0
+                                    ? ""
+                                    : "; the other party pays its gain of " + Amounts.decimal(gainMicros)));
         }
         contract.isUncured = false;
         contract.cureDueS = 0;

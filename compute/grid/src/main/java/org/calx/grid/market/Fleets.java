@@ -8,6 +8,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Selling.ClusterView;
 import org.calx.grid.api.Selling.Fleet;
 import org.calx.grid.api.Selling.NodeView;
+import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.Escrow;
@@ -106,18 +107,17 @@ public final class Fleets {
                             : Amounts.decimal(account.bondCommittedMicros) + " of the bond backs open leases");
         }
         if (micros > account.bondMicros) {
-            grid.changed(account).bondPendingMicros = micros - account.bondMicros;
+            new LeaseMoney(grid).requestBond(account, micros - account.bondMicros);
             escrow.hold(Escrow.Kind.BOND, accountId, account.bondPendingMicros, 0);
         } else {
             escrow.release(accountId, account.bondMicros - micros, PaymentCause.BOND);
-            grid.changed(account).bondMicros = micros;
+            new LeaseMoney(grid).releaseBond(account, account.bondMicros - micros);
         }
     }
 
     /** Takes the exchange's answer to a rise of a bond. */
     public void onHold(Escrow.Movement hold, RejectReason reason) {
-        Account account = grid.changed(grid.account(hold.accountId()));
-        account.bondPendingMicros = 0;
-        account.bondMicros += reason == RejectReason.NONE ? hold.micros() : 0;
+        new LeaseMoney(grid)
+                .finishBond(grid.account(hold.accountId()), reason == RejectReason.NONE ? hold.micros() : 0);
     }
 }

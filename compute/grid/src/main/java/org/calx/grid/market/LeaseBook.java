@@ -15,6 +15,7 @@ import org.calx.grid.api.Trading.OrderState;
 import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.api.Trading.PlaceSell;
 import org.calx.grid.api.Trading.SetFallingPrice;
+import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.market.internal.OrderBook;
 import org.calx.grid.money.BookTrades;
@@ -121,7 +122,7 @@ public final class LeaseBook {
                     .orElse(null);
             bid.oneInterconnect = request.oneInterconnect();
             bid.allOrNothing |= bid.oneInterconnect;
-            bid.heldMicros = bid.window.valueMicros(bid.priceMicros, bid.nodes);
+            new LeaseMoney(grid).secure(bid, bid.window.valueMicros(bid.priceMicros, bid.nodes));
             leases.checkLimits(buyer, bid.heldMicros);
             attach(grid.orders.add(bid));
             escrow.hold(Escrow.Kind.ORDER, buyer, bid.heldMicros, bid.id);
@@ -137,7 +138,7 @@ public final class LeaseBook {
             attach(bid);
             enter(bid);
         } else {
-            bid.heldMicros = 0;
+            new LeaseMoney(grid).reduceHold(bid, 0);
             end(
                     bid,
                     OrderState.REJECTED,
@@ -240,8 +241,8 @@ public final class LeaseBook {
     private void filled(Order bid, Order offer, List<Lease> bought) {
         bought.forEach(trades::add);
         if (bid != null) {
-            long surplusMicros = bid.heldMicros - bid.window.valueMicros(bid.priceMicros, bid.openNodes());
-            bid.heldMicros -= surplusMicros;
+            long surplusMicros =
+                    new LeaseMoney(grid).reduceHold(bid, bid.window.valueMicros(bid.priceMicros, bid.openNodes()));
             escrow.release(bid.accountId, surplusMicros, PaymentCause.ofBid(bid.id));
         }
         for (Order order : bid == null ? List.of(offer) : offer.id == 0 ? List.of(bid) : List.of(bid, offer)) {
@@ -282,8 +283,7 @@ public final class LeaseBook {
         idleOffers.remove(order);
         changedWindows.add(order.window);
         grid.account(order.accountId).orders.remove(order);
-        escrow.release(order.accountId, order.heldMicros, PaymentCause.ofBid(order.id));
-        order.heldMicros = 0;
+        escrow.release(order.accountId, new LeaseMoney(grid).reduceHold(order, 0), PaymentCause.ofBid(order.id));
         Lease source = grid.leases.get(order.leaseId);
         if (source != null && order.isResale) {
             source.offers.remove(order);

@@ -121,7 +121,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                 && draft.basisMicros != null
                 && sign(tender) * (draft.basisMicros - oldMicros) < 0) {
             draft.basisMicros = oldMicros;
-            draft.provider.upfrontMicros = Math.max(0, new ContractValue(grid, draft).riseMicros(_ -> true));
+            draft.provider.secureUpfront(new ContractValue(grid, draft).riseMicros(_ -> true));
         }
     }
 

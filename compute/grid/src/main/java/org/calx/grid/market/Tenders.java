@@ -271,7 +271,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
             replacements().secure(tender, contract);
         }
         // On a falling curve, one price for all months makes the unpaid ones dear.
-        contract.buyer.upfrontMicros = Math.max(0, -value.riseMicros(month -> month != contract.months.getFirst()));
+        contract.buyer.secureUpfront(-value.riseMicros(month -> month != contract.months.getFirst()));
         return Optional.of(contract);
     }
 

@@ -1,6 +1,5 @@
 package org.calx.grid.money;
 
-import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.ContractApi.ContractSide;
@@ -51,7 +50,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             return;
         }
         FirmContract.Month month = contract.monthOf(lease);
-        grid.changed(contract).recourseMicros += ContractValue.valueMicros(month.priceMicros, lostUnitS);
+        grid.changed(contract).addRecourse(ContractValue.valueMicros(month.priceMicros, lostUnitS));
         // After a dispute, days are settled at once.
         long intervalS =
                 Math.min(lease.settledS - fromS, grid.settings.paymentIntervalS() + grid.settings.disputeWindowS());
@@ -100,6 +99,11 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             grid.changed(contract).disputedLeaseIds.add(lease.id);
             lease.disputeRiseMicros = riseMicros(contract, lease);
         }
+    }
+
+    /** Drops the rise that was fixed for a dispute which is now decided. */
+    static void onDisputeClosed(Lease lease) {
+        lease.disputeRiseMicros = null;
     }
 
     /** The fee for releasing working machines now: a share of the remaining rent, or a firm lease's fall of the curve, up to that rent. */
@@ -164,8 +168,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             leaseDamages().compensateRest(lease, fromS);
         } else {
             long unitS = lease.units * (lease.endS - fromS);
-            grid.changed(contract).recourseMicros +=
-                    ContractValue.valueMicros(contract.monthOf(lease).priceMicros, unitS);
+            grid.changed(contract).addRecourse(ContractValue.valueMicros(contract.monthOf(lease).priceMicros, unitS));
             credit(contract, lease, new Lease.Claim(fromS, lease.endS, riseMicros(contract, lease)), unitS);
         }
     }
@@ -257,13 +260,12 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         contract.damagesMicros += isDamages ? micros : 0;
         bills.earn(contract.provider.accountId, side == ContractSide.BUYER ? micros : -micros);
         long ownMicros = Math.min(micros, payer.heldMicros);
-        payer.heldMicros -= ownMicros;
+        payer.takeHeld(ownMicros);
         escrow.pay(payer.accountId, payeeId, ownMicros, cause);
         long leftMicros = micros - ownMicros;
-        for (Map.Entry<Integer, Long> guarantee : payer.guaranteesMicros.entrySet()) {
-            long usedMicros = Math.min(leftMicros, guarantee.getValue());
-            guarantee.setValue(guarantee.getValue() - usedMicros);
-            escrow.pay(guarantee.getKey(), payeeId, usedMicros, cause);
+        for (int guarantorId : payer.guaranteesMicros.keySet()) {
+            long usedMicros = payer.drawGuarantee(guarantorId, leftMicros);
+            escrow.pay(guarantorId, payeeId, usedMicros, cause);
             leftMicros -= usedMicros;
         }
         // Only the other party has accepted the titles, and their auction pays only that party.

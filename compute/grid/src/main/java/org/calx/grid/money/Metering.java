@@ -235,7 +235,7 @@ public final class Metering {
         }
         lease.disputedS = lease.dispute.fromS() < lease.dispute.toS() ? lease.dispute.toS() : lease.disputedS;
         lease.dispute = null;
-        lease.disputeRiseMicros = null;
+        ContractDamages.onDisputeClosed(lease);
         lease.disputeDueS = 0;
         lease.isContested = false;
         lease.isFeeDisputed = false;

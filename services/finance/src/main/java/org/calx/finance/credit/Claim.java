@@ -33,6 +33,21 @@ public final class Claim {
         return outstanding + interestDue + accrued;
     }
 
+    /** Makes an instalment or a prepayment due. */
+    void bill(long interestMicros, long principalMicros) {
+        interestDue += interestMicros;
+        principalDue += principalMicros;
+    }
+
+    /** Makes up to this much more of the outstanding principal due. */
+    void callIn(long micros) {
+        principalDue = Math.min(outstanding, principalDue + Math.max(0, micros));
+    }
+
+    void accrue(long interestMicros) {
+        accrued += interestMicros;
+    }
+
     void billAccrued() {
         interestDue += accrued;
         accrued = 0;

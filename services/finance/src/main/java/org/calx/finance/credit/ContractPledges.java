@@ -83,9 +83,7 @@ public record ContractPledges(Books books) {
         Books.require(loan.state == LoanState.REQUESTED, "it is no longer offered");
         new Titles(books).requirePresent(loan);
         new PriorClaims(books, loan).requireCover(loan.securedMicros());
-        loan.state = LoanState.ACTIVE;
-        loan.fundedS = books.nowS;
-        loan.accruedToS = books.nowS;
+        loan.activate(books.nowS);
         return id;
     }
 

@@ -149,4 +149,9 @@ public record Covenants(Books books, Facility loan) {
             return value * Fleet.MONTH_HOURS * gpus;
         });
     }
+
+    /** Forgives the present breaches until the next test. */
+    static void waiveBreaches(Facility loan) {
+        loan.checks.stream().filter(Facility.Check::isBreached).forEach(check -> check.state = CovenantState.WAIVED);
+    }
 }

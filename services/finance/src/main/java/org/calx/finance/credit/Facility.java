@@ -173,6 +173,48 @@ public final class Facility extends Document {
         return new Loan(Money.decimal(principalMicros), terms.rate(), terms.months() - billedMonths, 0, 0);
     }
 
+    /** Puts a requested loan in force. Interest runs from now. */
+    void activate(long nowS) {
+        state = LoanState.ACTIVE;
+        fundedS = nowS;
+        accruedToS = nowS;
+    }
+
+    void declareDefault() {
+        state = LoanState.DEFAULTED;
+    }
+
+    /** Ends the loan in one of the final states. */
+    void close(LoanState outcome) {
+        if (outcome.compareTo(LoanState.DEFAULTED) <= 0) {
+            throw new IllegalArgumentException(outcome + " does not end a loan");
+        }
+        state = outcome;
+    }
+
+    /** Adds principal with a schedule of its own. */
+    void draw(long micros, long nowS) {
+        Draw draw = new Draw();
+        draw.timeS = nowS;
+        draw.principalMicros = micros;
+        draw.balanceMicros = micros;
+        draw.instalmentMicros = Money.micros(annuity(micros).instalment());
+        draws.add(draw);
+        term.draw(micros);
+    }
+
+    /** Takes the next instalment out of a draw's schedule. */
+    Loan.Instalment advance(Draw draw) {
+        Loan.Instalment next = instalment(draw, ++draw.billedMonths);
+        draw.balanceMicros = Money.micros(next.balance());
+        return next;
+    }
+
+    /** Leaves no instalments to come, because all principal is due. */
+    void endSchedules() {
+        draws.forEach(draw -> draw.balanceMicros = 0);
+    }
+
     /** Takes principal out of a draw's schedule, which keeps its last date. */
     void reduce(Draw draw, long micros) {
         draw.balanceMicros -= micros;

@@ -19,7 +19,7 @@ public record Foreclosure(Books books) {
 
     /** The minimum bid is half the collateral's value, or the debt if that is less. Switching the machines off does not lower it. */
     void begin(Facility loan) {
-        loan.state = LoanState.DEFAULTED;
+        loan.declareDefault();
         new Servicing(books).accelerate(loan);
         BigDecimal debt = loan.isEstateSale ? loan.terms.commitment() : Money.decimal(loan.owedMicros());
         setMinimum(

@@ -55,7 +55,7 @@ record Hedge(Books books, Facility loan) {
     void billLine() {
         Claim line = loan.line;
         if (line.outstanding > 0) {
-            line.principalDue += Math.clamp(-unfinancedLossMicros(), 0, line.outstanding - line.principalDue);
+            line.callIn(-unfinancedLossMicros());
         }
     }
 

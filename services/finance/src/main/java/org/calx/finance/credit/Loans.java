@@ -10,7 +10,6 @@ import org.calx.finance.api.Common.ActWith;
 import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.api.Lending.AuctionView;
 import org.calx.finance.api.Lending.Covenant;
-import org.calx.finance.api.Lending.CovenantState;
 import org.calx.finance.api.Lending.CovenantView;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.api.Lending.LoanTerms;
@@ -117,10 +116,8 @@ public record Loans(Books books) {
     public void onFunding(Cash.Held held) {
         Facility loan = books.get(Facility.class, held.documentId());
         if (held.isAccepted() && loan.state == LoanState.REQUESTED) {
-            loan.state = LoanState.ACTIVE;
+            loan.activate(books.nowS);
             loan.counterparty = held.accountId();
-            loan.fundedS = books.nowS;
-            loan.accruedToS = books.nowS;
             loan.undrawn = held.pot().take(Money.micros(loan.terms.commitment()));
             loan.lineCash.add(held.pot());
         }
@@ -144,17 +141,9 @@ public record Loans(Books books) {
         new Titles(books).requirePresent(loan);
         new PriorClaims(books, loan).requireCover(loan.owedMicros() - loan.keptMicros() + micros);
         if (loan.draws.isEmpty()) {
-            new Servicing(books).bill(loan);
-            loan.months.add(new Facility.Month());
-            loan.revenueSeenMicros = Deliveries.revenueMicros(books, borrower);
+            new Servicing(books).openFirstMonth(loan, Deliveries.revenueMicros(books, borrower));
         }
-        Facility.Draw draw = new Facility.Draw();
-        draw.timeS = books.nowS;
-        draw.principalMicros = micros;
-        draw.balanceMicros = micros;
-        draw.instalmentMicros = Money.micros(loan.annuity(micros).instalment());
-        loan.draws.add(draw);
-        loan.term.draw(micros);
+        loan.draw(micros, books.nowS);
         Pot cash = loan.undrawn.take(micros);
         loan.reserve.add(cash.take(loan.reserveShortfallMicros()));
         books.cash.pay(Purpose.DRAW, loan.id, cash, borrower);
@@ -187,7 +176,7 @@ public record Loans(Books books) {
         Books.require(loan.state == LoanState.ACTIVE, "it is not active");
         Books.require(loan.poolId == 0, "it belongs to a pool's investors");
         books.cash.requireActive(lender, "the");
-        loan.checks.stream().filter(Facility.Check::isBreached).forEach(check -> check.state = CovenantState.WAIVED);
+        Covenants.waiveBreaches(loan);
         return id;
     }
 

@@ -61,7 +61,7 @@ public record Repayments(Books books) {
         Servicing servicing = new Servicing(books);
         servicing.bill(loan);
         servicing.apply(loan, pot);
-        loan.line.principalDue = Math.min(loan.line.outstanding, loan.line.principalDue + pot.micros());
+        loan.line.callIn(pot.micros());
         servicing.apply(loan, pot);
         for (Facility.Draw draw : loan.running().toList().reversed()) {
             long owedMicros = draw.balanceMicros + servicing.runningInterestMicros(loan, draw, draw.balanceMicros);
@@ -70,7 +70,7 @@ public record Repayments(Books books) {
             if (micros > 0) {
                 loan.term.interestDue +=
                         Math.min(pot.micros() - micros, servicing.runningInterestMicros(loan, draw, micros));
-                loan.term.principalDue += micros;
+                loan.term.bill(0, micros);
                 loan.reduce(draw, micros);
                 servicing.apply(loan, pot);
             }

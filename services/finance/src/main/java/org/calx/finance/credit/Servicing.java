@@ -180,11 +180,16 @@ public record Servicing(Books books) {
         }
     }
 
+    /** Starts servicing at the first draw. The borrower's revenue until then is not swept. */
+    void openFirstMonth(Facility loan, long earlierRevenueMicros) {
+        bill(loan);
+        loan.months.add(new Facility.Month());
+        loan.revenueSeenMicros = earlierRevenueMicros;
+    }
+
     private static void bill(Facility loan, Facility.Draw draw) {
-        Loan.Instalment instalment = loan.instalment(draw, ++draw.billedMonths);
-        draw.balanceMicros = Money.micros(instalment.balance());
-        loan.term.interestDue += Money.micros(instalment.interest());
-        loan.term.principalDue += Money.micros(instalment.redemption());
+        Loan.Instalment instalment = loan.advance(draw);
+        loan.term.bill(Money.micros(instalment.interest()), Money.micros(instalment.redemption()));
         loan.months.getLast().instalmentsMicros += Money.micros(instalment.payment());
     }
 
@@ -192,8 +197,8 @@ public record Servicing(Books books) {
     private void accrue(Facility loan) {
         long days = Math.max(0, books.nowS - loan.accruedToS) / Books.DAY_S;
         loan.accruedToS += days * Books.DAY_S;
-        loan.term.accrued += Money.share(Money.times(loan.term.principalDue, loan.terms.rate()), days, YEAR_DAYS);
-        loan.line.accrued += Money.share(Money.times(loan.line.outstanding, loan.terms.rate()), days, YEAR_DAYS);
+        loan.term.accrue(Money.share(Money.times(loan.term.principalDue, loan.terms.rate()), days, YEAR_DAYS));
+        loan.line.accrue(Money.share(Money.times(loan.line.outstanding, loan.terms.rate()), days, YEAR_DAYS));
     }
 
     /** What it takes to repay the loan now. */
@@ -220,8 +225,8 @@ public record Servicing(Books books) {
 
     /** Makes everything due, ends the lender's commitments, and applies all cash that is kept for the loan. */
     void accelerate(Facility loan) {
-        loan.term.accrued += runningInterestMicros(loan);
-        loan.draws.forEach(draw -> draw.balanceMicros = 0);
+        loan.term.accrue(runningInterestMicros(loan));
+        loan.endSchedules();
         makeAllDue(loan);
         books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.undrawn, loan.counterparty);
         books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.lineCash, loan.counterparty);
@@ -233,7 +238,7 @@ public record Servicing(Books books) {
     private static void makeAllDue(Facility loan) {
         for (Claim claim : List.of(loan.term, loan.line)) {
             claim.billAccrued();
-            claim.principalDue = claim.outstanding;
+            claim.callIn(claim.outstanding);
         }
     }
 
@@ -269,7 +274,7 @@ public record Servicing(Books books) {
 
     /** Frees the titles that are still pledged, and returns all cash. */
     void close(Facility loan, LoanState state) {
-        loan.state = state;
+        loan.close(state);
         new Titles(books).pledgedTo(loan).forEach(title -> title.loanId = 0);
         new Liens(books).release(loan.lienId);
         books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.lineCash, loan.counterparty);

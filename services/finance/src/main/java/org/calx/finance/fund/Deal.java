@@ -1,6 +1,7 @@
 package org.calx.finance.fund;
 
 import java.util.TreeMap;
+import org.calx.finance.state.Money;
 
 /** An investor's creations and redemptions whose cost of trading is not final. It is stored as JSON of its public fields. */
 final class Deal {
@@ -33,5 +34,48 @@ final class Deal {
     void fill(String symbol, long size, long moveMicros) {
         add(symbol, -size);
         valueMicros -= Math.multiplyExact(size, moveMicros);
+    }
+
+    /** Adds the proceeds of units that are redeemed at the day's value. */
+    void redeem(long proceedsMicros) {
+        valueMicros += proceedsMicros;
+        agreedMicros += proceedsMicros;
+    }
+
+    /** Lets part of the dealing fee pay for the deal's own trades. */
+    void creditFee(long micros) {
+        valueMicros += micros;
+        feeMicros += micros;
+    }
+
+    /** Adds a gain, or a loss if it is negative. */
+    void addResult(long micros) {
+        valueMicros += micros;
+    }
+
+    /** Leaves a debt above this amount to the fund. */
+    void limitDebt(long maxMicros) {
+        valueMicros = Math.max(valueMicros, -maxMicros);
+    }
+
+    /** Reduces its value in proportion to all claims on the fund. */
+    void writeDown(long afterMicros, long beforeMicros) {
+        valueMicros = Money.share(valueMicros, afterMicros, beforeMicros);
+    }
+
+    /** Takes out, in micros, the credited fee that its trades have not used. */
+    long takeUnusedFee() {
+        long micros = Math.clamp(valueMicros - agreedMicros, 0, feeMicros);
+        valueMicros -= micros;
+        feeMicros = 0;
+        agreedMicros = 0;
+        return micros;
+    }
+
+    /** Takes out its whole value, in micros. */
+    long takeValue() {
+        long micros = valueMicros;
+        valueMicros = 0;
+        return micros;
     }
 }

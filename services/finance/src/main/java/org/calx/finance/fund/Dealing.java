@@ -139,12 +139,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         security.reserved.clear();
         fund.deals.forEach((account, deal) -> {
             if (deal.open.isEmpty()) {
-                long unusedMicros = Math.clamp(deal.valueMicros - deal.agreedMicros, 0, deal.feeMicros);
-                fund.feeOwedMicros += unusedMicros;
-                fund.seenAssetsMicros -= unusedMicros;
-                deal.valueMicros -= unusedMicros;
-                deal.feeMicros = 0;
-                deal.agreedMicros = 0;
+                fund.takeUnusedFee(deal);
                 deal.createdUnits = 0;
             }
             // Twice, since the NAV at which they pay may be lower.
@@ -153,9 +148,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
                 security.reserved.put(account, units);
             }
             if (deal.open.isEmpty() && deal.valueMicros > 0) {
-                fund.owed.merge(account, deal.valueMicros, Math::addExact);
-                fund.seenAssetsMicros -= deal.valueMicros;
-                deal.valueMicros = 0;
+                fund.oweProceeds(account, deal);
             }
         });
         fund.deals.values().removeIf(deal -> deal.open.isEmpty() && deal.valueMicros == 0);
@@ -175,8 +168,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
                 .anyMatch(trade -> acceptedMicros(trade.getKey(), trade.getValue())
                         != trade.getKey().markMicros());
         fund.unfilledDays = isMarkAgainst ? fund.unfilledDays + (isOutOfReach ? 1 : 0) : 0;
-        fund.deals.forEach((account, deal) ->
-                deal.valueMicros = Math.max(deal.valueMicros, -security.held(account) * fund.navMicros));
+        fund.deals.forEach((account, deal) -> deal.limitDebt(security.held(account) * fund.navMicros));
         long assets = costs.assetsMicros() - fund.dealsMicros();
         if (assets < 0) {
             fund.writeDown(-assets);
@@ -186,7 +178,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         long fee = security.issued == 0
                 ? assets
                 : Math.min(assets, Money.share(Money.times(assets, terms.fee()), day - fund.day, YEAR_DAYS));
-        fund.feeOwedMicros += fee;
+        fund.accrueFee(fee);
         assets -= fee;
         long navUp = fund.navMicros;
         if (security.issued > 0) {
@@ -246,14 +238,13 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
             security.lock(account, -Math.min(order.units(), security.locked.getOrDefault(account, 0L)));
             security.issue(account, created - redeemed);
             long proceedsMicros = redeemed * (fund.navMicros - dealingFee(fund.navMicros));
-            fund.deal(account).valueMicros += proceedsMicros;
-            fund.deal(account).agreedMicros += proceedsMicros;
+            fund.deal(account).redeem(proceedsMicros);
             fund.deal(account).createdUnits += created;
             flows.add(new Flow(account, created, redeemed, 0));
         }
         fund.orders.removeIf(order -> order.day() <= fund.day);
         limitDealingFees(flows, security.issued);
-        fund.seenAssetsMicros = costs().assetsMicros() + paidInMicros;
+        fund.markAssets(costs().assetsMicros() + paidInMicros);
         retarget(security.issued == 0 ? 0 : Math.max(0, fund.seenAssetsMicros - fund.dealsMicros()));
         market.months().forEach(month -> assignTrades(month, flows, unitsBefore, security.issued));
         costs().crossDeals();
@@ -282,8 +273,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         long excessMicros = Math.max(0, dealt - unitsAfter) * dealingFee(fund.navMicros);
         for (Flow flow : flows) {
             long micros = TradingCosts.share(excessMicros, flow.redeemed, redeemed);
-            fund.deal(flow.accountId).valueMicros += micros;
-            fund.deal(flow.accountId).feeMicros += micros;
+            fund.deal(flow.accountId).creditFee(micros);
         }
     }
 
@@ -294,7 +284,8 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
                 : Math.clamp(Math.ceilDiv(-deal.valueMicros, fund.navMicros), 0, security.held(account));
         security.issue(account, -units);
         security.lock(account, Math.min(0, security.free(account)));
-        deal.valueMicros = Math.max(0, deal.valueMicros + units * fund.navMicros);
+        deal.addResult(units * fund.navMicros);
+        deal.limitDebt(0);
         return new Flow(account, 0, 0, units);
     }
 

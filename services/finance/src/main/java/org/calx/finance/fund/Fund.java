@@ -76,7 +76,34 @@ public final class Fund extends Document {
         owed.values().removeIf(micros -> micros == 0);
         deals.values().stream()
                 .filter(deal -> deal.valueMicros > 0)
-                .forEach(deal -> deal.valueMicros = Money.share(deal.valueMicros, afterMicros, beforeMicros));
+                .forEach(deal -> deal.writeDown(afterMicros, beforeMicros));
+    }
+
+    void accrueFee(long micros) {
+        feeOwedMicros += micros;
+    }
+
+    void onFeePaid(long micros) {
+        feeOwedMicros -= micros;
+    }
+
+    /** Gives the manager the dealing fee that a finished deal's trades have not used. */
+    void takeUnusedFee(Deal deal) {
+        long micros = deal.takeUnusedFee();
+        feeOwedMicros += micros;
+        seenAssetsMicros -= micros;
+    }
+
+    /** Turns a finished deal's value into a redemption to be paid. */
+    void oweProceeds(int account, Deal deal) {
+        long micros = deal.takeValue();
+        owed.merge(account, micros, Math::addExact);
+        seenAssetsMicros -= micros;
+    }
+
+    /** Makes these assets the base from which the next trading costs are measured. */
+    void markAssets(long micros) {
+        seenAssetsMicros = micros;
     }
 
     long redemptionsMicros() {

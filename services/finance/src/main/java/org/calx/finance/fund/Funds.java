@@ -149,8 +149,8 @@ public record Funds(Books books) {
         }
         fund.owed.values().removeIf(micros -> micros == 0);
         terms(fund)
-                .ifPresent(terms -> fund.feeOwedMicros -= books.cash.pay(
-                        Purpose.FEE, "fund", fund.id, held.pot().take(fund.feeOwedMicros), terms.managerId()));
+                .ifPresent(terms -> fund.onFeePaid(books.cash.pay(
+                        Purpose.FEE, "fund", fund.id, held.pot().take(fund.feeOwedMicros), terms.managerId())));
     }
 
     /** An account's units of funds and tranches, with its waiting orders. */

@@ -66,11 +66,12 @@ record TradingCosts(Books books, Fund fund, Market market) {
             // Without a fill, the rest is interest or a haircut, which a leaver shares by what it still has in the
             // fund.
             long stakeMicros = Math.max(0, deal.valueMicros);
-            deal.valueMicros += volume > 0
-                    ? share(restMicros, volumes.getOrDefault(deal, 0L), volume)
-                    : share(restMicros, stakeMicros, Math.max(stakeMicros, fund.seenAssetsMicros));
+            deal.addResult(
+                    volume > 0
+                            ? share(restMicros, volumes.getOrDefault(deal, 0L), volume)
+                            : share(restMicros, stakeMicros, Math.max(stakeMicros, fund.seenAssetsMicros)));
         }
-        fund.seenAssetsMicros = assetsMicros;
+        fund.markAssets(assetsMicros);
     }
 
     /** What the fund need not trade, because its daily reset goes the other way, changes hands at the index value. */
@@ -98,7 +99,7 @@ record TradingCosts(Books books, Fund fund, Market market) {
                     .orElse(seen.priceMicros());
             fund.deals
                     .values()
-                    .forEach(deal -> deal.valueMicros -= deal.openSize(symbol) * (priceMicros - seen.priceMicros()));
+                    .forEach(deal -> deal.addResult(deal.openSize(symbol) * (seen.priceMicros() - priceMicros)));
         });
         fund.seen.clear();
         market.months()

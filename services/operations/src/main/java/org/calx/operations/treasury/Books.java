@@ -149,6 +149,11 @@ record Books(Transaction sql, Settings settings, long nowMs) {
         }
     }
 
+    /** Makes a payment due again, whatever became of its attempts so far. */
+    void retry(long withdrawalId, int attempts) {
+        sql.update("UPDATE payment SET state = 'DUE', tried_before = ? WHERE id = ?", attempts, withdrawalId);
+    }
+
     /** Books one balanced entry; an amount of 0 books nothing. */
     void post(String debit, String credit, Currency currency, long micros, String reference) {
         if (micros == 0) {

@@ -172,7 +172,7 @@ record TreasuryMethods(TreasuryService service, ServiceApi api, Payees payees) {
             if (attempts >= MAX_ATTEMPTS) {
                 throw invalid(id, "has been tried too often");
             }
-            books.sql().update("UPDATE payment SET state = 'DUE', tried_before = ? WHERE id = ?", attempts, id);
+            books.retry(id, attempts);
         }
         return view(books, id);
     }

@@ -164,12 +164,6 @@ final class Dispatcher {
     }
 
     private void store(Transaction sql, Due due, DeliveryState state, String error) {
-        sql.update(
-                "UPDATE delivery SET state = ?, error = ?, due_ms = ? WHERE notification = ? AND target = ? AND state = 'PENDING'",
-                state.name(),
-                error,
-                retryMs(due),
-                due.notificationId(),
-                due.targetId());
+        new PendingDelivery(sql, due.notificationId(), due.targetId()).onAttempt(state, error, retryMs(due));
     }
 }

@@ -122,13 +122,7 @@ final class MailDeliveries implements MailQueue.Owner {
                     case REJECTED -> "the mail server rejects the recipient";
                     case DROPPED -> Dispatcher.NOT_SENT;
                 };
-        sql.update(
-                "UPDATE delivery SET state = ?, error = ?, attempts = ? WHERE notification = ? AND target = ? AND state = 'PENDING'",
-                state.name(),
-                error,
-                attempts,
-                delivery.notificationId(),
-                delivery.targetId());
+        new PendingDelivery(sql, delivery.notificationId(), delivery.targetId()).onMailResult(state, error, attempts);
         if (result == MailQueue.Result.REJECTED) {
             Targets.disable(sql, delivery.targetId());
         }

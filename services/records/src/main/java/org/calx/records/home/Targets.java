@@ -86,9 +86,7 @@ final class Targets {
     /** Ends a target, and gives up what is still on its way there. */
     static void remove(Transaction sql, long id) {
         setState(sql, id, TargetState.REMOVED);
-        sql.update(
-                "UPDATE delivery SET state = 'SKIPPED', error = 'the target was removed' WHERE target = ? AND state = 'PENDING'",
-                id);
+        PendingDelivery.skipAll(sql, id);
     }
 
     private static String stored(List<Subscription> kinds) {

@@ -117,6 +117,11 @@ public final class Book {
         valuationMicros = micros;
     }
 
+    /** Values positions at a price of the day, and leaves the settlement price alone. */
+    void revalue(long priceMicros) {
+        valuationMicros = priceMicros;
+    }
+
     /** 0 for an option, whose premium has been paid in cash. */
     long unrealisedMicros(int accountId) {
         return spec.kind().isPremiumStyle()

@@ -219,7 +219,7 @@ public final class Market implements Stateful {
             case OrderShown e -> with(orders.get(e.orderId()), order -> show(order, e.shownLots()));
             case PositionChanged e -> with(books.get(e.instrumentId()), book -> book.hold(e, group(e.accountId())));
             case MarkSet e -> with(books.get(e.instrumentId()), book -> book.mark(e.markMicros()));
-            case ValuationSet e -> with(books.get(e.instrumentId()), book -> book.valuationMicros = e.priceMicros());
+            case ValuationSet e -> with(books.get(e.instrumentId()), book -> book.revalue(e.priceMicros()));
             case Posted e -> cash.post(e);
             case ImageBalance e -> cash.set(e.accountId(), e.currency(), e.balanceMicros());
             case Carried e -> open(e);

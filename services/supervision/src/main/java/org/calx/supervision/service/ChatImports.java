@@ -239,6 +239,12 @@ final class ChatImports implements DataHandler {
         transaction.update("UPDATE chat_import SET state = ? WHERE id = ?", state.name(), importId);
     }
 
+    /** Ends an import for good, with the audit log's entry that says who removed it. */
+    static void markRemoved(Transaction transaction, long importId, long leaf) {
+        transaction.update(
+                "UPDATE chat_import SET state = 'REMOVED', file = '', removed_leaf = ? WHERE id = ?", leaf, importId);
+    }
+
     static List<Import> query(Transaction transaction, String condition, Object... arguments) {
         return transaction.query(
                 "SELECT * FROM chat_import WHERE " + condition,

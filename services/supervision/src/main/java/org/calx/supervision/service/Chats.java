@@ -209,8 +209,7 @@ record Chats(Journal journal) {
     /** Marks an import as removed. It keeps the spans that {@link #removeStep} has yet to delete, so a restart goes on with them. */
     void remove(Transaction transaction, long importId, String officer) {
         long leaf = journal.record(transaction, new ImportRemoved(importId, officer));
-        transaction.update(
-                "UPDATE chat_import SET state = 'REMOVED', file = '', removed_leaf = ? WHERE id = ?", leaf, importId);
+        ChatImports.markRemoved(transaction, importId, leaf);
     }
 
     /**

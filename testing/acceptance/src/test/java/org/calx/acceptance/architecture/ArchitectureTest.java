@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs every rule on the product, and on fixtures that break it. The imported classes fill half the heap, so they are not static. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
-    private static final String LEASE = "org.calx.grid.state.Lease";
     private static final String FIXTURES = "org.calx.acceptance.architecture.fixture";
     private final JavaClasses product = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -233,33 +231,6 @@ class ArchitectureTest {
                 .anyMatch(line -> line.contains("half takes or gives floating point"))
                 .anyMatch(line -> line.contains("hidden computes in floating point"))
                 .noneMatch(line -> line.contains("exact"));
-    }
-
-    @Test
-    void oneClassChangesTheStateOfALeaseAndOneItsMoney() {
-        assertThat(writers(LEASE, "state")).containsOnly("LeaseStates");
-        assertThat(writers(
-                        LEASE,
-                        "heldMicros",
-                        "pendingMicros",
-                        "coverMicros",
-                        "paidMicros",
-                        "billedMicros",
-                        "billedUnitS",
-                        "feeMicros",
-                        "resellers"))
-                .containsOnly("LeaseMoney");
-        assertThat(writers(LEASE + "$Reseller", "coverMicros", "priceMicros")).containsOnly("LeaseMoney");
-    }
-
-    /** The classes that assign these fields, apart from their initial values. */
-    private Stream<String> writers(String owner, String... fields) {
-        JavaClass type = product.get(owner);
-        return Stream.of(fields)
-                .flatMap(field -> type.getField(field).getAccessesToSelf().stream())
-                .filter(access -> access.getAccessType() == JavaFieldAccess.AccessType.SET)
-                .filter(access -> !type.getConstructors().contains(access.getOrigin()))
-                .map(access -> access.getOriginOwner().getSimpleName());
     }
 
     @Test

@@ -51,12 +51,8 @@ record CardBookings(CardHost host, Cards cards) {
 
     private void follow(CardPayment payment, StripeState now) {
         boolean wasUnfinished = payment.isUnfinished();
-        payment.state = now.state;
-        payment.sessionId = now.sessionId;
-        payment.intentId = now.intentId;
-        payment.url = now.state == CardPaymentState.OPEN ? now.url : null;
+        payment.follow(now);
         if (now.state == CardPaymentState.PAID) {
-            payment.micros = now.receivedMicros;
             payment.customerId = now.customerId;
             payment.methodId = now.methodId;
             payment.cardName = now.cardName;

@@ -107,4 +107,27 @@ final class CardPayment {
                 Amounts.decimal(disputedMicros),
                 Optional.ofNullable(reason));
     }
+
+    /** Begins a payment of this amount. */
+    void request(long askedMicros, long realS) {
+        micros = askedMicros;
+        createdS = realS;
+    }
+
+    /** Opens the payment for an intent that Stripe already has. */
+    void link(String intent) {
+        intentId = intent;
+        state = CardPaymentState.OPEN;
+    }
+
+    /** Takes Stripe's state. Once it is paid, the amount is what Stripe has received. */
+    void follow(StripeState now) {
+        state = now.state;
+        sessionId = now.sessionId;
+        intentId = now.intentId;
+        url = now.state == CardPaymentState.OPEN ? now.url : null;
+        if (now.state == CardPaymentState.PAID) {
+            micros = now.receivedMicros;
+        }
+    }
 }

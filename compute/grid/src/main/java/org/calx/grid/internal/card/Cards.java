@@ -137,8 +137,7 @@ public final class Cards {
         payment.accountStamp = Owners.stamp(host.sql(), accountId).orElse("");
         payment.userId = host.actor().userOf(accountId);
         payment.token = Secrets.randomHex(TOKEN_BYTES);
-        payment.micros = micros;
-        payment.createdS = host.realS();
+        payment.request(micros, host.realS());
         return payment;
     }
 
@@ -155,8 +154,7 @@ public final class Cards {
     }
 
     void link(CardPayment payment, String intentId) {
-        payment.intentId = intentId;
-        payment.state = CardPaymentState.OPEN;
+        payment.link(intentId);
         schedule(payment);
     }
 

@@ -142,7 +142,7 @@ final class StripeLink {
                 now.sessionId = session.getId();
                 now.url = session.getUrl();
             }
-            now.state = CardPaymentState.OPEN;
+            now.open();
         } catch (InvalidRequestException | CardException e) {
             now.fail(finalCode(e));
         }
@@ -205,7 +205,7 @@ final class StripeLink {
             now.intentId = Objects.requireNonNullElse(session.getPaymentIntent(), "");
         }
         if ("expired".equals(session.getStatus())) {
-            now.state = CardPaymentState.EXPIRED;
+            now.expire();
         }
     }
 
@@ -214,14 +214,13 @@ final class StripeLink {
         boolean isOpenTopUp = payment.isAutomatic && payment.isUnfinished();
         if (isOpenTopUp && "requires_confirmation".equals(intent.getStatus())) {
             if (!mayCharge) {
-                now.state = CardPaymentState.EXPIRED;
+                now.expire();
                 return;
             }
             intent = confirm(now);
         }
         if ("succeeded".equals(intent.getStatus())) {
-            now.state = CardPaymentState.PAID;
-            now.reason = null;
+            now.succeed();
             now.receivedMicros = unit.toMicros(intent.getAmountReceived());
             now.customerId = Objects.requireNonNullElse(intent.getCustomer(), "");
             now.methodId = Objects.requireNonNullElse(intent.getPaymentMethod(), "");

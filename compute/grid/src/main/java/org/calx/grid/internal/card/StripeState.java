@@ -40,4 +40,17 @@ final class StripeState {
         state = CardPaymentState.FAILED;
         reason = code;
     }
+
+    void open() {
+        state = CardPaymentState.OPEN;
+    }
+
+    void expire() {
+        state = CardPaymentState.EXPIRED;
+    }
+
+    void succeed() {
+        state = CardPaymentState.PAID;
+        reason = null;
+    }
 }
