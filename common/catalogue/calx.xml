@@ -2874,6 +2874,7 @@
         <field name="day" id="3" type="int32" description="The date of the prices, in days since 1970-01-01."/>
         <field name="indicativeMicros" id="4" type="int64" description="What they give so far, per unit; 0 for none."/>
         <field name="limitLots" id="5" type="int64" description="Lowers the product's position limit; 0 leaves it."/>
+        <field name="tradeWeightBps" id="6" type="int32" description="The weight of trades and firm offers in the index; -1 for another administrator's benchmark."/>
     </sbe:message>
     <sbe:message name="IndexStatePublished" id="451" sinceVersion="15" description="A product's indicative index or its index's position limit was published.">
         <field name="envelope" id="1" type="eventEnvelope"/>
@@ -2881,6 +2882,7 @@
         <field name="day" id="3" type="int32" description="The date of the prices, in days since 1970-01-01."/>
         <field name="indicativeMicros" id="4" type="int64" description="What they give so far, per unit; 0 for none."/>
         <field name="limitLots" id="5" type="int64" description="Lowers the product's position limit; 0 leaves it."/>
+        <field name="tradeWeightBps" id="6" type="int32" description="The weight of trades and firm offers in the index; -1 for another administrator's benchmark."/>
     </sbe:message>
     <sbe:message name="DeclareDefault" id="440" sinceVersion="15" description="Puts an account in default towards all its creditors, until SettleDefault ends that." calx:operator="true" calx:home="DefaultOrder" calx:protocol="KEPT_PROMISES">
         <field name="envelope" id="1" type="commandEnvelope"/>

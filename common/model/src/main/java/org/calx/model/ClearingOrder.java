@@ -375,16 +375,14 @@ public sealed interface ClearingOrder extends OperatorCommand.OfClearing {
         }
     }
 
-    /**
-     * Publishes what a product's index knows between fixings. Nothing settles on it.
-     *
-     * @param day the date of the prices, in days since 1970-01-01
-     * @param indicativeMicros what they give so far, per unit; 0 for none
-     * @param limitLots lowers the product's position limit; 0 leaves it
-     */
-    record PublishIndexState(int productId, int day, long indicativeMicros, long limitLots) implements ClearingOrder {
+    /** Publishes what an index knows between fixings: the micros per unit that a day's prices give, and a position limit; 0 for none. */
+    record PublishIndexState(int productId, int day, long indicativeMicros, long limitLots, int tradeWeightBps)
+            implements ClearingOrder {
+        /** The weight in another administrator's benchmark. */
+        public static final int UNKNOWN_WEIGHT = -1;
+
         /** What a product starts with. */
-        public static final PublishIndexState NONE = new PublishIndexState(0, 0, 0, 0);
+        public static final PublishIndexState NONE = new PublishIndexState(0, 0, 0, 0, 0);
 
         /** The position limit in force, in lots. */
         public long positionLimitLots(ProductParameters parameters) {

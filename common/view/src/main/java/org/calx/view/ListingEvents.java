@@ -89,8 +89,8 @@ final class ListingEvents {
                 change(e.productId()).stressMargin =
                         new SetStressMargin(e.productId(), e.upBps(), e.downBps(), e.allowanceMicros());
             case ExchangeEvent.IndexStatePublished e -> {
-                listings.product(e.productId()).indexState =
-                        new PublishIndexState(e.productId(), e.day(), e.indicativeMicros(), e.limitLots());
+                listings.product(e.productId()).indexState = new PublishIndexState(
+                        e.productId(), e.day(), e.indicativeMicros(), e.limitLots(), e.tradeWeightBps());
                 touchAll(e.productId());
             }
             case ExchangeEvent.PriceWidthsSet e -> {

@@ -14,8 +14,11 @@ import org.calx.grid.internal.ContractApi.AcceptAnswer;
 import org.calx.grid.internal.ContractApi.AnswerTender;
 import org.calx.grid.internal.ContractApi.ContractPricing;
 import org.calx.grid.internal.ContractApi.FirmContractView;
+import org.calx.grid.internal.ContractApi.PostTender;
 import org.calx.grid.internal.ContractApi.TenderId;
+import org.calx.grid.internal.ContractApi.TenderTerms;
 import org.calx.grid.internal.ContractApi.TenderView;
+import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,7 +67,8 @@ class ReplacementTenderTest extends ContractTestBase {
     void aCheaperOfferLowersTheDamagesEvenIfItIsNotSigned() {
         terminate(SELLER);
         ask(SELLER);
-        assertThatThrownBy(() -> answer(SELLER, tenderId, "2.50")).hasMessageContaining("cannot answer");
+        // The defaulter's own price earns it no refund.
+        answer(SELLER, tenderId, "2.50");
         assertThatThrownBy(() -> market.call(ALICE, "cancel_tender", new TenderId(tenderId), TenderView.class))
                 .hasMessageContaining("ends by itself");
         long offer = answer(RIVAL, tenderId, "3.20");
@@ -117,11 +121,60 @@ class ReplacementTenderTest extends ContractTestBase {
                 "answer_tender",
                 new AnswerTender(tenderId, Optional.of(new BigDecimal("1.80")), true),
                 TenderView.class);
+        assertThatThrownBy(this::relet).hasMessageContaining("has no 8 H100 free");
         passDays(3);
         take(SELLER, 1);
         assertThat(correction()).isEqualByComparingTo("-26880");
         // 5,376 hours are prepaid. The other 129,024 need 30 % of 1.80, and the 0.20 above the curve.
         assertThat(market.held(BOB).doubleValue()).isCloseTo(5_376 * 1.80 + 129_024 * 0.74, within(0.01));
+    }
+
+    private void relet() {
+        TenderTerms terms = new TenderTerms(
+                "h100", 8, START_S + 90 * DAY, 1, ContractPricing.FIXED, GradeClass.C, Optional.empty());
+        answer(
+                SELLER,
+                market.call(RIVAL, "post_tender", new PostTender("relet", terms), TenderView.class)
+                        .tenderId(),
+                "1.50");
+    }
+
+    @Test
+    void nodesThatNobodyBidsForAreOnOfferAgain() {
+        terminate(ALICE);
+        ask(ALICE);
+        market.crashAfter(1);
+        passDays(4);
+
+        assertThat(correction()).isZero();
+        relet();
+    }
+
+    @Test
+    void theDefaulterUnderbidsTheInjuredPartysFriends() {
+        terminate(SELLER);
+        ask(ALICE);
+        long friend = answer(RIVAL, tenderId, "5.00");
+        answer(BOB, tenderId, "6.00");
+        answer(SELLER, tenderId, "3.50");
+        passDays(3);
+        take(ALICE, friend);
+
+        assertThat(correction()).isZero();
+    }
+
+    @Test
+    void aRefundComesFromTheDepositOfAPartyThatLetsNothingMoreBeHeld() {
+        terminate(SELLER);
+        market.allow(ALICE, 0);
+        passDays(2);
+        ask(SELLER);
+        answer(RIVAL, tenderId, "3.30");
+        BigDecimal before = gain(SELLER);
+        passDays(6);
+
+        assertThat(gain(SELLER).subtract(before)).isEqualByComparingTo("26880");
+        assertThat(market.held(ALICE)).isZero();
     }
 
     @Test

@@ -23,7 +23,7 @@ final class KeptPromisesToRecord {
                 day.first,
                 c -> c.registerApiKey(ApiVersion.V1.assignedTo(new ApiKey("early", 2, scopes))),
                 RejectReason.UNKNOWN_API_KEY);
-        done(day.first, c -> c.publishIndexState(1, 20_800, 2_600_000, 900));
+        done(day.first, c -> c.publishIndexState(1, 20_800, 2_600_000, 900, 5_000));
         refused(day.first, c -> c.settleDefault(1, Currency.USD, 0, true), RejectReason.NOTHING_OWED);
         day.both(c -> c.declareDefault(1, false));
         done(day.first, c -> c.settleDefault(1, Currency.USD, 0, true));

@@ -16,6 +16,7 @@ import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.ListForward;
 import org.calx.model.ClearingOrder.ListFutureOption;
 import org.calx.model.ClearingOrder.MeterDelivery;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ClearingOrder.RaiseLimits;
 import org.calx.model.ClearingOrder.RemoveInstrument;
 import org.calx.model.ClearingOrder.SetHedger;
@@ -86,6 +87,7 @@ final class ClearingWords {
                     case "hedger" -> new SetHedger(account(words), product(words), !words.take("off"));
                     case "stress" -> stress(words);
                     case "widths" -> new SetPriceWidths(product(words), named(words, "band"), named(words, "range"));
+                    case "index-state" -> indexState(words);
                     case "holidays" -> holidays(words);
                     case "exchange-for-physical" ->
                         new ExchangeForPhysical(
@@ -112,12 +114,18 @@ final class ClearingWords {
 
     private static ProtocolVersion firstVersion(OperatorCommand order) {
         return switch (order) {
+            case PublishIndexState _ -> ProtocolVersion.KEPT_PROMISES;
             case SetStressMargin _, SetPriceWidths _ -> ProtocolVersion.THIN_VENUE;
             case SetHolidays _, ExchangeForPhysical _ -> ProtocolVersion.DEFAULTER_PAYS_FIRST;
             case ApproveFinalSettlement _, RemoveInstrument _, RaiseLimits _, StepSettlement _, StepInterest _ ->
                 ProtocolVersion.OPEN_VENUE;
             case null, default -> ProtocolVersion.MEMBERS_AND_DELIVERY;
         };
+    }
+
+    private PublishIndexState indexState(Words words) {
+        return new PublishIndexState(
+                product(words), day(words), words.nextMicros("a price"), named(words, "limit"), named(words, "weight"));
     }
 
     private SetStressMargin stress(Words words) {

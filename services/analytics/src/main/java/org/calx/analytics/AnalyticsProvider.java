@@ -6,7 +6,6 @@ import java.util.Set;
 import org.calx.analytics.internal.book.Desk;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.client.HttpRpc;
-import org.calx.index.internal.FirmShares;
 import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
@@ -76,7 +75,7 @@ public final class AnalyticsProvider implements ServiceProvider {
         MeteredUses uses = new MeteredUses(FactClient.of(config, SharedFacts.METERED_USE), runtime.venue());
         // The layout of a venue's folder.
         new BarometerFile(config.beside("../index/barometer.csv")).declare(api, uses);
-        Tracking tracking = new Tracking(runtime, uses, new FirmShares(config.beside("../index")));
+        Tracking tracking = new Tracking(runtime, uses);
         tracking.declare(api);
         return new Analytics(
                 runtime,

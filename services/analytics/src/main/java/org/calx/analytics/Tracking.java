@@ -1,6 +1,5 @@
 package org.calx.analytics;
 
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,8 +10,9 @@ import org.calx.analytics.internal.bill.IndexTracking;
 import org.calx.analytics.internal.bill.IndexTracking.TrackingQuery;
 import org.calx.analytics.internal.bill.Planner;
 import org.calx.analytics.internal.bill.RentTracking;
-import org.calx.index.internal.FirmShares;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ProductClass;
+import org.calx.model.RiskRules;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.MeteredUse.RentDay;
 import org.calx.service.method.Access;
@@ -22,7 +22,7 @@ import org.calx.service.method.ServiceApi;
 import org.calx.view.ProductView;
 
 /** Compares each GPU index with the rents of the compute market, so that a hedger knows before the order whether futures will pay. */
-record Tracking(ServiceRuntime runtime, MeteredUses uses, FirmShares shares) {
+record Tracking(ServiceRuntime runtime, MeteredUses uses) {
     private static final double HOUR_S = Duration.ofHours(1).toSeconds();
 
     void declare(ServiceApi api) {
@@ -63,16 +63,10 @@ record Tracking(ServiceRuntime runtime, MeteredUses uses, FirmShares shares) {
     }
 
     /** An index that is typed in has no trades behind it. */
-    private Optional<BigDecimal> tradeWeight(ProductView product) {
-        try {
-            return Optional.of(shares.read()
-                            .getOrDefault(runtime.underlyings().of(product.spec).benchmark(), 0.0))
-                    .filter(share -> share != FirmShares.OUTSIDE)
-                    .map(share -> Planner.round(share, 2));
-        } catch (IOException _) {
-            // A confined service cannot read the index's folder. A needless warning costs less than a missing one.
-            return Optional.of(BigDecimal.ZERO);
-        }
+    private static Optional<BigDecimal> tradeWeight(ProductView product) {
+        return Optional.of(product.indexState().tradeWeightBps())
+                .filter(bps -> bps != PublishIndexState.UNKNOWN_WEIGHT)
+                .map(bps -> Planner.round((double) bps / RiskRules.UNIT_BPS, 2));
     }
 
     private Optional<RentTracking> compare(ProductView product, int accountId) {

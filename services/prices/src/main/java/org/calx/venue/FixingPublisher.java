@@ -16,13 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.internal.env.Environment;
 import org.calx.index.input.InputException;
 import org.calx.index.internal.DayEvidence;
-import org.calx.index.internal.FirmShares;
+import org.calx.index.internal.RentalPool;
 import org.calx.index.print.PrintState;
 import org.calx.index.push.IndexService;
 import org.calx.index.venue.DueFixings;
@@ -55,6 +56,9 @@ public final class FixingPublisher implements Service {
     private static final long RETRY_NS = Duration.ofSeconds(10).toNanos();
     private static final int MAX_IN_FLIGHT = 64;
     private static final String OPEN_FIXINGS = "open-fixings.tsv";
+    private static final String TOO_FEW_SOURCES =
+            "the GPU prices give no fixing, because no model has enough owners with on-demand prices. Add sources,"
+                    + " or delete index/out and apply services.index.methodology = calx-4-few, which one source can move";
 
     private final IndexService index;
     private final PriceFolder computeFiles;
@@ -83,11 +87,14 @@ public final class FixingPublisher implements Service {
 
     private FixingRules.Review reviewRules = FixingRules.Review.DEFAULT;
 
-    /** Null until the index has run. */
+    /** Null until the price files have been read. */
     private volatile IndexState state;
 
     private Map<String, DayEvidence> doubts = Map.of();
-    private Map<String, Double> firmShares;
+    private boolean hasRun;
+    private volatile boolean lacksSources;
+    private volatile Map<String, RentalPool> pools = Map.of();
+    private volatile List<String> advice = List.of();
     private final List<CompletableFuture<CommandOutcome>> statesInFlight = new ArrayList<>();
     private Long nextStateNs;
     private Optional<StakeRegister> stakes = Optional.empty();
@@ -157,7 +164,7 @@ public final class FixingPublisher implements Service {
         Instant now = venueTime;
         if (now != null && computeFiles.isSettled()) {
             print(now);
-            writeFirmShares();
+            pools = index.rentals().pools();
             Environment.announceDue(PrintState.nextHour(now, terms.benchmarks().printZone()), now);
             List<IndexValue> values = Stream.concat(
                             Stream.concat(prints.stream(), powerValues())
@@ -198,11 +205,17 @@ public final class FixingPublisher implements Service {
                 prints = IndexValues.ofPrints(index.outFolder(), terms.takesGenerated());
                 prints = review == null ? prints : recomputed(now);
                 computeProblem = null;
+                hasRun = true;
+                lacksSources = prints.isEmpty()
+                        && outside.isEmpty()
+                        && index.fixings(null).size() == 1;
                 readState(now);
-            } else if (state != null
-                    && computeProblem == null
-                    && !state.today()
-                            .equals(LocalDate.ofInstant(now, terms.benchmarks().printZone()))) {
+            } else if (computeProblem == null
+                    && (state == null
+                            || !state.outside().equals(outside.keySet())
+                            || !state.today()
+                                    .equals(LocalDate.ofInstant(
+                                            now, terms.benchmarks().printZone())))) {
                 readState(now);
             }
         } catch (InputException e) {
@@ -216,17 +229,10 @@ public final class FixingPublisher implements Service {
     }
 
     private void readState(Instant now) throws IOException {
-        state = IndexState.read(index.outFolder(), now, terms.benchmarks(), terms.takesGenerated(), outside.keySet());
+        state = hasRun
+                ? IndexState.read(index.outFolder(), now, terms.benchmarks(), terms.takesGenerated(), outside.keySet())
+                : IndexState.withoutPrices(now, terms.benchmarks(), outside.keySet());
         doubts = state.doubts();
-    }
-
-    private void writeFirmShares() throws IOException {
-        Map<String, Double> shares = new HashMap<>(state == null ? Map.of() : state.firmShares());
-        outside.keySet().forEach(benchmark -> shares.put(benchmark, FirmShares.OUTSIDE));
-        if (!shares.equals(firmShares)) {
-            new FirmShares(index.outFolder().getParent()).write(shares);
-            firmShares = shares;
-        }
     }
 
     /** A late or held fixing stays open after its print is final, so it follows the latest run, which the log records as a difference. */
@@ -277,10 +283,18 @@ public final class FixingPublisher implements Service {
         statesInFlight.clear();
         IndexState current = state;
         if (current != null && (nextStateNs == null || nowNs - nextStateNs >= 0)) {
+            advice = venue.listings().products().stream()
+                    .flatMap(product -> current.advice(product, pools).stream())
+                    .distinct()
+                    .toList();
             for (ProductView product : venue.listings().products()) {
                 current.due(product, venue.listings(), reviewRules, () -> stakedHours(product, current.today(), nowNs))
                         .ifPresent(next -> statesInFlight.add(client.publishIndexState(
-                                next.productId(), next.day(), next.indicativeMicros(), next.limitLots())));
+                                next.productId(),
+                                next.day(),
+                                next.indicativeMicros(),
+                                next.limitLots(),
+                                next.tradeWeightBps())));
             }
         }
         return statesInFlight.size();
@@ -316,9 +330,15 @@ public final class FixingPublisher implements Service {
 
     @Override
     public List<Problem> problems() {
-        return Stream.concat(
-                        Stream.concat(reviewProblems.stream(), VenueRentals.problemsOf(index.rentals())),
+        return Stream.of(
+                        reviewProblems.stream(),
+                        VenueRentals.problemsOf(index.rentals()),
+                        Stream.concat(
+                                        advice.stream(),
+                                        Stream.of(TOO_FEW_SOURCES).filter(_ -> lacksSources))
+                                .map(text -> new Problem(Problem.Kind.DECISION_NEEDED, text)),
                         unusedFiles.stream().map(text -> new Problem(Problem.Kind.UNREADABLE_INPUT, text)))
+                .flatMap(Function.identity())
                 .toList();
     }
 

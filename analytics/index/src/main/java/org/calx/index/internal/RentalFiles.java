@@ -12,6 +12,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.api.internal.file.StrictFiles;
@@ -32,6 +33,7 @@ public final class RentalFiles {
     private final Path folder;
     private final Path lastFinalFile;
     private Instant nextRead = Instant.MIN;
+    private Map<String, RentalPool> pools = Map.of();
 
     private RentalSource source = RentalSource.NONE;
     private volatile List<String> divergences = List.of();
@@ -75,6 +77,8 @@ public final class RentalFiles {
         if (metered.isEmpty()) {
             return false;
         }
+        pools = RentalPool.of(
+                metered.get().stream().filter(row -> row.date().equals(last)).toList());
         List<RentalRow> rentals = metered.get().stream()
                 .filter(row -> row.approved() || row.date().isBefore(running))
                 .toList();
@@ -108,6 +112,11 @@ public final class RentalFiles {
         }
         AtomicFile.write(file, String.join("\n", after) + "\n", AtomicFile.Sync.CONTENT);
         return true;
+    }
+
+    /** What the rentals of the last printed day could weigh, by benchmark; none before {@code calx-4}. */
+    public Map<String, RentalPool> pools() {
+        return pools;
     }
 
     /** The files, oldest first. */

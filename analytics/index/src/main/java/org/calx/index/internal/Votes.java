@@ -60,29 +60,35 @@ final class Votes {
         return (int) byPrice.stream().map(Vote::seller).distinct().count();
     }
 
-    /** The weighted median. If the votes are split in half, it is the price between the halves that is nearest to the given one. */
+    /**
+     * The price nearest to the given one that is within one vote of the weighted median. With a plain median, one small renter between
+     * two equal camps would choose the fixing.
+     */
     long medianMicros(long nearMicros) {
         return byPrice.isEmpty()
                 ? nearMicros
                 : Math.clamp(
                         nearMicros,
-                        half(byPrice).getLast().priceMicros,
-                        half(byPrice.reversed()).getLast().priceMicros);
+                        first(count / 2 - 1, byPrice).getLast().priceMicros,
+                        first(count / 2 - 1, byPrice.reversed()).getLast().priceMicros);
     }
 
     /** The fewest GPU-hours a day that carry half of the votes, and so must be mispriced to move the median. */
     double decidingGpuHours() {
-        return half(byPrice.stream()
-                        .sorted(Comparator.comparingDouble(vote -> vote.dailyGpuHours / vote.count))
-                        .toList())
+        return first(
+                        count / 2,
+                        byPrice.stream()
+                                .sorted(Comparator.comparingDouble(vote -> vote.dailyGpuHours / vote.count))
+                                .toList())
                 .stream()
                 .mapToDouble(Vote::dailyGpuHours)
                 .sum();
     }
 
-    private List<Vote> half(List<Vote> ordered) {
+    /** The first that together have so many votes, and at least one. */
+    private static List<Vote> first(double votes, List<Vote> ordered) {
         int size = 0;
-        for (double sum = 0; sum < count / 2 - ROUNDING; size++) {
+        for (double sum = 0; size < ordered.size() && (size == 0 || sum < votes - ROUNDING); size++) {
             sum += ordered.get(size).count;
         }
         return ordered.subList(0, size);

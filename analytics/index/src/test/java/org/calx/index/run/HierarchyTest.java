@@ -59,6 +59,28 @@ class HierarchyTest {
         assertThat(evidence(1).weights().costGpuHours()).isEqualTo(240);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 2.5", "2, 2.5", "3, 3"})
+    void oneRenterBetweenTwoCampsDoesNotChooseTheFixing(int joiners, double fixing) throws IOException {
+        list(7);
+        IntStream.range(0, 20).forEach(buyer -> rent(1, buyer, buyer % 4, buyer % 2 == 0 ? 2.5 : 3, 168, 1));
+        IntStream.range(0, joiners).forEach(joiner -> rent(2, 20 + joiner, 1, 3, 24, 1));
+
+        assertThat(Market.value(compute(Methodology.CALX_4), 2)).isEqualTo(fixing);
+    }
+
+    @ParameterizedTest
+    // The movers go from 2.50 to 2.75, and the fixing is the owners' geometric mean.
+    @CsvSource({"1, 1, 2.75", "2, 1, 2.622", "3, 1, 2.5807", "4, 2, 2.622", "4, 4, 2.75"})
+    void fewSourcesStillMoveTheFixing(int owners, int movers, double fixing) throws IOException {
+        for (int owner = 0; owner < owners; owner++) {
+            offer(0, owner, "US", 1, 2.5);
+            offer(1, owner, "US", 1, owner < movers ? 2.75 : 2.5);
+        }
+
+        assertThat(Market.value(compute(Methodology.CALX_4_FEW), 1)).isCloseTo(fixing, within(0.0005));
+    }
+
     @Test
     void tradesRankAboveFirmOffersAndThoseAboveLists() throws IOException {
         list(7);

@@ -237,6 +237,9 @@ final class ProductCurve {
             point.resume(instrument.markMicros(), scale, venueNs);
             return;
         }
+        if (isStart && mark.rule() != PriceRule.OPERATOR && mark.status() != PriceStatus.UNDER_REVIEW) {
+            point.quotes().inherit(mark);
+        }
         CurvePrice settled = instrument.settlementEvidence(instrument.settledDay());
         boolean isCarried = settled != null
                 && settled.rule() == mark.rule()

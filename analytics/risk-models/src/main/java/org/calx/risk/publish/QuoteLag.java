@@ -19,6 +19,14 @@ final class QuoteLag {
         return lagMicros;
     }
 
+    /** Continues from the lag that a side's present price had at an earlier index value. */
+    void resume(long presentPriceMicros, long earlierReferenceMicros, long earlierLagMicros) {
+        isQuoted = true;
+        priceMicros = presentPriceMicros;
+        referenceMicros = earlierReferenceMicros;
+        lagMicros = earlierLagMicros;
+    }
+
     /** Treats the side as having answered. */
     void clear() {
         lagMicros = 0;

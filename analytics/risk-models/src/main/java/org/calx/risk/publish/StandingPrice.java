@@ -59,6 +59,11 @@ final class StandingPrice {
         return standing == NONE ? current : standing;
     }
 
+    /** The price of the last sample, or {@link #NONE}. */
+    long current() {
+        return current;
+    }
+
     /** The price, or {@link #NONE}. */
     long at(long nowNs) {
         if (nowNs - sinceNs >= windowNs) {

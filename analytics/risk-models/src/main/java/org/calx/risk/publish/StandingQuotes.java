@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.calx.model.CurvePrice;
+import org.calx.model.PriceRule;
 import org.calx.model.Side;
 
 /** One contract's bid and offer that had size and stood for a time. Only time in which they could be traded counts. */
@@ -27,6 +29,9 @@ final class StandingQuotes {
     private long lastOpenNs;
     private long tradingNs;
     private long lots;
+
+    /** The last mark of an earlier publisher process, until the open book has been compared with it. */
+    private CurvePrice inherited;
 
     private record Order(long id, int accountId, long signedMicros, long lots) {}
 
@@ -85,6 +90,30 @@ final class StandingQuotes {
         ask.assumeStood(-markMicros);
     }
 
+    /** Takes over from an earlier publisher process. As far as its mark ignored the quotes, they had not answered the index. */
+    void inherit(CurvePrice mark) {
+        inherited = mark;
+    }
+
+    private void resumeLags() {
+        long bidMicros = bid.current();
+        long negatedAsk = ask.current();
+        long markMicros = inherited.priceMicros();
+        long lagMicros = 0;
+        if (bidMicros > markMicros) {
+            lagMicros = markMicros - bidMicros;
+        } else if (negatedAsk > -markMicros) {
+            lagMicros = markMicros + negatedAsk;
+        }
+        boolean isTwoSided = bidMicros != StandingPrice.NONE && negatedAsk != StandingPrice.NONE;
+        if (isTwoSided && (lagMicros != 0 || inherited.rule() == PriceRule.QUOTES)) {
+            lagMicros = markMicros - Math.floorDiv(bidMicros - negatedAsk, 2);
+        }
+        bidLag.resume(bid.standingOrNew(tradingNs), inherited.referenceMicros(), lagMicros);
+        askLag.resume(-ask.standingOrNew(tradingNs), inherited.referenceMicros(), lagMicros);
+        inherited = null;
+    }
+
     boolean isOpen() {
         return isOpen;
     }
@@ -106,6 +135,9 @@ final class StandingQuotes {
 
     /** The standing quote, given the contract's present index value. */
     Quote quote(long referenceMicros) {
+        if (inherited != null && isOpen) {
+            resumeLags();
+        }
         long negatedAsk = ask.at(tradingNs);
         return new Quote(
                 bid.at(tradingNs),

@@ -120,6 +120,21 @@ class AgeingCurveTest extends CurveRig {
     }
 
     @Test
+    void aRestartDoesNotRenewQuotesThatIgnoreFixings() {
+        open(2.5);
+        order(ANN, OCTOBER, Side.BUY, 2.49, 50);
+        order(ANN, OCTOBER, Side.SELL, 2.51, 50);
+        pass(11);
+        publishers.clear();
+        for (double index : new double[] {2.6, 2.7, 2.4}) {
+            fix(index);
+            restartPublisher();
+            pass(11);
+            assertThat(settle(OCTOBER)).isCloseTo(index, ROUNDING);
+        }
+    }
+
+    @Test
     void quotesThatIgnoreFixingsHoldNothingUntilTheyAreTraded() {
         open(2.5);
         order(ANN, OCTOBER, Side.BUY, 2.49, 50);

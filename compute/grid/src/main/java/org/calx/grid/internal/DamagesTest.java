@@ -30,6 +30,13 @@ public final class DamagesTest {
     /** What the defaulter pays on top, negative for a refund; null until the tender has ended. */
     public Long correctionMicros;
 
+    /** Whether a tender runs or can still be asked for, given the start of the contract's last month. */
+    public boolean isPending(long nowS, long lastMonthS) {
+        return tenderId == 0
+                ? nowS < terminatedS + REQUEST_S && nowS + ANSWER_S + SIGN_S <= lastMonthS
+                : correctionMicros == null;
+    }
+
     /** Notes a termination. */
     public static DamagesTest of(long nowS, long lossMicros, long depositMicros) {
         DamagesTest test = new DamagesTest();

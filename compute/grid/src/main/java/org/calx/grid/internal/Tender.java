@@ -6,7 +6,7 @@ import java.util.List;
 import org.calx.grid.internal.ContractApi.TenderTerms;
 import org.calx.grid.state.Document;
 
-/** A buyer's request for a firm contract, with providers' answers. Nothing is held or set aside for it. */
+/** A buyer's request for a firm contract, with providers' answers. No cash is held for it. */
 public final class Tender extends Document {
     public TenderTerms terms;
     public long expiresS;
@@ -28,6 +28,9 @@ public final class Tender extends Document {
 
     /** Whether its owner is a provider, so that the answers are buyers' bids. */
     public boolean isSale;
+
+    /** The lease that sets the nodes of a sale aside, so that nobody can void its bids by renting them; 0 for none. */
+    public long lotId;
 
     /**
      * A provider's price.

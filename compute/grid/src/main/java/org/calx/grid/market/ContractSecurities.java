@@ -9,6 +9,7 @@ import org.calx.grid.internal.ContractApi.FirmContractState;
 import org.calx.grid.internal.ContractApi.GuaranteeContract;
 import org.calx.grid.internal.ContractNotices;
 import org.calx.grid.internal.ContractValue;
+import org.calx.grid.internal.DamagesTest;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.FirmContract.Party;
 import org.calx.grid.internal.PaymentCause;
@@ -58,9 +59,29 @@ record ContractSecurities(Grid grid, Escrow escrow) {
             grid.changed(contract);
             party.callDueS = 0;
         }
-        if (-missingMicros > requiredMicros / MIN_TRANSFER_ONE_IN && party.heldMicros > 0) {
-            release(contract, party, Math.min(party.heldMicros, -missingMicros));
+        long surplusMicros = Math.min(party.heldMicros - keptMicros(contract, side), -missingMicros);
+        if (-missingMicros > requiredMicros / MIN_TRANSFER_ONE_IN && surplusMicros > 0) {
+            release(contract, party, surplusMicros);
         }
+    }
+
+    /** Whether cash stays held because a tender can still change the damages. */
+    boolean awaitsCorrection(FirmContract contract) {
+        return keptMicros(contract, ContractSide.BUYER) + keptMicros(contract, ContractSide.PROVIDER) > 0;
+    }
+
+    /** The held cash that a correction could take. Nobody is called for it, and a declared default does not wait for it. */
+    private long keptMicros(FirmContract contract, ContractSide side) {
+        DamagesTest test = contract.damagesTest;
+        if (test == null
+                || !contract.isTendered()
+                || !test.isPending(grid.nowS(), contract.months.getLast().startS)
+                || grid.account(contract.accountId).closeOut != null
+                || grid.account(contract.provider.accountId).closeOut != null) {
+            return 0;
+        }
+        return Math.clamp(
+                side == contract.defaulter ? test.depositMicros : test.lossMicros, 0, contract.party(side).heldMicros);
     }
 
     /** Gives notice of a call, and asks for half as much, so that it takes what cash there is, such as rent that comes in. */

@@ -167,7 +167,9 @@ public final class FirmContracts {
         boolean isAdjusting = damages.adjustRent(contract);
         Optional<Month> unpaid = nextUnpaid(contract);
         if (!isAdjusting && unpaid.isEmpty() && parts(contract).findAny().isEmpty()) {
-            if (!contract.buyer.isWaiting() && !contract.provider.isWaiting()) {
+            if (!contract.buyer.isWaiting()
+                    && !contract.provider.isWaiting()
+                    && !securities.awaitsCorrection(contract)) {
                 close(contract);
             }
             return;

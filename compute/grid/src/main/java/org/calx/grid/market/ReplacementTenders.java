@@ -3,6 +3,7 @@ package org.calx.grid.market;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.internal.ContractApi.ContractPricing;
 import org.calx.grid.internal.ContractApi.ContractSide;
@@ -20,7 +21,8 @@ import org.calx.grid.state.Grid;
  * Tests the damages of a terminated contract by a tender for its remaining months, which belongs to the injured party.
  *
  * <p>Either party could have a friend answer. So a price lowers the damages only if the injured party can sign it with the difference
- * secured. It raises them only if it is signed and has had competition, and by no more than the defaulter's deposit.
+ * secured. It raises them only if it is signed and has had competition, and by no more than the defaulter's deposit. The defaulter
+ * may answer too, which can prevent a rise and never brings a refund.
  */
 record ReplacementTenders(Grid grid, Tenders tenders) {
     private static final int MIN_RIVALS = 2;
@@ -55,6 +57,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                 signed.grade(),
                 signed.region());
         grid.changed(contract).damagesTest.tenderId = grid.tenders.add(tender).id;
+        tenders.setAside(tender, contract);
         new ContractNotices(grid).both(contract, "damages_tested", 0, tender.expiresS);
     }
 
@@ -91,10 +94,22 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
             throw GridErrors.WRONG_STATE.because("the answers to tender " + tender.id + " are closed, and bind until "
                     + Instant.ofEpochSecond(tender.expiresS));
         }
-        if (!isIndependent(replaced(tender), accountId)) {
+        if (!mayAnswer(replaced(tender), accountId)) {
             throw GridErrors.WRONG_STATE.because("tender " + tender.id
-                    + " tests damages, so the contract's parties and their related accounts cannot answer");
+                    + " tests damages, so accounts that are related to the contract's parties cannot answer");
         }
+    }
+
+    /** A party that has also walked away from a replacement has shown that its answers are worth nothing. */
+    private boolean mayAnswer(FirmContract contract, int accountId) {
+        return isIndependent(contract, accountId)
+                || accountId == contract.party(contract.defaulter).accountId
+                        && grid.tenders.find(contract.tenderId).orElseThrow().replacedId == 0;
+    }
+
+    private Stream<Tender.Answer> independentAnswers(Tender tender) {
+        FirmContract contract = replaced(tender);
+        return tender.answers.stream().filter(answer -> isIndependent(contract, answer.providerId()));
     }
 
     private boolean isIndependent(FirmContract contract, int accountId) {
@@ -108,7 +123,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
             throw GridErrors.WRONG_STATE.because("tender " + tender.id + " tests damages, and can be signed from "
                     + Instant.ofEpochSecond(tender.answersEndS()));
         }
-        if (tender.answers.stream().anyMatch(other -> tender.bestFirst().compare(other, answer) < 0)) {
+        if (independentAnswers(tender).anyMatch(other -> tender.bestFirst().compare(other, answer) < 0)) {
             throw GridErrors.WRONG_STATE.because(
                     "tender " + tender.id + " tests damages, so only its best answer can be signed");
         }
@@ -133,6 +148,9 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
     /** Closes the answers, drops those that cannot be signed, and decides the test. */
     void advance(Tender tender) {
         FirmContract contract = replaced(tender);
+        if (tender.acceptedAnswerId == 0 && grid.nowS() < tender.expiresS) {
+            tenders.setAside(tender, contract);
+        }
         if (tender.acceptedAnswerId != 0) {
             if (grid.contracts.find(tender.contractId).orElseThrow().state != FirmContractState.PENDING) {
                 decide(tender, contract);
@@ -142,7 +160,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
             decide(tender, contract);
         } else if (grid.nowS() >= tender.answersEndS()) {
             if (tender.answers.removeIf(
-                    answer -> !isIndependent(contract, answer.providerId()) || !tenders.canBeSigned(tender, answer))) {
+                    answer -> !mayAnswer(contract, answer.providerId()) || !tenders.canBeSigned(tender, answer))) {
                 grid.changed(tender);
             }
             if (contract.damagesTest.neutralMicros == null) {
@@ -169,15 +187,20 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
     }
 
     private void decide(Tender tender, FirmContract contract) {
-        long micros = tender.answers.stream()
-                .min(tender.bestFirst())
-                .map(best -> correctionMicros(tender, contract, best))
-                .orElse(0L);
+        long micros = correctionMicros(tender, contract, independentAnswers(tender));
+        micros = Math.min(micros, Math.max(0, correctionMicros(tender, contract, tender.answers.stream())));
+        tenders.free(tender);
         grid.changed(contract).damagesTest.correctionMicros = micros;
         grid.changed(tender).isTesting = false;
         tender.isClosed = true;
         tenders.contracts().damages.correct(contract, tender.isSale ? micros : -micros);
         new ContractNotices(grid).both(contract, "damages_final", 0, 0);
+    }
+
+    private long correctionMicros(Tender tender, FirmContract contract, Stream<Tender.Answer> answers) {
+        return answers.min(tender.bestFirst())
+                .map(best -> correctionMicros(tender, contract, best))
+                .orElse(0L);
     }
 
     private long correctionMicros(Tender tender, FirmContract contract, Tender.Answer best) {
@@ -197,7 +220,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                     .sum();
             return Math.min(0, micros + grid.account(defaulter.accountId).owedMicros + byTitlesMicros);
         }
-        long rivals = tender.answers.stream()
+        long rivals = independentAnswers(tender)
                 .mapToInt(answer -> grid.relations.partyOf(answer.providerId()))
                 .distinct()
                 .count();

@@ -23,6 +23,7 @@ import org.calx.grid.internal.Tender;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
 import org.calx.grid.state.Texts;
 import org.calx.service.method.ApiException;
 
@@ -212,11 +213,34 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     private Optional<Match> find(Tender tender, int answeringId, long clusterId) {
         int providerId = tender.providerId(answeringId);
         int buyerId = tender.buyerId(answeringId);
+        Lease lot = grid.leases.get(tender.lotId);
+        if (lot != null) {
+            return Optional.of(grid.cluster(lot.clusterId))
+                    .filter(cluster -> grid.providers.serves(cluster, buyerId))
+                    .map(cluster -> new Match(want(tender), cluster, List.of(), 0, null));
+        }
         return matcher.cheapest(
                 want(tender).with(Purpose.hoursOf(buyerId)),
                 cluster -> cluster.accountId == providerId
                         && (clusterId == 0 || cluster.id == clusterId)
                         && grid.providers.serves(cluster, buyerId));
+    }
+
+    /** Sets the nodes of a sale aside, if they are free. */
+    void setAside(Tender tender, FirmContract replaced) {
+        if (tender.isSale && tender.lotId == 0) {
+            find(tender, replaced.accountId, replaced.clusterId)
+                    .ifPresent(match ->
+                            grid.changed(tender).lotId = contracts.leases.setAside(match, "a replacement tender").id);
+        }
+    }
+
+    /** Puts them back on the market. */
+    void free(Tender tender) {
+        Optional.ofNullable(grid.leases.get(tender.lotId)).ifPresent(lot -> {
+            contracts.leases.free(lot);
+            grid.changed(tender).lotId = 0;
+        });
     }
 
     private Want want(Tender tender) {
@@ -300,6 +324,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
             throw GridErrors.WRONG_STATE.because("the provider of answer " + answer.id() + " cannot sell at present");
         }
         FirmContract draft = draft(tender, answer).orElseThrow(() -> noCurve(tender));
+        free(tender);
         Match match = match(tender, answer.providerId(), draft.months.getFirst().priceMicros, answer.clusterId());
         FirmContract contract = contracts.sign(draft, match);
         grid.changed(tender).isClosed = true;

@@ -236,16 +236,20 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         pay(contract, side, payeeId, micros, PaymentCause.ofContract(contract.id, Purpose.CREDIT));
     }
 
-    /** Claims a correction of damages from free cash, since the security has been returned. It is positive if the buyer pays. */
+    /** Pays a correction of damages from held security, and claims the rest from free cash. It is positive if the buyer pays. */
     public void correct(FirmContract contract, long micros) {
         if (micros != 0) {
-            int payerId = micros > 0 ? contract.accountId : contract.provider.accountId;
-            grid.changed(grid.account(payerId)).hasContractClaims = true;
-            escrow.claim(
-                    payerId,
-                    micros > 0 ? contract.provider.accountId : contract.accountId,
-                    Math.abs(micros),
-                    PaymentCause.ofContract(contract.id, Purpose.CREDIT));
+            FirmContract.Party payer =
+                    grid.changed(contract).party(micros > 0 ? ContractSide.BUYER : ContractSide.PROVIDER);
+            int payeeId = micros > 0 ? contract.provider.accountId : contract.accountId;
+            PaymentCause cause = PaymentCause.ofContract(contract.id, Purpose.CREDIT);
+            long heldMicros = Math.min(Math.abs(micros), payer.heldMicros);
+            payer.heldMicros -= heldMicros;
+            escrow.pay(payer.accountId, payeeId, heldMicros, cause);
+            if (heldMicros < Math.abs(micros)) {
+                grid.changed(grid.account(payer.accountId)).hasContractClaims = true;
+                escrow.claim(payer.accountId, payeeId, Math.abs(micros) - heldMicros, cause);
+            }
             bills.earn(contract.provider.accountId, micros);
             bills.charge(contract, micros > 0 ? Bills.Kind.FEE : Bills.Kind.CREDIT, grid.nowS(), grid.nowS(), micros);
         }

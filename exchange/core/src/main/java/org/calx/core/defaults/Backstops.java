@@ -49,9 +49,13 @@ public final class Backstops {
 
     /** Moves a position to those who ask least, each at its own price. Who cannot hold its part is passed over. */
     public RejectReason call(CallBackstops order) {
+        return call(order, tables.instruments().prices().valuationMicros(order.instrumentId()));
+    }
+
+    /** The same with discounts on a given price, in micros per unit. */
+    public RejectReason call(CallBackstops order, long priceMicros) {
         int id = order.instrumentId();
         int productId = tables.instruments().productId(id);
-        long priceMicros = tables.instruments().prices().valuationMicros(id);
         List<Offer> cheapestFirst = offers.all().stream()
                 .filter(offer -> offer.productId == productId && offer.discountBps <= order.discountBps())
                 .filter(offer -> offer.accountId != order.accountId() && !isStopped.test(offer.accountId))

@@ -10,10 +10,12 @@ import org.calx.core.contract.NumericBounds;
 import org.calx.core.defaults.Backstops;
 import org.calx.core.defaults.Hedgers;
 import org.calx.core.defaults.LotShares;
+import org.calx.core.reference.internal.CurveState;
 import org.calx.model.ClearingOrder.CallBackstops;
 import org.calx.model.ClearingOrder.ForceReduction;
 import org.calx.model.ClearingOrder.TearUp;
 import org.calx.model.MoveReason;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 
@@ -36,16 +38,25 @@ final class CloseOuts {
         RejectReason reason = isShare(order.discountBps())
                 ? check(order.accountId(), order.instrumentId())
                 : RejectReason.INVALID_PARAMETER;
-        return reason == RejectReason.NONE ? backstops.call(order) : reason;
+        return reason == RejectReason.NONE ? backstops.call(order, priceMicros(order.instrumentId())) : reason;
     }
 
-    /** At the valuation price: nobody gains or loses by it, but the others' hedges are gone. */
+    /** No later settlement evens this price out, so quotes and trades count only as far as an operator has approved them. */
+    private long priceMicros(int instrumentId) {
+        long valuationMicros = venue.instruments.prices().valuationMicros(instrumentId);
+        CurveState curve = venue.instruments.row(instrumentId).curve();
+        return curve.exists() && venue.protocol.has(ProtocolVersion.KEPT_PROMISES)
+                ? curve.trustedMicros(valuationMicros)
+                : valuationMicros;
+    }
+
+    /** Closes the position against all opposite holders, whose hedges are then gone. */
     RejectReason tearUp(TearUp order) {
         int id = order.instrumentId();
         RejectReason reason = check(order.accountId(), id);
         if (reason == RejectReason.NONE) {
             long lots = venue.clearing.positionLots(order.accountId(), id);
-            long priceMicros = venue.instruments.prices().valuationMicros(id);
+            long priceMicros = priceMicros(id);
             List<Holder> others = tables.transfers().holders(id, -Long.signum(lots));
             long[] held =
                     others.stream().mapToLong(other -> Math.abs(other.lots())).toArray();

@@ -10,6 +10,7 @@ import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.RejectReason;
+import org.calx.model.RiskRules;
 
 /** Sets, emits and saves what each product's index knows between fixings. */
 record IndexStates(Venue venue) {
@@ -19,6 +20,7 @@ record IndexStates(Venue venue) {
         }
         if (state.day() < 0
                 || state.indicativeMicros() < 0
+                || !NumericBounds.isWithin(state.tradeWeightBps(), PublishIndexState.UNKNOWN_WEIGHT, RiskRules.UNIT_BPS)
                 || !NumericBounds.isWithin(state.limitLots(), 0, NumericBounds.MAX_LOTS)) {
             return RejectReason.INVALID_PARAMETER;
         }
@@ -39,7 +41,8 @@ record IndexStates(Venue venue) {
         if (state.productId() == 0) {
             return 0;
         }
-        venue.events.indexStatePublished(productId, state.day(), state.indicativeMicros(), state.limitLots());
+        venue.events.indexStatePublished(
+                productId, state.day(), state.indicativeMicros(), state.limitLots(), state.tradeWeightBps());
         return 1;
     }
 

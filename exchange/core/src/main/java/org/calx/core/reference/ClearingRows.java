@@ -126,12 +126,22 @@ public final class ClearingRows {
             case ExchangeForPhysical c -> write(writer, c);
             case SetStressMargin c ->
                 write(writer, SET_STRESS_MARGIN, c.productId(), c.upBps(), c.downBps(), c.allowanceMicros());
-            case PublishIndexState c ->
-                write(writer, PUBLISH_INDEX_STATE, c.productId(), c.day(), c.indicativeMicros(), c.limitLots());
+            case PublishIndexState c -> write(writer, c);
             case SetPriceWidths c -> write(writer, SET_PRICE_WIDTHS, c.productId(), c.bandBps(), c.liquidationBps());
             case SetHolidays c -> write(writer, SET_HOLIDAYS, c.marketId(), c.firstDay(), c.dayBits());
             case ApproveFinalSettlement c -> write(writer, APPROVE_FINAL_SETTLEMENT, c.instrumentId(), c.fixings());
         }
+    }
+
+    private static void write(SnapshotWriter writer, PublishIndexState c) {
+        write(
+                writer,
+                PUBLISH_INDEX_STATE,
+                c.productId(),
+                c.day(),
+                c.indicativeMicros(),
+                c.limitLots(),
+                c.tradeWeightBps());
     }
 
     private static void write(SnapshotWriter writer, AssignAccount c) {
@@ -269,7 +279,8 @@ public final class ClearingRows {
             case SET_STRESS_MARGIN ->
                 new SetStressMargin(small(reader), small(reader), small(reader), reader.readLong());
             case PUBLISH_INDEX_STATE ->
-                new PublishIndexState(small(reader), small(reader), reader.readLong(), reader.readLong());
+                new PublishIndexState(
+                        small(reader), small(reader), reader.readLong(), reader.readLong(), small(reader));
             case SET_PRICE_WIDTHS -> new SetPriceWidths(small(reader), small(reader), small(reader));
             case SET_HOLIDAYS -> new SetHolidays(small(reader), small(reader), small(reader));
             case EXCHANGE_FOR_PHYSICAL -> readExchange(reader);

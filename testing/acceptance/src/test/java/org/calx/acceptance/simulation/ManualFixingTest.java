@@ -2,7 +2,10 @@ package org.calx.acceptance.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
@@ -47,6 +50,16 @@ class ManualFixingTest {
         assertRejected("H100 --price 25 --date " + TODAY.minusDays(2), "level of 2.5");
         assertPublished("H100 --price 25 --confirm --date " + TODAY);
         assertPublished("H100 --price 3.25 --date " + TODAY);
+    }
+
+    @Test
+    void statusSaysThatOneSourceGivesNoFixing() throws IOException {
+        Files.writeString(
+                Files.createDirectories(venue.folder().resolve("prices")).resolve("one.csv"),
+                "date,model,provider,price,unit\n2026-08-04,B200,cloud,5.00,USD/GPU-hour\n");
+        venue.runFor(Duration.ofSeconds(10));
+
+        assertThat(venue.status().out()).contains("no model has enough owners", "calx-4-few");
     }
 
     @Test

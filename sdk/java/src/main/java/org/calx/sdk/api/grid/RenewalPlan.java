@@ -2,4 +2,4 @@ package org.calx.sdk.api.grid;
 
 
 /** Generated; the API reference describes its fields. */
-public record RenewalPlan(RenewalTerms terms, Long noticeDays) {}
+public record RenewalPlan(RenewalTerms terms) {}

@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.calx.index.internal.DayEvidence;
 import org.calx.index.internal.FixingEvidence;
+import org.calx.index.internal.RentalPool;
 import org.calx.index.venue.DueFixings;
 import org.calx.index.venue.IndexValue;
 import org.calx.index.venue.IndexValues;
@@ -20,6 +21,7 @@ import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.Fixing;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProtocolVersion;
+import org.calx.model.RiskRules;
 import org.calx.view.Listings;
 import org.calx.view.ProductView;
 import org.calx.view.PublishedFixing;
@@ -30,9 +32,14 @@ import org.calx.view.PublishedFixing;
  * @param today by the index's clock; later prices, which a rehearsal has, stay unknown
  * @param values those of the last days, including days without a fixing
  * @param evidence by benchmark, oldest first and up to today; without other administrators' benchmarks
+ * @param outside the benchmarks that other administrators fix
  */
 public record IndexState(
-        LocalDate today, DueFixings values, Map<String, List<FixingEvidence>> evidence, DueFixings.Terms terms) {
+        LocalDate today,
+        DueFixings values,
+        Map<String, List<FixingEvidence>> evidence,
+        DueFixings.Terms terms,
+        Set<String> outside) {
     private static final int MAX_AGE_DAYS = 7;
     private static final double MONTH_DAYS = 365.0 / 12;
     private static final int LIMIT_STEP_LOTS = 10;
@@ -56,7 +63,18 @@ public record IndexState(
                 FixingEvidence.read(folder, today.minusDays(DueFixings.MAX_DAYS_BEHIND + MAX_AGE_DAYS)).stream()
                         .filter(row -> !row.date().isAfter(today) && !outside.contains(row.index()))
                         .collect(Collectors.groupingBy(FixingEvidence::index)),
-                terms);
+                terms,
+                outside);
+    }
+
+    /** The state of an index that has no prices of its own. */
+    public static IndexState withoutPrices(Instant now, DueFixings.Terms terms, Set<String> outside) {
+        return new IndexState(
+                LocalDate.ofInstant(now, terms.printZone()),
+                new DueFixings(List.of(), now, (_, _) -> true, terms),
+                Map.of(),
+                terms,
+                outside);
     }
 
     /** The days on which each benchmark is outside the range of its inputs. */
@@ -68,14 +86,24 @@ public record IndexState(
         return doubts;
     }
 
-    /** The weight of trades and firm offers in each benchmark that has recent prices. */
-    public Map<String, Double> firmShares() {
-        return evidence.values().stream()
-                .map(List::getLast)
-                .filter(row -> row.date().isAfter(today.minusDays(MAX_AGE_DAYS)))
-                .collect(Collectors.toMap(
-                        FixingEvidence::index,
-                        row -> row.weights().trades() + row.weights().offers()));
+    /** The weight of trades and firm offers in a benchmark; 0 without recent prices. */
+    private double firmWeight(String benchmark) {
+        return latest(benchmark)
+                .map(row -> row.weights().trades() + row.weights().offers())
+                .orElse(0.0);
+    }
+
+    private Optional<FixingEvidence> latest(String benchmark) {
+        return Optional.ofNullable(evidence.get(benchmark)).map(List::getLast).filter(row -> row.date()
+                .isAfter(today.minusDays(MAX_AGE_DAYS)));
+    }
+
+    /** What the operator must do so that a product's index follows the venue's rents; empty if it does, or if too few rent. */
+    public Optional<String> advice(ProductView product, Map<String, RentalPool> pools) {
+        String benchmark = terms.underlyings().apply(product.spec).benchmark();
+        return Optional.ofNullable(pools.get(benchmark))
+                .filter(_ -> !outside.contains(benchmark))
+                .flatMap(pool -> pool.advice(benchmark, latest(benchmark).isPresent(), firmWeight(benchmark)));
     }
 
     /**
@@ -89,8 +117,11 @@ public record IndexState(
         if (last.isEmpty() || !product.follows(ProtocolVersion.KEPT_PROMISES)) {
             return Optional.empty();
         }
-        List<FixingEvidence> rows =
-                evidence.getOrDefault(terms.underlyings().apply(product.spec).benchmark(), List.of());
+        String benchmark = terms.underlyings().apply(product.spec).benchmark();
+        List<FixingEvidence> rows = evidence.getOrDefault(benchmark, List.of());
+        int weightBps = outside.contains(benchmark)
+                ? PublishIndexState.UNKNOWN_WEIGHT
+                : (int) Math.round(Math.min(1, firmWeight(benchmark)) * RiskRules.UNIT_BPS);
         Optional<Fixing> indicative =
                 rows.isEmpty() ? Optional.empty() : indicative(product, rows.getLast(), last.get(), rules);
         long micros = indicative.map(Fixing::priceMicros).orElse(0L);
@@ -101,9 +132,10 @@ public record IndexState(
                 .orElse(0L);
         return micros == product.indicativeMicros()
                         && limitLots == product.indexState().limitLots()
+                        && weightBps == product.indexState().tradeWeightBps()
                 ? Optional.empty()
                 : Optional.of(new PublishIndexState(
-                        product.spec.productId(), indicative.map(Fixing::day).orElse(0), micros, limitLots));
+                        product.spec.productId(), indicative.map(Fixing::day).orElse(0), micros, limitLots, weightBps));
     }
 
     /** Makers trade on it, so a value that would be held or that only stands in is left out. */

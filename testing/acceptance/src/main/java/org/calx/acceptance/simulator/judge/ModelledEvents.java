@@ -110,6 +110,7 @@ final class ModelledEvents {
             ExchangeEvent.SettlementExplained.class,
             ExchangeEvent.StressMarginSet.class,
             ExchangeEvent.PriceWidthsSet.class,
+            ExchangeEvent.IndexStatePublished.class,
             ExchangeEvent.HoldChanged.class,
             ExchangeEvent.FinalSettlementApproved.class,
             ExchangeEvent.ExerciseInstructed.class,

@@ -1,6 +1,7 @@
 package org.calx.acceptance.simulator.load;
 
 import org.calx.acceptance.simulator.world.Chance;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ClearingOrder.SetPriceWidths;
 import org.calx.model.ClearingOrder.SetStressMargin;
 import org.calx.model.MarketGuards;
@@ -68,8 +69,12 @@ final class RuleLoad {
                                 chance.of(0, 20, 100), chance.between(0, 60), chance.perMille(950) ? CALL_NS : 0));
     }
 
-    /** A stress margin or price widths; sometimes none. */
+    /** A stress margin, price widths or an index's state; sometimes none. */
     Request priceShares(int productId) {
+        if (chance.perMille(200)) {
+            return new Request.OfHouse(new PublishIndexState(
+                    productId, 0, chance.of(0, 2, 3) * USD, chance.of(0, 0, 40, 20_000, -1), chance.of(-1, 0, 10_000)));
+        }
         return new Request.OfHouse(
                 chance.perMille(500)
                         ? new SetStressMargin(

@@ -97,6 +97,9 @@ final class ModelChecks {
                 && order.type() == OrderType.LIMIT
                 && order.terms().pricing() != Pricing.MARKET_TO_LIMIT) {
             reason = checkBand(instrument, order.side(), ModelPrices.limitTicks(instrument, order, state.nowNs));
+        } else if (reason == RejectReason.NONE && ModelCallOrders.isOne(order)) {
+            // A market order waits for its auction at the band's edge, which can lie beyond a daily limit.
+            reason = checkBand(instrument, order.side(), instrument.bandLimitTicks(order.side(), state.nowNs));
         }
         if (reason == RejectReason.NONE && !ModelBrackets.isInRange(instrument, order)) {
             reason = RejectReason.PRICE_OUT_OF_BAND;
@@ -270,7 +273,7 @@ final class ModelChecks {
         if (order.valueMicros() > order.instrument.product.mostValueMicros()) {
             return RejectReason.ORDER_VALUE_LIMIT;
         }
-        if (reachLots(order) > instrument.product.parameters.positionLimitLots()) {
+        if (reachLots(order) > instrument.product.positionLimitLots()) {
             return RejectReason.POSITION_LIMIT;
         }
         if (instrument.lacksArray()) {
@@ -328,7 +331,7 @@ final class ModelChecks {
     }
 
     boolean isOverLimit(ModelOrder order) {
-        return reachLots(order) > order.instrument.product.parameters.positionLimitLots();
+        return reachLots(order) > order.instrument.product.positionLimitLots();
     }
 
     /** The same of an order that is to be linked with a working one: the dearer of the two counts. */
@@ -337,7 +340,7 @@ final class ModelChecks {
         if (order.valueMicros() > order.instrument.product.mostValueMicros()) {
             return RejectReason.ORDER_VALUE_LIMIT;
         }
-        if (reachLots(order) > order.instrument.product.parameters.positionLimitLots()) {
+        if (reachLots(order) > order.instrument.product.positionLimitLots()) {
             return RejectReason.POSITION_LIMIT;
         }
         Currency currency = order.instrument.product.spec.currency();

@@ -96,11 +96,17 @@ final class ModelCloseOuts {
         return instrument.positionLots(accountId) == before ? RejectReason.NO_BACKSTOP : RejectReason.NONE;
     }
 
+    private long priceMicros(ModelInstrument instrument) {
+        return state.keepsPromises && instrument.curve.mark != null
+                ? instrument.curve.trustedMicros()
+                : instrument.valuationMicros;
+    }
+
     private void pass(int accountId, ModelInstrument instrument, BackstopSet offer) {
         int sign = Long.signum(instrument.positionLots(accountId));
         long lots = Math.min(sign * instrument.positionLots(accountId), offer.quantityLots());
-        long discount = instrument.valuationMicros * offer.discountBps() / WHOLE_BPS;
-        var leg = new ModelMoves.Leg(instrument, sign * lots, instrument.valuationMicros - sign * discount);
+        long discount = priceMicros(instrument) * offer.discountBps() / WHOLE_BPS;
+        var leg = new ModelMoves.Leg(instrument, sign * lots, priceMicros(instrument) - sign * discount);
         if (lots != 0 && moves.checkTaken(offer.accountId(), leg) == RejectReason.NONE) {
             moves.move(accountId, leg.opposite(), MoveReason.BACKSTOP);
             moves.move(offer.accountId(), leg, MoveReason.BACKSTOP);
@@ -115,12 +121,8 @@ final class ModelCloseOuts {
         if (reason == RejectReason.NONE) {
             long lots = instrument.positionLots(order.accountId());
             Map<Integer, Long> others = share(Math.abs(lots), ModelMoves.holders(instrument, -Long.signum(lots)));
-            close(
-                    Map.of(order.accountId(), Math.abs(lots)),
-                    instrument,
-                    instrument.valuationMicros,
-                    MoveReason.TEAR_UP);
-            close(others, instrument, instrument.valuationMicros, MoveReason.TEAR_UP);
+            close(Map.of(order.accountId(), Math.abs(lots)), instrument, priceMicros(instrument), MoveReason.TEAR_UP);
+            close(others, instrument, priceMicros(instrument), MoveReason.TEAR_UP);
         }
         return reason;
     }

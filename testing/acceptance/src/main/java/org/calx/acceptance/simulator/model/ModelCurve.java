@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ClearingOrder.SetPriceWidths;
 import org.calx.model.ClearingOrder.SetStressMargin;
 import org.calx.model.CurvePrice;
@@ -134,6 +135,16 @@ final class ModelCurve {
         return RejectReason.NONE;
     }
 
+    static RejectReason set(ModelState state, PublishIndexState index) {
+        if (index.limitLots() < 0) {
+            return RejectReason.INVALID_PARAMETER;
+        }
+        state.products.get(index.productId()).index = index;
+        state.say(new ExchangeEvent.IndexStatePublished(
+                index.productId(), index.day(), index.indicativeMicros(), index.limitLots(), index.tradeWeightBps()));
+        return RejectReason.NONE;
+    }
+
     static boolean isTrue(ModelState state, ExchangeEvent row) {
         return switch (row) {
             case ExchangeEvent.MarkExplained(int id, var mark, var next) ->
@@ -147,6 +158,8 @@ final class ModelCurve {
                 state.products.get(id).stress.equals(new SetStressMargin(id, up, down, allowance));
             case ExchangeEvent.PriceWidthsSet(int id, int band, int range) ->
                 state.products.get(id).widths.equals(new SetPriceWidths(id, band, range));
+            case ExchangeEvent.IndexStatePublished(int id, int day, long price, long lots, int weight) ->
+                state.products.get(id).index.equals(new PublishIndexState(id, day, price, lots, weight));
             default -> false;
         };
     }

@@ -66,6 +66,7 @@ final class ModelHouse {
             case ApproveFinalSettlement c -> finalFixings.approve(c);
             case ClearingOrder.SetStressMargin c -> ModelCurve.set(state, c);
             case ClearingOrder.SetPriceWidths c -> ModelCurve.set(state, c);
+            case ClearingOrder.PublishIndexState c -> ModelCurve.set(state, c);
             case ClearingOrder.SetHolidays c -> finalFixings.set(c);
             default -> throw new IllegalStateException("not simulated: " + order);
         };

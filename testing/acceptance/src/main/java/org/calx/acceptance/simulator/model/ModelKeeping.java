@@ -6,6 +6,7 @@ import org.calx.acceptance.simulator.load.Request;
 import org.calx.api.client.OrderTerms;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.AuctionOnly;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.Pricing;
 import org.calx.model.RejectReason;
 import org.calx.model.SelfMatch;
@@ -64,6 +65,7 @@ final class ModelKeeping {
                 || isOfQuotes && version < VERSION_OF_QUALIFIED_ORDERS
                 || request instanceof Request.SetQuoteGroup set && set.vegaMicros() != 0 && version < VERSION_OF_VEGA
                 || request instanceof Request.SetGuards && version < VERSION_OF_GUARDS
+                || request instanceof Request.OfHouse(PublishIndexState _) && version < VERSION_OF_KEPT_PROMISES
                 || request instanceof Request.RetainEvents && version < VERSION_OF_RETAINED_EVENTS
                 || request instanceof Request.Submit submit
                         && ModelStops.isStop(submit.order())

@@ -78,7 +78,7 @@ final class ModelMoves {
         Side side = leg.lots > 0 ? Side.BUY : Side.SELL;
         long reach = side.sign() * (leg.instrument.positionLots(accountId) + leg.lots)
                 + ModelMargin.openLots(state.accounts.get(accountId), leg.instrument, side);
-        if (reach > leg.instrument.product.parameters.positionLimitLots()) {
+        if (reach > leg.instrument.product.positionLimitLots()) {
             return RejectReason.POSITION_LIMIT;
         }
         return check(accountId, List.of(leg));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.margin.SpreadCharges;
+import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ClearingOrder.SetPriceWidths;
 import org.calx.model.ClearingOrder.SetStressMargin;
 import org.calx.model.FeeTier;
@@ -35,6 +36,7 @@ final class ModelProduct {
     MatchingRules matching;
     SetStressMargin stress = SetStressMargin.none(0);
     SetPriceWidths widths = SetPriceWidths.defaults(0);
+    PublishIndexState index = PublishIndexState.NONE;
 
     /** By tiers and deliveries; null for none. */
     SpreadCharges charges;
@@ -99,5 +101,10 @@ final class ModelProduct {
         BigInteger square = BigInteger.valueOf(threshold).pow(2);
         BigInteger scaled = BigInteger.valueOf(rules.concentrationMicros()).multiply(excess.pow(2));
         return scaled.add(square).subtract(BigInteger.ONE).divide(square).longValueExact();
+    }
+
+    long positionLimitLots() {
+        long lots = parameters.positionLimitLots();
+        return index.limitLots() > 0 && index.limitLots() < lots ? index.limitLots() : lots;
     }
 }

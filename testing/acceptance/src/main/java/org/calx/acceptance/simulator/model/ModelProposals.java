@@ -101,6 +101,7 @@ final class ModelProposals {
                     case ClearingOrder.RemoveInstrument _,
                             ClearingOrder.StepSettlement _,
                             ClearingOrder.StepInterest _,
+                            ClearingOrder.PublishIndexState _,
                             ClearingOrder.StagePayoffCode _ -> null;
                     case ClearingOrder.RaiseLimits unused -> Privilege.RAISE_LIMITS;
                     case ClearingOrder.ListForward _, ClearingOrder.ListFutureOption _, ClearingOrder.MeterDelivery _ ->

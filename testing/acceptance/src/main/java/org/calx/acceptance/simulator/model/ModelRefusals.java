@@ -42,7 +42,7 @@ final class ModelRefusals {
                 .filter(checks::isOverLimit)
                 .findFirst()
                 .orElseThrow();
-        long limitLots = order.instrument.product.parameters.positionLimitLots();
+        long limitLots = order.instrument.product.positionLimitLots();
         say(refused, RejectReason.POSITION_LIMIT, checks.reachLots(order), limitLots, 0, 0, 0);
     }
 

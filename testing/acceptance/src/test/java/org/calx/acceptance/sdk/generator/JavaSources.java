@@ -32,7 +32,7 @@ final class JavaSources {
     private static final Pattern SERVING_METHODS = Pattern.compile(
             "\\w+/grid\\.(get_endpoints|rotate_endpoint_token|open_port|get_relay|agent_open_relay|\\w+_service(s|_budget)?)");
 
-    /** A released record gains no components, so Java programs read these fields from the JSON. */
+    /** Later fields, which give a record no new name where only some methods have them. */
     static final Set<String> LATER_FIELDS = Set.of(
             "ActivityItem.business_date",
             "ActivityItem.counterparty",
@@ -149,7 +149,8 @@ final class JavaSources {
     private String record(String name, JsonNode schema) {
         List<String> components = new ArrayList<>();
         schema.get("properties").forEachEntry((field, value) -> {
-            if (LATER_FIELDS.contains(name + "." + field)) {
+            if (LATER_FIELDS.contains(name + "." + field)
+                    || ReleasedRecords.lacks(folder.replace('/', '.') + name, identifier(field))) {
                 return;
             }
             boolean irregular =

@@ -46,6 +46,7 @@ class RisingRentsTest {
     private Clusters clusters;
     private List<Customer> renters;
     private int requests;
+    private boolean approves = true;
 
     @AfterEach
     void stop() {
@@ -77,7 +78,7 @@ class RisingRentsTest {
                 .hasMessage("POSITION_LIMIT");
 
         clusters.all().forEach(cluster -> ask(cluster, 9));
-        rent(approved("pusher"), 32, 24);
+        rent(customer("pusher"), 32, 24);
         moveTo(1, 21);
         assertThat(index().get("index_price").asDouble()).isEqualTo(3.75);
         assertThat(tracking().at("/own/recovered").asDouble()).isEqualTo(1);
@@ -106,6 +107,33 @@ class RisingRentsTest {
         double recovered = (before - dealer.money("equity").doubleValue()) / EXTRA_RENT;
         System.out.println("share of the extra rent that the hedge has paid: " + recovered);
         assertThat(recovered).isBetween(0.8, 1.05);
+    }
+
+    @Test
+    void statusAsksForApprovalsAndThenNobodyGainsByRentingOrRelisting() {
+        approves = false;
+        Customer dealer = hedge(20);
+        assertThat(tracking().get("warning").asString()).isEqualTo("list_prices");
+        assertThat(world.venue().status().out()).contains("H100 leaves out rentals", "compliance has not approved");
+
+        // It also owns the cloud that relists, and buys all that the limit allows.
+        Customer pusher = customer("pusher");
+        world.allCustomers().forEach(this::approve);
+        moveTo(1, 9);
+        dealer.api().call("private/sell", FUTURE + ", 'amount': 196, 'price': 2.50");
+        pusher.api().call("private/buy", FUTURE + ", 'amount': 196, 'price': 2.50");
+        BigDecimal before = pusher.money("equity");
+        renters.subList(0, 10).forEach(renter -> rent(renter, 4, 8));
+        clusters.all().forEach(cluster -> ask(cluster, 3));
+        renters.subList(10, 20).forEach(renter -> rent(renter, 4, 8));
+        rent(pusher, 4, 8);
+        moveTo(1, 22);
+
+        assertThat(world.venue().status().out()).doesNotContain("leaves out rentals");
+        assertThat(tracking().get("trade_weight").asDouble()).isEqualTo(1);
+        assertThat(index().get("index_price").asDouble()).isEqualTo(2.5);
+        // It has paid for 32 hours at 3.00. As the deciding vote, it would have gained 71,540.
+        assertThat(pusher.money("equity").subtract(before).doubleValue()).isCloseTo(-96, within(1.0));
     }
 
     @Test
@@ -179,13 +207,13 @@ class RisingRentsTest {
                 .forEach(each -> clusters.join(
                         new Turn(
                                 world,
-                                approved("provider" + each),
+                                customer("provider" + each),
                                 world.setup().random("rack" + each)),
                         4));
         renters = IntStream.range(0, renterCount)
-                .mapToObj(each -> approved("renter" + each))
+                .mapToObj(each -> customer("renter" + each))
                 .toList();
-        Customer dealer = approved("dealer");
+        Customer dealer = customer("dealer");
         moveTo(0, 9);
         clusters.all().forEach(cluster -> ask(cluster, 2.5));
         renters.forEach(renter -> rent(renter, 4, 8));
@@ -201,10 +229,14 @@ class RisingRentsTest {
         renters.forEach(renter -> rent(renter, 4, hours));
     }
 
-    private Customer approved(String name) {
+    private Customer customer(String name) {
         Customer customer = world.openAccount(name, Set.of());
         world.bank().deposit(customer, BigDecimal.valueOf(200_000));
         customer.allow("grid", BigDecimal.valueOf(100_000));
+        return approves ? approve(customer) : customer;
+    }
+
+    private Customer approve(Customer customer) {
         customer.api()
                 .call(
                         "private/supervision.submit_application",

@@ -1,0 +1,262 @@
+package org.calx.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
+import org.calx.acceptance.process.InstalledVenue.Client;
+import org.calx.grid.cli.PledgeCommands;
+import org.calx.grid.cli.Terminal;
+import org.calx.grid.client.AgentClient;
+import org.calx.grid.client.HttpRpc;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.index.input.ObservationCsv;
+import org.calx.testkit.process.Poll;
+import org.calx.testkit.process.Running;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Five ways to a wrong price, on the venue of {@code calx init} under {@code calx up}, with simulated prices and machines. Six clouds list
+ * H100 at 2.50, and a seventh keeps raising its price and relisting. H200 is fixed by hand.
+ */
+@Tag("long")
+class FitPricesTest {
+    private static final LocalDate FIRST = LocalDate.of(2026, 8, 31);
+    private static final String PUSHED = "'instrument_name': 'H100-30OCT26'";
+    private static final String QUOTED = "'instrument_name': 'H200-30OCT26'";
+
+    @TempDir
+    Path folder;
+
+    private final List<SimulatedCluster> clusters = new ArrayList<>();
+    private final List<Client> customers = new ArrayList<>();
+    private InstalledVenue venue;
+    private HttpRpc agents;
+    private Client lab;
+    private int accounts;
+
+    @AfterEach
+    void stop() {
+        CloseHelper.closeAll(agents, venue);
+    }
+
+    @Test
+    void onlyRealRentsAndFixingsMoveMoney() throws IOException {
+        venue = InstalledVenue.ofCheckout(folder);
+        venue.init("--start 2026-08-31T09:00:00Z");
+        writePrices();
+        venue.up();
+        agents = new HttpRpc(venue.url());
+        lab = customer();
+        Client provider = provider();
+        provider();
+        provider();
+        moveTo(0, "09:30");
+
+        quotesChangeNoSecurity(provider);
+        listingChangesNoCollateral(provider);
+        theMakerFollowsTheIndex();
+        rentsMoveTheIndexAndRelistingDoesNot();
+    }
+
+    private void quotesChangeNoSecurity(Client provider) {
+        call(
+                lab,
+                "private/grid.post_tender",
+                "'request_id': 'a', 'terms': {'model': 'H100', 'gpus': 64, 'months': 24, 'start_s': %d}",
+                Instant.parse("2026-10-01T00:00:00Z").getEpochSecond());
+        JsonNode shown = call(provider, "private/grid.answer_tender", "'tender_id': 1, 'price': 2.50")
+                .at("/answers/0");
+        call(provider, "private/buy", PUSHED + ", 'amount': 5, 'price': 2.75");
+        venue.operate("clock --wait");
+        moveTo(0, "10:00");
+        assertThat(ticker(PUSHED, "mark_price")).isEqualTo(2.75);
+        call(lab, "private/grid.accept_answer", "'tender_id': 1, 'answer_id': 1");
+        call(provider, "private/cancel_all", "");
+        call(provider, "private/sell", PUSHED + ", 'amount': 20, 'price': 2.25");
+        venue.operate("clock --wait");
+        moveTo(0, "10:30");
+
+        assertThat(ticker(PUSHED, "mark_price")).isEqualTo(2.25);
+        assertThat(call(lab, "private/grid.get_contract", "'contract_id': 1")
+                        .at("/buyer_security/required")
+                        .decimalValue())
+                .isEqualByComparingTo(shown.get("buyer_deposit").decimalValue());
+        assertThatThrownBy(() -> call(provider, "private/grid.terminate_contract", "'contract_id': 1"))
+                .hasMessageContaining("has met every call");
+    }
+
+    private void listingChangesNoCollateral(Client provider) throws IOException {
+        new PledgeCommands(
+                        provider.rpc(),
+                        new Terminal(System.out, System.err, InputStream.nullInputStream(), false, true))
+                .offer(1, "H100", 16, BigDecimal.valueOf(100_000));
+        JsonNode before = call(lab, "private/finance.get_contract_titles", "").findValue("collateral_value");
+        assertThat(before.asDouble()).isPositive();
+
+        call(provider, "private/cancel_all", "");
+        Files.writeString(
+                folder.resolve("v/venue.conf"), "markets.COMPUTE.months.H100.count = 48\n", StandardOpenOption.APPEND);
+        venue.operate("apply");
+        Poll.slowlyUntil("a fourth year is listed", () -> call(
+                        lab, "public/get_instruments", "'currency': 'H100', 'kind': 'future'")
+                .toString()
+                .contains("JUN30"));
+        venue.operate("clock --wait");
+
+        assertThat(call(lab, "private/finance.get_contract_titles", "").findValue("collateral_value"))
+                .isEqualTo(before);
+    }
+
+    private void theMakerFollowsTheIndex() throws IOException {
+        venue.operate("fixing --product H200 --price 2.50");
+        moveTo(1, "09:00");
+        customer();
+        JsonNode key = JsonMapper.shared()
+                .readTree(venue.operate("key create --json --scopes read,trade --account " + accounts));
+        Path file = Files.writeString(folder.resolve("maker.conf"), """
+                venue { type = deribit, url = "%s/ws/api/v2", key = %s, secret = %s }
+                ops = "127.0.0.1:0", products = [H200], futures.on = true, pace = 1s, recordings = recordings
+                limits.age { most = 100000000, action = warn }
+                """.formatted(
+                        venue.url().replace("http", "ws").replaceFirst("/$", ""),
+                        key.get("client_id"),
+                        key.get("client_secret")));
+        try (Running _ = venue.start("maker --config " + file)) {
+            Poll.slowlyUntil("the maker bids", () -> ticker(QUOTED, "best_bid_price") == 2.48);
+            moveTo(1, "09:30");
+            venue.operate("fixing --product H200 --price 2.70");
+            Poll.slowlyUntil("the maker follows", () -> ticker(QUOTED, "best_bid_price") >= 2.67);
+            moveTo(1, "10:00");
+            assertThat(ticker(QUOTED, "mark_price")).isBetween(2.69, 2.71);
+        }
+    }
+
+    private void rentsMoveTheIndexAndRelistingDoesNot() {
+        assertThat(ticker(PUSHED, "index_price")).isEqualTo(2.5);
+        assertThat(tracking().get("warning").asString()).isEqualTo("list_prices");
+        for (int renter = 0; renter < 20; renter++) {
+            clusters.forEach(SimulatedCluster::heartbeat);
+            call(
+                    customer(),
+                    "private/grid.rent",
+                    "'model': 'H100', 'gpus': 8, 'hours': 8, 'request_id': 'r', 'max_price': 4");
+        }
+        moveTo(1, "10:01");
+        moveTo(1, "19:00");
+        moveTo(1, "20:01");
+        assertThat(ticker(PUSHED, "index_price")).isEqualTo(2.5);
+        Poll.slowlyUntil(
+                "status asks for approvals",
+                () -> venue.run("status DIR").text().contains("compliance has not approved"));
+
+        Client officer = venue.client(0, "compliance");
+        IntStream.rangeClosed(1, accounts).forEach(account -> approve(officer, account));
+        moveTo(1, "20:30");
+        Poll.slowlyUntil("the index has risen by 56 %", () -> ticker(PUSHED, "index_price") == 3.9);
+        Poll.slowlyUntil("Hedge knows why", () -> tracking().get("trade_weight").asDouble() == 1);
+        venue.succeed("index verify " + folder.resolve("v/index/out"));
+    }
+
+    private void writePrices() throws IOException {
+        List<String> lines = new ArrayList<>(List.of(ObservationCsv.HEADER));
+        for (int day = 0; day < 32; day++) {
+            for (int cloud = 0; cloud < 7; cloud++) {
+                int step = cloud == 0 ? day : 0;
+                lines.add("%s,list,c%d,,US,H100,%d,on-demand,USD,gpu-hour,%s,,direct,0"
+                        .formatted(
+                                FIRST.plusDays(day - 30),
+                                cloud,
+                                1 + step / 3,
+                                List.of(2.5, 2.8, 3.14).get(step % 3)));
+            }
+        }
+        Files.write(Files.createDirectories(folder.resolve("v/prices")).resolve("lists.csv"), lines);
+    }
+
+    private Client customer() {
+        venue.operate("account open --name customer" + ++accounts);
+        venue.operate("deposit --amount 3000000 --currency USD --account " + accounts);
+        Client client = venue.client(accounts, "read,trade,provider,withdraw,manage");
+        call(
+                client,
+                "private/calx.set_allowance",
+                "'currency': 'USD', 'amount': 9000000, 'agent_id': %s",
+                call(client, "public/grid.get_info", "").get("agent_id"));
+        customers.add(client);
+        return client;
+    }
+
+    private Client provider() {
+        Client owner = customer();
+        // The stand-in joins as a real cluster, because simulated machines reach no real fixing.
+        SimulatedCluster cluster = new SimulatedCluster(
+                new AgentClient((method, params) -> agents.call(
+                        method, params.has("simulated") ? ((ObjectNode) params).put("simulated", false) : params)),
+                ("secret" + accounts).repeat(5));
+        cluster.join(
+                call(owner, "private/grid.create_join_token", "").get("token").asString(), "cluster" + accounts, "DE");
+        cluster.offer(
+                8, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal("3.90"), false, Optional.empty(), 0));
+        clusters.add(cluster);
+        return owner;
+    }
+
+    private void approve(Client officer, int account) {
+        Client applicant = customers.get(account - 1);
+        call(applicant, "private/supervision.submit_application", """
+                'application': {'name': 'Customer%d Simulated', 'company': false, 'country': 'DE', 'birth_date': '1980-01-01',
+                'identifier': 'P%<d', 'owners': [], 'bank_accounts': ['1000000%<d'], 'risk_disclosure_accepted': true,
+                'experience_years': 5, 'can_bear_losses': true}""", account);
+        call(
+                applicant,
+                "private/supervision.add_document",
+                "'kind': 'identity', 'content': '%s'",
+                Base64.getEncoder().encodeToString("%PDF-1.4 simulated".getBytes(StandardCharsets.UTF_8)));
+        call(
+                officer,
+                "private/supervision.decide_application",
+                "'account_id': %d, 'revision': %s, 'state': 'approved', 'reason': 'reviewed'",
+                account,
+                call(applicant, "private/supervision.complete_application", "").get("revision"));
+    }
+
+    private void moveTo(int day, String time) {
+        venue.operate("clock --hold --wait --set " + FIRST.plusDays(day) + "T" + time + ":00Z");
+        clusters.forEach(SimulatedCluster::tick);
+    }
+
+    private double ticker(String instrument, String field) {
+        return call(lab, "public/ticker", instrument).path(field).asDouble(0);
+    }
+
+    private JsonNode tracking() {
+        return call(lab, "public/analytics.get_tracking", "'product': 'H100'");
+    }
+
+    private static JsonNode call(Client client, String method, String fields, Object... values) {
+        return client.post(method, "{" + fields.formatted(values).replace('\'', '"') + "}");
+    }
+}
