@@ -24,6 +24,11 @@ public record WorkloadStates(Grid grid) {
         instance.message = reason;
     }
 
+    /** Ends an instance for good. The caller marks it for storing. */
+    public static void delete(Instance instance) {
+        instance.state = InstanceState.DELETED;
+    }
+
     /** Takes an agent's report that a job waits or runs. */
     public void observe(Job job, JobState state, String message) {
         if (job.state != JobState.RUNNING) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.DiskState;
+import org.calx.grid.internal.WorkloadStates;
 
 /** A buyer's named container. One lease pays for its disk throughout, and each start is a job on a lease of its own. */
 public final class Instance extends Document {
@@ -130,7 +131,7 @@ public final class Instance extends Document {
 
     /** Takes it off its buyer's list, with the command and variables. */
     public void forget() {
-        state = InstanceState.DELETED;
+        WorkloadStates.delete(this);
         command = "";
         env = Map.of();
         sealedSecrets = null;

@@ -68,9 +68,8 @@ public record Repayments(Books books) {
             long micros = Money.share(draw.balanceMicros, Math.min(pot.micros(), owedMicros), owedMicros);
             micros -= micros % Money.CENT_MICROS;
             if (micros > 0) {
-                loan.term.interestDue +=
-                        Math.min(pot.micros() - micros, servicing.runningInterestMicros(loan, draw, micros));
-                loan.term.bill(0, micros);
+                loan.term.bill(
+                        Math.min(pot.micros() - micros, servicing.runningInterestMicros(loan, draw, micros)), micros);
                 loan.reduce(draw, micros);
                 servicing.apply(loan, pot);
             }

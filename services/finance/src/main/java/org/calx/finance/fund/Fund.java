@@ -83,6 +83,11 @@ public final class Fund extends Document {
         feeOwedMicros += micros;
     }
 
+    void onRedemptionPaid(int account, long micros) {
+        owed.merge(account, -micros, Math::addExact);
+        owed.remove(account, 0L);
+    }
+
     void onFeePaid(long micros) {
         feeOwedMicros -= micros;
     }

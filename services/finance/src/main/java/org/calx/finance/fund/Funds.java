@@ -142,12 +142,11 @@ public record Funds(Books books) {
         Fund fund = books.get(Fund.class, held.documentId());
         long owedLeft = fund.redemptionsMicros();
         Pot redemptions = held.pot().take(owedLeft);
-        for (Map.Entry<Integer, Long> debt : fund.owed.entrySet()) {
+        for (Map.Entry<Integer, Long> debt : new TreeMap<>(fund.owed).entrySet()) {
             Pot share = redemptions.take(Money.share(redemptions.micros(), debt.getValue(), owedLeft));
             owedLeft -= debt.getValue();
-            debt.setValue(debt.getValue() - books.cash.pay(Purpose.REDEMPTION, fund.id, share, debt.getKey()));
+            fund.onRedemptionPaid(debt.getKey(), books.cash.pay(Purpose.REDEMPTION, fund.id, share, debt.getKey()));
         }
-        fund.owed.values().removeIf(micros -> micros == 0);
         terms(fund)
                 .ifPresent(terms -> fund.onFeePaid(books.cash.pay(
                         Purpose.FEE, "fund", fund.id, held.pot().take(fund.feeOwedMicros), terms.managerId())));
