@@ -57,7 +57,14 @@ class Store:
         """Unpacks an archive into a folder. Returns the links that were skipped because they lead out of it."""
         folder.mkdir(parents=True, exist_ok=True)
         partial = folder / f".calx-{archive}.tar"
-        offset = 0
+        self.complete(archive, partial)
+        skipped: list[str] = []
+        unpack(partial, folder, skipped)
+        partial.unlink()
+        return skipped
+
+    def complete(self, archive: str, partial: Path, offset: int = 0) -> None:
+        """Completes a file that has the start of an archive, or none of it, after its first `offset` bytes."""
         with partial.open("ab") as out:
             had = out.tell()
             for line in self._get(archive).decode().splitlines():
@@ -66,10 +73,6 @@ class Store:
                     out.truncate(offset)
                     out.write(self._get(name))
                 offset += int(size)
-        skipped: list[str] = []
-        unpack(partial, folder, skipped)
-        partial.unlink()
-        return skipped
 
     def _add(self, path: Path, name: str, link_target: str | None) -> None:
         status = path.lstat()

@@ -12,7 +12,7 @@ from collections.abc import Callable, Sequence
 from decimal import Decimal
 from typing import Any
 
-from calx import arrays, colleagues, disputes, instance_commands, login, providers, serving
+from calx import arrays, colleagues, disks, disputes, instance_commands, login, providers, serving
 from calx.api import grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
@@ -87,6 +87,7 @@ def _parser() -> argparse.ArgumentParser:
     commands.add_parser("login", help="store an API key for a venue").add_argument("url")
     commands.add_parser("logout", help="remove a stored API key").add_argument("url", nargs="?")
     instance_commands.add_commands(add)
+    disks.add_command(add)
     run = add("run", "run a job file, stream its output, and exit with its exit code")
     run("file")
     run("--lease", type=int, help="run on this lease instead of renting the file's resources")
@@ -154,6 +155,8 @@ def _call(client: Client, options: argparse.Namespace) -> int:
             return _run(client, jobs, options)
         case command if command in instance_commands.COMMANDS:
             instance_commands.call(client, options, lambda lines: _confirm_lines(options, lines))
+        case "disk":
+            disks.call(client, options, lambda lines: _confirm_lines(options, lines))
         case "logs" if isinstance(options.job, str):
             return _logs(jobs, Instances(client).get(options.job).get("job_id", 0), options.follow)
         case "logs":

@@ -95,11 +95,12 @@ class Instances:
             )
         return self.get(name)
 
-    def grow(self, name: str, disk_gb: int) -> grid.DiskView:
-        """Enlarges its disk, at the price of `get_disk_quote`."""
+    def grow(self, name: str, disk_gb: int, *, max_disk_per_day: Decimal | None = None) -> grid.DiskView:
+        """Enlarges its disk at the price of `get_disk_quote`, unless that is above `max_disk_per_day`."""
         quote = self._client.send(grid.get_disk_quote(name=name, disk_gb=disk_gb))
         allow(self._client, quote["allowance"])
-        request = grid.grow_disk(name=name, disk_gb=disk_gb, max_disk_per_day=quote["disk_per_day"])
+        limit = quote["disk_per_day"] if max_disk_per_day is None else max_disk_per_day
+        request = grid.grow_disk(name=name, disk_gb=disk_gb, max_disk_per_day=limit)
         return self._await_disk(self._client.send(request))
 
     def save(self, name: str, *, release: bool = False) -> grid.DiskView:

@@ -1,6 +1,7 @@
 import { Ask, Button, LinkButton, Meter, Money, Page, Stats, useAction, usePolled } from '../../kit';
 import { saveTable } from '../hedge/saveTable';
 import { LeaseTable } from './LeaseTable';
+import { SavedFolders } from './SavedFolders';
 import { StoredFiles } from './StoredFiles';
 import type { Info, Spending } from './types';
 import { useGrid } from './useGrid';
@@ -69,6 +70,7 @@ export function LeasesPage({ currency }: Info) {
           </>
         }
       />
+      <SavedFolders />
       <StoredFiles />
     </Page>
   );

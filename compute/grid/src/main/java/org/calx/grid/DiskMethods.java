@@ -44,6 +44,8 @@ record DiskMethods(GridService service, ServiceMethods<Grid> methods) {
             new Disks.SavedCopy(HEX, 1_500_000_000, END_S, Optional.empty(), Optional.of(HEX));
     private static final Disks.DiskView VIEW = new Disks.DiskView(
             "box", 40, true, false, Optional.empty(), Optional.of(COPY), true, List.of("data:/data"));
+    private static final Disks.SavedFolder FOLDER =
+            new Disks.SavedFolder(17, 1, END_S, false, Optional.of(COPY), 0, false);
     private static final long DISK_ID = 71_253_823;
 
     void declare() {
@@ -167,8 +169,18 @@ record DiskMethods(GridService service, ServiceMethods<Grid> methods) {
                         READ,
                         "Lists the working folders that the account's leases have left, newest first.",
                         new NoParams(),
-                        new Disks.SavedFolder(17, COPY)),
+                        FOLDER),
                 (caller, _) -> folders.list(caller.accountId(), caller.keyId()));
+        methods.stored(
+                command(
+                                "request_folder_part",
+                                RENT,
+                                "Asks for a part of a working folder that is at its provider. It replaces the last part, and `get_saved_folders` shows when it has come. A folder that the venue has whole is returned whole.",
+                                new Disks.RequestFolderPart(17, 1, 0, COPY.bytes()),
+                                FOLDER)
+                        .errors(NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
+                (caller, request) -> folders.request(
+                        service.leases.heldByAnyone(caller.accountId(), request.leaseId()), request, caller.keyId()));
         methods.stored(
                 command(
                                 "delete_saved_folder",
@@ -186,8 +198,8 @@ record DiskMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "agent_save_folder",
                                 PUBLIC,
                                 "Saves the working folder of a lease that has left the cluster.",
-                                new Saving.SaveFolder(HEX, 17, 0, Optional.empty(), false),
-                                new Saving.FolderRoom(Optional.of(HEX), COPY.bytes()))
+                                new Saving.SaveFolder(HEX, 17, 0, 1, Optional.empty(), Optional.empty(), false),
+                                new Saving.FolderRoom(Optional.of(HEX), 0, COPY.bytes()))
                         .errors(NOT_AUTHORISED),
                 (_, call) -> folders.onCall(service.registry.authenticate(call.secret()), call));
     }

@@ -12,9 +12,6 @@ public interface DiskFiles {
     /** Begins the name of the space that holds a lease's working folders. */
     String FOLDER = "lease-";
 
-    /** A lease's saved working folder, with the venue's time in seconds. */
-    record Folder(long leaseId, String archive, long bytes, long savedS) {}
-
     /** The space of an instance's copy. The stamp keeps it apart from that of a lost instance with the same number. */
     static String spaceOf(Instance instance) {
         return DISK + instance.id + "-" + instance.stamp;

@@ -346,6 +346,9 @@ public final class Registry {
                                 + "; unlist it, and remove it when the disk is saved or that lease has ended");
             }
         }
+        if (nodeName.isEmpty()) {
+            requireNoFolders(cluster);
+        }
         for (Node node : nodes) {
             grid.changed(node).removed = true;
             grid.detach(node);
@@ -354,5 +357,16 @@ public final class Registry {
             grid.changed(cluster).left = true;
             grid.agents.remove(cluster.secretDigest, cluster);
         }
+    }
+
+    private void requireNoFolders(Cluster cluster) {
+        grid.accounts.open().stream()
+                .flatMap(account -> account.savedFolders.stream())
+                .filter(folder -> folder.clusterId == cluster.id && folder.needsProvider())
+                .findFirst()
+                .ifPresent(folder -> {
+                    throw GridErrors.WRONG_STATE.because("the cluster keeps the working folder of lease "
+                            + folder.leaseId + " for a week after its end; unlist the cluster, and remove it then");
+                });
     }
 }

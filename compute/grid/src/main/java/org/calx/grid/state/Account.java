@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.CloseOut;
-import org.calx.grid.internal.DiskFiles;
 import org.calx.grid.internal.IdleFloor;
+import org.calx.grid.internal.KeptFolder;
 import org.calx.grid.internal.ProviderRecord;
 import org.calx.grid.internal.SoldRent;
 import org.calx.model.Rating;
@@ -74,7 +74,7 @@ public final class Account extends Document {
     public Map<String, Long> volumeFirstJobs = new TreeMap<>();
 
     /** The working folders that its leases have left, oldest first. */
-    public List<DiskFiles.Folder> savedFolders = new ArrayList<>();
+    public List<KeptFolder> savedFolders = new ArrayList<>();
 
     /** When its volumes above the quota are deleted, in seconds since 1970; 0 while none are. */
     public long volumesDueS;

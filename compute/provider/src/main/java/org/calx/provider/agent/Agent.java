@@ -250,6 +250,7 @@ final class Agent implements AutoCloseable {
                         !wanted.containsKey(leaseId) && !journal.leases().containsKey(leaseId));
         Map<Long, String> gpuFaults = nodes.leaseFaults();
         for (Assignment lease : holdings.inOrder(wanted.values(), nowS)) {
+            folders.forget(lease.leaseId());
             if (!busy.contains(lease.leaseId())) {
                 List<Run> own = runs.stream()
                         .filter(run -> run.job().leaseId() == lease.leaseId())
@@ -335,6 +336,7 @@ final class Agent implements AutoCloseable {
         // The engine forgets the lease's accounting, so what was metered from it must be safe first.
         save();
         holdings.release(leaseId);
+        folders.forget(leaseId);
         journal.attempts()
                 .keySet()
                 .removeIf(name -> JobKey.parse(name).orElseThrow().leaseId() == leaseId);

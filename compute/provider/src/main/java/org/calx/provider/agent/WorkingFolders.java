@@ -4,38 +4,35 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.calx.api.internal.env.Environment;
-import org.calx.grid.client.Archives;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.Syncing;
-import org.calx.grid.protocol.internal.Saving;
 import org.calx.provider.Disk;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
+import org.calx.provider.internal.FolderShelf;
 
 /**
- * Saves a lease's working folder before the engine wipes it. The folder is packed first, so that a slow upload does not keep the machines
- * from their next tenant. The archive stays here until the venue has it, or no longer wants it.
+ * Keeps a lease's working folder before the engine wipes it, without keeping the machines from their next tenant. A folder is packed, or moved
+ * to the engine's shelf if it is too large for that. It stays until the venue has all of it, or no longer wants it.
  */
 final class WorkingFolders implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(WorkingFolders.class.getName());
+
     /** Bounds how long the next tenant waits. */
-    private static final long MAX_BYTES = 50_000_000_000L;
+    private static final long MAX_PACKED_BYTES = 50_000_000_000L;
 
     /** Most folders are empty or small, and their leases are released in the same cycle. */
     private static final long PATIENCE_MS = 1_000;
-
-    private static final long RETRY_S = 300;
-    private static final String ORDER = "folder";
-
-    /** What the venue is to hear of a packed folder. */
-    private record Packed(long stampedLeaseId, long jobId, boolean isLost) {}
 
     private final Engine engine;
     private final Link link;
@@ -43,8 +40,15 @@ final class WorkingFolders implements AutoCloseable {
     private final Path folder;
     private final Background packing = new Background();
     private final Background sending = new Background();
-    private final Set<JobKey> unfinished = new HashSet<>();
-    private final Map<JobKey, Long> retriesS = new HashMap<>();
+
+    /** By lease. A folder's key has the time of its packing in place of a job, since a spot lease can leave several. */
+    private final Map<Long, JobKey> leaving = new HashMap<>();
+
+    private final Set<JobKey> tooLarge = ConcurrentHashMap.newKeySet();
+
+    /** Oldest first. */
+    private final Map<JobKey, FolderTransfer> transfers =
+            new TreeMap<>(Comparator.comparingLong(JobKey::jobId).thenComparingLong(JobKey::leaseId));
 
     WorkingFolders(Engine engine, Link link, Stamps stamps, Path agentFolder) {
         this.engine = engine;
@@ -54,9 +58,9 @@ final class WorkingFolders implements AutoCloseable {
     }
 
     /**
-     * Goes on packing the folder of a lease whose jobs have ended.
+     * Goes on keeping the folder of a lease whose jobs have ended.
      *
-     * @return whether the engine may wipe it
+     * @return whether the engine may release the lease
      */
     boolean pack(long leaseId, List<Run> runs) {
         // A trial has the folder that jobs and logins share.
@@ -65,100 +69,116 @@ final class WorkingFolders implements AutoCloseable {
                 .map(Run::job)
                 .max(Comparator.comparing(Trial::isTrial).thenComparingLong(JobKey::jobId))
                 .orElse(null);
-        if (job == null || !unfinished.contains(job) && !start(job)) {
+        if (job == null) {
             return true;
         }
-        boolean isDone = true;
-        try {
-            isDone = packing.advance(job, () -> () -> {});
-        } finally {
-            if (isDone) {
-                unfinished.remove(job);
-                packing.retain(unfinished);
-            }
+        FolderTransfer.Order order =
+                new FolderTransfer.Order(stamps.idOfLease(leaseId), Trial.isTrial(job) ? 0 : job.jobId(), null);
+        boolean isNew = !leaving.containsKey(leaseId);
+        if (isNew && !(isWanted(order) && engine.features().contains(Syncing.FILES))) {
+            return true;
         }
-        return isDone;
-    }
-
-    private boolean start(JobKey job) {
-        Packed packed = new Packed(stamps.idOfLease(job.leaseId()), Trial.isTrial(job) ? 0 : job.jobId(), false);
-        long maxBytes = MAX_BYTES;
-        try {
-            Saving.FolderRoom room = call(packed, Optional.empty());
-            if (room.ticket().isEmpty()) {
-                return false;
-            }
-            maxBytes = Math.min(maxBytes, room.maxBytes());
-        } catch (RpcException e) {
-            if (!e.isTransient()) {
-                return false;
-            }
+        JobKey key = leaving.computeIfAbsent(
+                leaseId, _ -> new JobKey(leaseId, Environment.now().toEpochMilli(), 0));
+        if (isNew && !packing.advance(key, () -> copying(job, key, order))) {
+            packing.await(key, PATIENCE_MS);
         }
-        if (!engine.features().contains(Syncing.FILES)) {
+        if (!packing.advance(key, () -> copying(job, key, order))) {
             return false;
         }
-        ProcessBuilder packer = engine.packer(job);
-        packer.command().add("--folder=" + maxBytes);
-        // A spot lease can be released again before its last folder has been sent.
-        OutputArchives archives = new OutputArchives(
-                folder, new JobKey(job.leaseId(), Environment.now().toEpochMilli(), 0));
-        packing.advance(job, () -> () -> copy(packer, archives, packed));
-        unfinished.add(job);
-        packing.await(job, PATIENCE_MS);
+        if (tooLarge.contains(key)) {
+            shelve(key, order);
+            tooLarge.remove(key);
+        }
         return true;
     }
 
-    private static void copy(ProcessBuilder packer, OutputArchives archives, Packed packed)
-            throws InterruptedException {
+    /** Call it when a lease is released, or is back in the plan. */
+    void forget(long leaseId) {
+        JobKey key = leaving.remove(leaseId);
+        if (key != null) {
+            packing.retain(Set.copyOf(leaving.values()));
+            tooLarge.remove(key);
+        }
+    }
+
+    /** Without an answer, the folder is kept. An older venue takes none. */
+    private boolean isWanted(FolderTransfer.Order order) {
         try {
-            archives.pack(Map.of(OutputArchives.OUTPUTS, packer));
-        } catch (IOException tooLarge) {
-            Disk.save(archives.file(ORDER), new Packed(packed.stampedLeaseId(), packed.jobId(), true));
-            return;
-        }
-        if (Disk.exists(archives.file(OutputArchives.OUTPUTS))) {
-            Disk.save(archives.file(ORDER), packed);
-        } else {
-            archives.delete();
+            return order.report(link, 0, Optional.empty(), Optional.empty(), false)
+                    .ticket()
+                    .isPresent();
+        } catch (RpcException e) {
+            return !e.isUnknownMethod();
         }
     }
 
-    /** Goes on uploading the packed folders. */
-    void upload(long nowS) {
-        List<JobKey> keys = Disk.list(folder).stream()
-                .map(file -> file.getFileName().toString())
-                .filter(name -> name.endsWith("." + ORDER))
-                .flatMap(name -> JobKey.parse(name.replace("." + ORDER, "")).stream())
-                .toList();
-        sending.retain(Set.copyOf(keys));
-        retriesS.keySet().retainAll(keys);
-        for (JobKey key : keys) {
-            if (nowS >= retriesS.getOrDefault(key, 0L)) {
-                retriesS.put(key, nowS + RETRY_S);
-                sending.advance(key, () -> () -> send(new OutputArchives(folder, key)));
+    private Background.Step copying(JobKey job, JobKey key, FolderTransfer.Order order) {
+        ProcessBuilder packer = engine.packer(job);
+        packer.command().add("--folder=" + Math.min(MAX_PACKED_BYTES, Disk.freeBytes(folder) / 2));
+        OutputArchives archives = new OutputArchives(folder, key);
+        return () -> {
+            try {
+                archives.pack(Map.of(OutputArchives.OUTPUTS, packer));
+            } catch (IOException _) {
+                tooLarge.add(key);
+                return;
             }
+            if (Disk.exists(archives.file(OutputArchives.OUTPUTS))) {
+                Disk.save(archives.file(FolderTransfer.ORDER), order);
+            } else {
+                archives.delete();
+            }
+        };
+    }
+
+    /** The order comes first, so that no crash leaves a folder without one. An order without files is reported as a loss. */
+    private void shelve(JobKey key, FolderTransfer.Order order) {
+        Optional<FolderShelf> place = engine.shelf(key.leaseId());
+        Optional<Path> target =
+                place.map(found -> found.shelf().resolve(key.name()).toAbsolutePath());
+        Disk.save(
+                new OutputArchives(folder, key).file(FolderTransfer.ORDER),
+                new FolderTransfer.Order(
+                        order.stampedLeaseId(),
+                        order.jobId(),
+                        target.map(Path::toString).orElse(null)));
+        try {
+            if (place.isPresent()) {
+                place.get().moveTo(target.orElseThrow());
+            }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "cannot keep the working folder of lease " + key.leaseId() + ": " + e);
         }
     }
 
-    private void send(OutputArchives archives) throws IOException, InterruptedException {
-        Packed packed = Disk.load(archives.file(ORDER), Packed.class).orElseThrow();
-        if (call(packed, Optional.empty()).ticket().isPresent() && !packed.isLost()) {
-            Archives target = Link.uploads(link.data()
-                    .with(() -> call(packed, Optional.empty()).ticket().orElse("")));
-            call(packed, archives.read(OutputArchives.OUTPUTS, Map.of(), target::upload));
-        }
-        archives.delete();
-    }
-
-    private Saving.FolderRoom call(Packed packed, Optional<String> archive) {
-        Saving.SaveFolder request =
-                new Saving.SaveFolder(link.secret(), packed.stampedLeaseId(), packed.jobId(), archive, packed.isLost());
-        return link.rpc().call("public/grid.agent_save_folder", request, Saving.FolderRoom.class);
+    /** Goes on serving the kept folders. */
+    void upload(long nowS) {
+        Set<JobKey> keys = Disk.list(folder).stream()
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.endsWith("." + FolderTransfer.ORDER))
+                .flatMap(name -> JobKey.parse(name.replace("." + FolderTransfer.ORDER, "")).stream())
+                .collect(Collectors.toSet());
+        sending.retain(keys);
+        transfers.keySet().retainAll(keys);
+        keys.forEach(key -> transfers.computeIfAbsent(
+                key, _ -> new FolderTransfer(link, new OutputArchives(folder, key), key.jobId())));
+        transfers.values().stream()
+                .filter(FolderTransfer::isOnFullDisk)
+                .findFirst()
+                .ifPresent(FolderTransfer::giveUp);
+        transfers.forEach((key, transfer) -> {
+            if (transfer.claimStep(nowS)) {
+                sending.forget(key);
+                sending.advance(key, () -> transfer::step);
+            }
+        });
     }
 
     @Override
     public void close() {
         packing.close();
         sending.close();
+        transfers.values().forEach(FolderTransfer::close);
     }
 }

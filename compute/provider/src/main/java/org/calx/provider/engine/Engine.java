@@ -10,6 +10,7 @@ import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Check;
 import org.calx.provider.ToolException;
+import org.calx.provider.internal.FolderShelf;
 import org.calx.provider.internal.PortableDisks;
 
 /**
@@ -242,6 +243,11 @@ public interface Engine {
 
     /** With the feature {@code disks}: how its disks grow and move, if they can. */
     default Optional<PortableDisks> portableDisks() {
+        return Optional.empty();
+    }
+
+    /** With the feature {@code files}: where a held lease's working folder can stay if it is too large to copy. */
+    default Optional<FolderShelf> shelf(long leaseId) {
         return Optional.empty();
     }
 }

@@ -161,7 +161,9 @@ class MovedDiskTest extends AgentTestBase {
         await(() -> view(job).state().isFinal());
         buyer.call("release", Map.of("lease_id", lease.leaseId()), JsonNode.class);
         await(() -> engine.held().isEmpty()
-                && !buyer.call("get_saved_folders", Map.of(), JsonNode.class).isEmpty());
+                && buyer.call("get_saved_folders", Map.of(), JsonNode.class)
+                        .path(0)
+                        .hasNonNull("copy"));
         Terminal terminal = new Terminal(System.out, System.err, InputStream.nullInputStream(), false, true);
         new DiskCommands(as(Caller.account(BUYER, "")), this::exchange, this::cycle, terminal)
                 .fetchFolder(lease.leaseId(), folder.resolve("left.tar"));

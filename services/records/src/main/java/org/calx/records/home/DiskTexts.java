@@ -34,18 +34,18 @@ final class DiskTexts {
             "folder_expiring",
             new Text(
                     "compute/leases/{id}",
-                    "Lease {id} ends at {due}\nIts working folder is wiped then. Copy your files or extend the lease: the venue saves only a folder that fits your quota.",
-                    "租约 {id} 将于 {due} 结束\n届时其工作目录会被清除。请取回文件或延长租约：交易场所只保存配额容得下的目录。"),
+                    "Lease {id} ends at {due}\nExtend it to go on working. Otherwise you have a week from then to fetch its working folder.",
+                    "租约 {id} 将于 {due} 结束\n如需继续使用，请延长租约。否则您可在结束后一周内下载其工作目录。"),
             "folder_saved",
             new Text(
-                    "compute/leases/{id}",
+                    "compute/leases",
                     "The working folder of lease {id} is saved\nFetch it before {due} with calx compute disk {id} --fetch FILE.",
                     "租约 {id} 的工作目录已保存\n请在 {due} 前用 calx compute disk {id} --fetch FILE 下载。"),
             "folder_not_saved",
             new Text(
                     "compute/leases/{id}",
-                    "The working folder of lease {id} was not saved\nIt was too large for your quota or its provider. Outputs and volumes are not affected.",
-                    "租约 {id} 的工作目录未能保存\n其大小超出了您的配额或供应商的限制。输出和数据卷不受影响。"));
+                    "The working folder of lease {id} was not saved\nIts provider has no room for it, or has lost it. Outputs and volumes are not affected.",
+                    "租约 {id} 的工作目录未能保存\n供应商没有空间保留该目录，或已将其丢失。输出和数据卷不受影响。"));
 
     private DiskTexts() {}
 

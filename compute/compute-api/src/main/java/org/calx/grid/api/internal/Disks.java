@@ -82,8 +82,33 @@ public final class Disks {
 
             @Field("The instance's volumes.") List<String> volumes) {}
 
-    /** The working folder that a lease has left. */
+    /** The working folder that a lease has left. One that is too large for the venue stays at its provider, and comes in parts. */
     public record SavedFolder(
             @Field("The lease.") long leaseId,
-            @Field("Its files.") SavedCopy copy) {}
+            @Field("Tells the folders of one lease apart.") long folderId,
+
+            @Field(value = "When it is deleted.", unit = "seconds")
+            long keptUntilS,
+
+            @Field("False once the venue has all of it.") boolean isAtProvider,
+            @Field("What the venue has of its tar archive.") Optional<SavedCopy> copy,
+
+            @Field(value = "Where that part starts.", unit = "bytes")
+            long offsetBytes,
+
+            @Field("Whether the archive goes on after it.") boolean hasMore) {}
+
+    /** Asks a provider for a part of a working folder's tar archive. */
+    public record RequestFolderPart(
+            @Field("The lease.") long leaseId,
+            @Field("The folder.") long folderId,
+
+            @Field(
+                    value = "Where the part starts: at 0, or where an earlier one started or ended.",
+                    unit = "bytes",
+                    min = 0)
+            long offsetBytes,
+
+            @Field(value = "Its largest size. It also takes at most half of the free quota.", unit = "bytes", min = 1)
+            long maxBytes) {}
 }

@@ -60,7 +60,7 @@ public final class Saving {
             @Field(value = "Without it, why the save has failed.", max = Syncing.MAX_REASON_CHARS)
             Optional<String> problem) {}
 
-    /** Offers the working folder of a lease that has left the plan, or reports how its upload has ended. */
+    /** Asks what to do with the working folder of a lease that has left the plan, or reports an upload. */
     public record SaveFolder(
             @Field(value = "The cluster's secret.", max = 100)
             String secret,
@@ -68,17 +68,37 @@ public final class Saving {
             @Field("The lease, as `stamp * 2^40 + id`.") long leaseId,
             @Field("Its last job; 0 for none.") long jobId,
 
-            @Field(value = "The uploaded folder.", min = 64, max = 64)
-            Optional<String> archive,
+            @Field(
+                    value = "The agent's number for the folder that it keeps; 0 to ask whether it should keep one.",
+                    min = 0)
+            long folderId,
 
-            @Field("Without it, true if the folder had files and cannot be saved.")
+            @Field(value = "The size of its tar archive, if that is known.", unit = "bytes", min = 1)
+            Optional<Long> bytes,
+
+            @Field("What has been uploaded.") Optional<FolderPart> part,
+
+            @Field("True if the folder had files, and the agent cannot keep them.")
             boolean isLost) {}
+
+    /** An uploaded part of a folder's tar archive, or all of it. */
+    public record FolderPart(
+            @Field(value = "The upload's id.", min = 64, max = 64)
+            String archive,
+
+            @Field(value = "Where it starts.", unit = "bytes", min = 0)
+            long offsetBytes,
+
+            @Field("Whether the archive goes on after it.") boolean hasMore) {}
 
     /** The answer to {@link SaveFolder}. */
     public record FolderRoom(
-            @Field("For the upload; absent if the venue does not keep this folder.")
+            @Field("For uploads; absent if the agent may delete the folder.")
             Optional<String> ticket,
 
-            @Field(value = "The largest folder that fits.", unit = "bytes")
+            @Field(value = "Where the wanted part starts.", unit = "bytes")
+            long offsetBytes,
+
+            @Field(value = "Its largest size; 0 while none is wanted.", unit = "bytes")
             long maxBytes) {}
 }

@@ -2,15 +2,17 @@ package org.calx.grid.cli.internal;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -28,6 +30,11 @@ import org.calx.service.method.NoParams;
 
 /** The command that shows, enlarges, saves and fetches instances' disks, and leases' saved working folders. */
 public record DiskCommands(Rpc rpc, DataLink data, Runnable pause, Terminal terminal) {
+    /** Parts double from this size, so that progress shows early. */
+    private static final long FIRST_PART_BYTES = 16 << 20;
+
+    private static final long MAX_PART_BYTES = 4L << 30;
+
     private BuyerClient client() {
         return new BuyerClient(rpc, pause);
     }
@@ -130,7 +137,12 @@ public record DiskCommands(Rpc rpc, DataLink data, Runnable pause, Terminal term
                         : Terminal.table(
                                 "LEASE,WORKING FOLDER",
                                 folders,
-                                each -> List.of(each.leaseId(), describe(each.copy()))));
+                                each -> List.of(
+                                        each.leaseId(),
+                                        each.isAtProvider()
+                                                ? "at its provider, kept until "
+                                                        + Instant.ofEpochSecond(each.keptUntilS())
+                                                : describe(each.copy().orElseThrow()))));
     }
 
     private List<Disks.SavedFolder> folders(Optional<Long> leaseId) {
@@ -141,15 +153,72 @@ public record DiskCommands(Rpc rpc, DataLink data, Runnable pause, Terminal term
 
     /** Downloads a lease's folder. Earlier ones of a lease that has moved go to {@code FILE.1} and so on. */
     public void fetchFolder(long leaseId, Path file) {
-        int count = folders(Optional.of(leaseId)).size();
-        if (count == 0) {
+        List<Disks.SavedFolder> folders = folders(Optional.of(leaseId));
+        if (folders.isEmpty()) {
             throw new UserError(
                     ExitCode.NOT_FOUND, "lease " + leaseId + " has no saved folder; calx compute disk lists them");
         }
-        IntStream.range(0, count)
-                .forEach(age -> download(
-                        () -> folders(Optional.of(leaseId)).get(age).copy(),
-                        age == 0 ? file : Path.of(file + "." + age)));
+        for (int age = 0; age < folders.size(); age++) {
+            Disks.SavedFolder folder = folders.get(age);
+            Path target = age == 0 ? file : Path.of(file + "." + age);
+            if (folder.isAtProvider()) {
+                fetchInParts(folder, target);
+            } else {
+                download(() -> refresh(folder).copy().orElseThrow(), target);
+            }
+        }
+    }
+
+    private Disks.SavedFolder refresh(Disks.SavedFolder folder) {
+        return folders(Optional.of(folder.leaseId())).stream()
+                .filter(each -> each.folderId() == folder.folderId())
+                .findFirst()
+                .orElseThrow(() -> new UserError(ExitCode.NOT_FOUND, "the folder has been deleted meanwhile"));
+    }
+
+    /** A repeat goes on with the part at which it stopped. */
+    private void fetchInParts(Disks.SavedFolder folder, Path file) {
+        requireNew(file);
+        Path draft = file.resolveSibling(".calx-" + folder.leaseId() + "-" + folder.folderId());
+        Path partFile = Path.of(draft + ".part");
+        try (FileChannel out = FileChannel.open(draft, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            out.truncate(folder.offsetBytes());
+            Disks.SavedFolder part;
+            do {
+                terminal.err().println((out.size() >> 20) + " MiB so far; waiting for the provider's next part");
+                part = awaitPart(folder, out.size());
+                Disks.SavedCopy copy = part.copy().orElseThrow();
+                Files.deleteIfExists(partFile);
+                download(
+                        () -> refresh(folder)
+                                .copy()
+                                .filter(now -> now.archive().equals(copy.archive()))
+                                .orElse(copy),
+                        partFile);
+                Files.copy(partFile, Channels.newOutputStream(out));
+                Files.delete(partFile);
+            } while (part.hasMore());
+            DurableFiles.publishNew(draft.toAbsolutePath(), file.toAbsolutePath());
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, "cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Disks.SavedFolder awaitPart(Disks.SavedFolder folder, long offsetBytes) {
+        Disks.RequestFolderPart request = new Disks.RequestFolderPart(
+                folder.leaseId(),
+                folder.folderId(),
+                offsetBytes,
+                Math.clamp(offsetBytes, FIRST_PART_BYTES, MAX_PART_BYTES));
+        Disks.SavedFolder part = client().call("request_folder_part", request, Disks.SavedFolder.class);
+        while (part.copy().isEmpty()) {
+            pause.run();
+            part = refresh(folder);
+        }
+        if (part.offsetBytes() != offsetBytes) {
+            throw new UserError(ExitCode.CONFLICT, "another command is fetching this folder; repeat this one after it");
+        }
+        return part;
     }
 
     /** Asks, and deletes a lease's saved folders. */
@@ -160,9 +229,7 @@ public record DiskCommands(Rpc rpc, DataLink data, Runnable pause, Terminal term
 
     /** The unfinished file has the archive's name, so a repeat resumes it. */
     private void download(Supplier<Disks.SavedCopy> copy, Path file) {
-        if (Files.exists(file)) {
-            throw new UserError(ExitCode.CONFLICT, file + " exists; give another name");
-        }
+        requireNew(file);
         String archive = copy.get().archive();
         Path part = file.resolveSibling(".calx-" + Digests.hex(archive));
         DataLink.Session session = data.with(() -> copy.get()
@@ -174,6 +241,12 @@ public record DiskCommands(Rpc rpc, DataLink data, Runnable pause, Terminal term
             DurableFiles.publishNew(part.toAbsolutePath(), file.toAbsolutePath());
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, "cannot write " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void requireNew(Path file) {
+        if (Files.exists(file)) {
+            throw new UserError(ExitCode.CONFLICT, file + " exists; give another name");
         }
     }
 }

@@ -29,6 +29,7 @@ import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
+import org.calx.provider.internal.FolderShelf;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -132,6 +133,11 @@ public final class KubernetesEngine implements Engine {
     @Override
     public ProcessBuilder packer(JobKey job) {
         return requireShared(job.leaseId()).packer(tools, job);
+    }
+
+    @Override
+    public Optional<FolderShelf> shelf(long leaseId) {
+        return shared(leaseId).map(shared -> FolderShelf.beside(shared.path()));
     }
 
     @Override

@@ -27,6 +27,7 @@ import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Scratch;
 import org.calx.provider.engine.Trial;
 import org.calx.provider.engine.local.LastingDisks.Label;
+import org.calx.provider.internal.FolderShelf;
 import org.calx.provider.internal.PortableDisks;
 
 /**
@@ -307,6 +308,13 @@ public final class LocalEngine implements Engine {
     @Override
     public ProcessBuilder packer(JobKey job) {
         return tenancy(job.leaseId()).packer(run(job));
+    }
+
+    @Override
+    public Optional<FolderShelf> shelf(long leaseId) {
+        Path image = new LeaseDisk(tools, scratch(leaseId).folder()).image();
+        Path source = Disk.exists(image) ? image : scratch(leaseId).work();
+        return Optional.of(new FolderShelf(source, folder.resolveSibling(FolderShelf.NAME)));
     }
 
     @Override

@@ -3,8 +3,10 @@ package org.calx.provider.engine.slurm;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine.Wait;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
 import org.calx.provider.telemetry.Allocation;
@@ -69,5 +71,21 @@ final class SlurmAccounting {
             exitCode = "OUT_OF_MEMORY".equals(allocation.state()) ? KILLED : exitCode;
         }
         return new Run(job, state, exitCode, allocation.startS(), allocation.endS(), units);
+    }
+
+    /** Why a job of an account is pending; empty if it is not. */
+    static Optional<Wait> waiting(Tools tools, String account, String id) {
+        // A tenant can submit and hold jobs itself, which must not look like a fault of the cluster.
+        List<String> queue = tools.run("squeue", "-h", "-A", account, "-o", "%A %t %r")
+                .lines()
+                .toList();
+        boolean byTenant =
+                queue.stream().anyMatch(line -> line.matches("\\d+ (R .*|PD (JobHeldUser|BeginTime|Dependency.*))"));
+        return queue.stream()
+                .filter(line -> line.startsWith(id + " PD "))
+                .findFirst()
+                .map(line -> new Wait(
+                        byTenant ? Wait.Cause.PROGRESS : Wait.Cause.ENGINE,
+                        "Slurm's reason is " + line.split(" ", 3)[2]));
     }
 }

@@ -32,6 +32,7 @@ import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Scratch;
 import org.calx.provider.engine.Trial;
 import org.calx.provider.engine.local.Sshd;
+import org.calx.provider.internal.FolderShelf;
 
 /**
  * Rents out a Slurm partition. A lease is a reservation of cores, an account that caps its GPUs, a borrowed user and a
@@ -294,6 +295,11 @@ public final class SlurmEngine implements Engine {
     }
 
     @Override
+    public Optional<FolderShelf> shelf(long leaseId) {
+        return Optional.of(FolderShelf.beside(scratchFolder(leaseId)));
+    }
+
+    @Override
     public void clear(JobKey job) {
         tenant(job.leaseId()).scratch().clear(job);
     }
@@ -334,18 +340,7 @@ public final class SlurmEngine implements Engine {
         if (id.isEmpty()) {
             return apptainer.pull(job).progress().map(text -> new Wait(Wait.Cause.PROGRESS, text));
         }
-        // A tenant can submit and hold jobs itself, which must not look like a fault of the cluster.
-        List<String> queue = tools.run("squeue", "-h", "-A", name(job.leaseId()), "-o", "%A %t %r")
-                .lines()
-                .toList();
-        boolean byTenant =
-                queue.stream().anyMatch(line -> line.matches("\\d+ (R .*|PD (JobHeldUser|BeginTime|Dependency.*))"));
-        return queue.stream()
-                .filter(line -> line.startsWith(id + " PD "))
-                .findFirst()
-                .map(line -> new Wait(
-                        byTenant ? Wait.Cause.PROGRESS : Wait.Cause.ENGINE,
-                        "Slurm's reason is " + line.split(" ", 3)[2]));
+        return SlurmAccounting.waiting(tools, name(job.leaseId()), id);
     }
 
     @Override

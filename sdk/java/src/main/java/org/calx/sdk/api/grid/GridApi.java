@@ -344,14 +344,19 @@ public final class GridApi {
         return Request.of("private/grid.get_saved_folders", new TypeReference<List<SavedFolder>>() {});
     }
 
+    /** Asks for a part of a working folder that is at its provider. */
+    public static Request<SavedFolder> requestFolderPart(long leaseId, long folderId, long offsetBytes, long maxBytes) {
+        return Request.of("private/grid.request_folder_part", SavedFolder.class).with("lease_id", leaseId).with("folder_id", folderId).with("offset_bytes", offsetBytes).with("max_bytes", maxBytes);
+    }
+
     /** Deletes what is saved of a lease's working folder. */
     public static Request<LeaseId> deleteSavedFolder(long leaseId) {
         return Request.of("private/grid.delete_saved_folder", LeaseId.class).with("lease_id", leaseId);
     }
 
-    /** Saves the working folder of a lease that has left the cluster. Optional: archive. */
-    public static Request<FolderRoom> agentSaveFolder(String secret, long leaseId, long jobId, boolean isLost) {
-        return Request.of("public/grid.agent_save_folder", FolderRoom.class).with("secret", secret).with("lease_id", leaseId).with("job_id", jobId).with("is_lost", isLost);
+    /** Saves the working folder of a lease that has left the cluster. Optional: bytes, part. */
+    public static Request<FolderRoom> agentSaveFolder(String secret, long leaseId, long jobId, long folderId, boolean isLost) {
+        return Request.of("public/grid.agent_save_folder", FolderRoom.class).with("secret", secret).with("lease_id", leaseId).with("job_id", jobId).with("folder_id", folderId).with("is_lost", isLost);
     }
 
     /** Returns the disks that the cluster is to save and restore. */

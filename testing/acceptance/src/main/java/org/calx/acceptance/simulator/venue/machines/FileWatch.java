@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.grid.client.Archives;
@@ -195,17 +196,17 @@ final class FileWatch implements Check {
         if (!status.hasNonNull("outputs")) {
             return List.of(status.path("note").asString("nothing"));
         }
+        return download(job.owner(), "the outputs of " + job, status.get("outputs"));
+    }
+
+    /** The lines of an archive that comes with its ticket, or why there are none. They must be the reader's own. */
+    List<String> download(Customer reader, String place, JsonNode copy) {
         Path file = scene.world.setup().write("outputs", "");
         try {
-            new Archives(
-                            job.owner().api().with(() -> status.at("/outputs/ticket")
-                                    .asString()),
-                            () -> {},
-                            _ -> {},
-                            1)
-                    .download(status.at("/outputs/archive").asString(), file);
+            new Archives(reader.api().with(() -> copy.path("ticket").asString()), () -> {}, _ -> {}, 1)
+                    .download(copy.path("archive").asString(), file);
             List<String> lines = Files.readAllLines(file);
-            requireOwn("the outputs of " + job, job.owner().name(), lines);
+            requireOwn(place, reader.name(), lines);
             return lines;
         } catch (RpcException | IOException e) {
             return List.of(e.getMessage());

@@ -137,6 +137,15 @@ final class History implements Check {
                         && Long.toString(subject).equals(notice.path("subject").asString("")));
     }
 
+    /** The same for a lease's saved working folder. */
+    boolean hasHeardOfFolder(Customer customer, long leaseId, long sinceS) {
+        return hasHeard(
+                customer,
+                sinceS,
+                notice -> "folder_saved".equals(notice.path("state").asString(""))
+                        && Long.toString(leaseId).equals(notice.path("subject").asString("")));
+    }
+
     /** The same for any interruption of a job. */
     boolean hasHeardOfInterruption(Customer customer, long sinceS) {
         return hasHeard(

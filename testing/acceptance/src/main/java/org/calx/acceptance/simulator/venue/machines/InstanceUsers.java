@@ -4,6 +4,7 @@ import static org.calx.acceptance.simulator.venue.machines.Scene.GRID;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.calx.acceptance.simulator.venue.story.Action;
@@ -14,6 +15,7 @@ import tools.jackson.databind.JsonNode;
 /** Customers who work in instances and serve models. Their budgets are small, because time stops for each renewal. */
 final class InstanceUsers {
     private static final String NAME = "'name': '%s'";
+    private static final Duration MOVE_TIME = Duration.ofMinutes(20);
     private static final String IMAGE = "registry.example/lab:1";
 
     private InstanceUsers() {}
@@ -38,7 +40,9 @@ final class InstanceUsers {
                         "save_disk",
                         "revert_disk",
                         "delete_disk_copy"),
-                actions.of("saved-folder", 0.05, InstanceUsers::deleteFolder, "delete_saved_folder"),
+                actions.of("instance-move", 0.1, InstanceUsers::move, "save_disk", "revert_disk"),
+                actions.of(
+                        "saved-folder", 0.1, InstanceUsers::deleteFolder, "request_folder_part", "delete_saved_folder"),
                 actions.of("serve", 0.04, InstanceUsers::serve, "start_service"),
                 actions.of("serve-manage", 0.08, InstanceUsers::manageService, "set_service_budget", "delete_service"));
     }
@@ -183,11 +187,55 @@ final class InstanceUsers {
         });
     }
 
+    /** Stops and saves an instance, and starts it again while its provider is off the market. Some owners give the old disk up first. */
+    private static void move(Scene scene, Turn turn) {
+        withInstance(scene, turn, (owner, instance) -> {
+            String name = instance.get("name").asString();
+            end(scene, owner, instance, "stop_instance");
+            owner.call(GRID + "save_disk", NAME, name);
+            scene.whenHealthy(MOVE_TIME, "moving an instance", () -> scene.clusters
+                    .named(instance.get("provider").asString())
+                    .filter(old -> old.owner.isPresent() && owner.customer().isPresent())
+                    .ifPresent(old -> {
+                        if (turn.chance(0.5)
+                                && "stopped"
+                                        .equals(owner.read(GRID + "get_instance", NAME, name)
+                                                .get("state")
+                                                .asString())) {
+                            owner.call(GRID + "revert_disk", NAME, name);
+                        }
+                        unlistBriefly(scene, turn.as(old.owner), old);
+                        start(
+                                scene,
+                                owner,
+                                new Program(owner.customer().name(), name, Program.ENDLESS_S, 0),
+                                "'files_only': false");
+                    }));
+        });
+    }
+
+    private static void unlistBriefly(Scene scene, Turn provider, Cluster cluster) {
+        String offer = "'cluster_id': %s, 'terms': {'listed': %s}";
+        scene.pausedProviders.add(provider.customer());
+        scene.whenHealthy(MOVE_TIME, "listing again", () -> {
+            provider.call(GRID + "set_cluster_offer", offer, cluster.id(), true);
+            scene.pausedProviders.remove(provider.customer());
+        });
+        provider.call(GRID + "set_cluster_offer", offer, cluster.id(), false);
+    }
+
     private static void deleteFolder(Scene scene, Turn turn) {
         scene.withFirst(
-                turn,
-                each -> each.any(each.read(GRID + "get_saved_folders", ""), _ -> true),
-                (owner, folder) -> owner.call(GRID + "delete_saved_folder", "'lease_id': %s", folder.get("lease_id")));
+                turn, each -> each.any(each.read(GRID + "get_saved_folders", ""), _ -> true), (owner, folder) -> {
+                    String lease = "'lease_id': " + folder.get("lease_id");
+                    owner.call(
+                            GRID + "request_folder_part",
+                            lease + ", 'folder_id': %s, 'offset_bytes': 0, 'max_bytes': 1000000",
+                            folder.get("folder_id"));
+                    if (turn.chance(0.5)) {
+                        owner.call(GRID + "delete_saved_folder", lease);
+                    }
+                });
     }
 
     /** Starts the customer's one service, or updates it. */

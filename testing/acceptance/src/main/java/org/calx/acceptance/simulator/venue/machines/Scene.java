@@ -77,6 +77,7 @@ final class Scene {
                 jobs,
                 files,
                 instances,
+                new FolderWatch(this),
                 new ServiceWatch(this));
     }
 

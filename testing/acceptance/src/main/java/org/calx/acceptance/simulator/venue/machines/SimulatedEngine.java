@@ -248,7 +248,9 @@ final class SimulatedEngine implements Engine {
         runs.keySet().removeIf(key -> key.leaseId() == leaseId);
         held.remove(leaseId);
         usable.remove(leaseId);
-        workingFolders.remove(leaseId);
+        Optional.ofNullable(workingFolders.remove(leaseId))
+                .filter(files -> !files.isEmpty())
+                .ifPresent(files -> truth.wipedFolders.add(new Truth.WipedFolder(leaseId, List.copyOf(files), nowS)));
     }
 
     @Override

@@ -31,6 +31,10 @@ final class Truth {
         }
     }
 
+    /** What a lease's working folder had when the engine wiped it. */
+    record WipedFolder(long leaseId, List<String> files, long atS) {}
+
+    final List<WipedFolder> wipedFolders = new ArrayList<>();
     final List<Execution> executions = new ArrayList<>();
     final List<Downtime> downtimes = new ArrayList<>();
     final Map<Long, KeptDisk> disks = new TreeMap<>();

@@ -1,0 +1,5 @@
+package org.calx.sdk.api.grid;
+
+
+/** Generated; the API reference describes its fields. */
+public record FolderPart(String archive, long offsetBytes, boolean hasMore) {}

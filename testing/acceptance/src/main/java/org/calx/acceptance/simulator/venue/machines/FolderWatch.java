@@ -1,0 +1,72 @@
+package org.calx.acceptance.simulator.venue.machines;
+
+import static org.calx.acceptance.simulator.venue.machines.Scene.GRID;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.acceptance.simulator.venue.story.Call;
+import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Customer;
+import org.calx.acceptance.simulator.venue.story.Promise;
+
+/** However a rental ends, its buyer hears of its working folder, and can fetch that for a week. */
+record FolderWatch(Scene scene) implements Check {
+    private static final long KEPT_S = 7 * Draws.DAY_S;
+
+    /** An agent and the venue must both have worked this long, for an upload to be due. */
+    private static final long UPLOAD_S = Draws.DAY_S / 2;
+
+    @Override
+    public void daily() {
+        long nowS = scene.nowS();
+        if (!scene.history.wasCalm(nowS - UPLOAD_S, nowS)) {
+            return;
+        }
+        scene.clusters.listed().stream()
+                .filter(cluster -> cluster.agent.isOn())
+                .map(cluster -> cluster.engine.truth())
+                .filter(truth -> !truth.wasDown(nowS - UPLOAD_S, nowS))
+                .flatMap(truth -> truth.wipedFolders.stream())
+                .filter(wiped -> wiped.atS() + UPLOAD_S < nowS && nowS < wiped.atS() + KEPT_S - Draws.HOUR_S)
+                .toList()
+                .forEach(wiped -> buyer(wiped.leaseId()).ifPresent(buyer -> verify(wiped, buyer)));
+    }
+
+    /** Empty if the lease is no rental, was given away or lost with the venue's history, or its buyer has given the files up. */
+    private Optional<Customer> buyer(long leaseId) {
+        return scene.history
+                .calls("rent")
+                .filter(call -> call.isOk() && call.result().path("lease_id").asLong(0) == leaseId)
+                .filter(call -> scene.history
+                        .faults(call.time().getEpochSecond(), scene.nowS())
+                        .noneMatch(History::isLoss))
+                .map(Call::customer)
+                .filter(buyer -> !buyer.hasLeft()
+                        && scene.history
+                                .callsOn(leaseId, "transfer_lease", "delete_saved_folder")
+                                .findAny()
+                                .isEmpty())
+                .findFirst();
+    }
+
+    private void verify(Truth.WipedFolder wiped, Customer buyer) {
+        String subject = "the working folder of lease " + wiped.leaseId();
+        List<List<String>> copies = buyer.api()
+                .read(GRID + "get_saved_folders", "")
+                .valueStream()
+                .filter(folder -> folder.get("lease_id").asLong() == wiped.leaseId() && folder.hasNonNull("copy"))
+                .map(folder -> scene.files.download(buyer, subject, folder.get("copy")))
+                .toList();
+        scene.world.note(buyer + " fetches " + subject);
+        if (!copies.contains(wiped.files())) {
+            scene.violate(
+                    Promise.DATA_STAYS,
+                    "folder-lost",
+                    subject,
+                    "had %s, and its owner gets %s".formatted(wiped.files(), copies));
+        } else if (scene.nowS() < wiped.atS() + 2 * Draws.DAY_S
+                && !scene.history.hasHeardOfFolder(buyer, wiped.leaseId(), wiped.atS() - Draws.HOUR_S)) {
+            scene.violate(Promise.DATA_STAYS, "folder-not-announced", subject, "is kept without a notification");
+        }
+    }
+}
