@@ -1,6 +1,7 @@
 import { fireEvent, render } from '@testing-library/react';
 import type { ComponentType } from 'react';
 import { expect, it, vi } from 'vitest';
+import { createStore } from 'zustand';
 import { NoticesView } from '../../src/sections/risk/NoticesView';
 import type { Change, Report } from '../../src/sections/risk/report';
 import { RiskPage } from '../../src/sections/risk/RiskView';
@@ -19,8 +20,9 @@ const rise: Change = {
 };
 
 function show(View: ComponentType, answer: object) {
-  const call = vi.fn().mockResolvedValue(answer);
-  const exchange = { api: { call } } as unknown as Exchange;
+  const call = vi.fn((method: string) => Promise.resolve(method === 'private/calx.get_guarantees' ? [] : answer));
+  const account = { store: createStore(() => ({ balances: [] })) };
+  const exchange = { api: { call }, account } as unknown as Exchange;
   const page = render(
     <ExchangeContext value={exchange}>
       <View />

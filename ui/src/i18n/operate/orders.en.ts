@@ -127,6 +127,7 @@ export const orders = {
     elevatedBps: 'Margin when elevated',
     excluded: 'Left out',
     fillGraceNs: 'Grace period after a fill',
+    finish: 'Pay out without waiting',
     firstDay: 'From',
     fromMonth: 'First month',
     frozenLossBps: 'Frozen from a loss of',

@@ -129,6 +129,7 @@ export const orders: typeof en = {
     elevatedBps: '波动偏高时的保证金',
     excluded: '不计入',
     fillGraceNs: '成交后免责时长',
+    finish: '不再等待，立即清偿',
     firstDay: '起始日',
     fromMonth: '首月',
     frozenLossBps: '浮亏冻结起点',

@@ -3,9 +3,11 @@ package org.calx.view;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.calx.margin.internal.Backing;
 import org.calx.margin.internal.Guarantee;
 import org.calx.margin.internal.NetPosition;
+import org.calx.model.CollateralOrder.SetContractHedge;
 import org.calx.model.Currency;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.Side;
@@ -52,7 +54,29 @@ public final class AccountCover {
         return Math.max(account.requirementMicros(currency) - account.coverMicros(currency), -equityMicros(currency));
     }
 
+    /**
+     * What the account must pay in before it may sell a firm contract's rent or hours, because the contract backs its futures.
+     *
+     * @param requiredMicros the larger of its margin and stress margin now
+     */
+    public long lackingWithoutMicros(long contractId, Currency currency, long requiredMicros) {
+        long backedMicros = backing().contracts().stream()
+                        .filter(each -> each.contractId() == contractId)
+                        .mapToLong(SetContractHedge::gainMicros)
+                        .sum()
+                + sumMicros(currency, backing().withoutContract(contractId), NetPosition::worstMicros)
+                - sumMicros(currency, backing(), NetPosition::worstMicros);
+        if (backedMicros <= 0) {
+            return 0;
+        }
+        return Math.max(0, requiredMicros + backedMicros - account.coverMicros(currency));
+    }
+
     private long certainGainMicros(Currency currency) {
+        return sumMicros(currency, Backing.NONE, NetPosition::certainGainMicros);
+    }
+
+    private long sumMicros(Currency currency, Backing backing, ToLongFunction<NetPosition> figure) {
         Map<InstrumentView, long[]> workingLots = new HashMap<>();
         account.positions().forEach(position -> addLots(workingLots, position.instrument(), Side.BUY, 0));
         account.openOrders()
@@ -64,7 +88,7 @@ public final class AccountCover {
                     && product.stressMargin().isOn()
                     && product.follows(ProtocolVersion.KEPT_PROMISES)) {
                 positions
-                        .computeIfAbsent(product, _ -> emptyPosition(product, Backing.NONE))
+                        .computeIfAbsent(product, _ -> emptyPosition(product, backing))
                         .add(
                                 instrument.spec.instrumentId(),
                                 account.position(instrument).lots(),
@@ -72,9 +96,7 @@ public final class AccountCover {
                                 lots[Side.SELL.ordinal()]);
             }
         });
-        return positions.values().stream()
-                .mapToLong(NetPosition::certainGainMicros)
-                .sum();
+        return positions.values().stream().mapToLong(figure).sum();
     }
 
     private static void addLots(Map<InstrumentView, long[]> bySide, InstrumentView instrument, Side side, long lots) {

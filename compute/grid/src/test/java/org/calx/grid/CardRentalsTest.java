@@ -119,6 +119,24 @@ class CardRentalsTest {
     }
 
     @Test
+    void aDefaultersRefundIsCardMoneyToo() {
+        long leaseId = market.rent(ALICE, h100(8, 5, Tier.STANDARD).from(market.nowS + HOUR))
+                .leaseId();
+        market.act(ALICE, "release", new LeaseId(leaseId));
+        market.allow(SELLER, 0);
+        market.venue.done(market.venue.operator.declareDefault(SELLER, false));
+        market.call(ALICE, "dispute_fee", Map.of("lease_id", leaseId, "reason", "no access"), LeaseView.class);
+        market.call(SELLER, "concede", new LeaseId(leaseId), LeaseView.class);
+        market.settle();
+        assertThat(cards.credit(ALICE)).as("the fee of 16 is still owed").isEqualByComparingTo("184");
+
+        market.venue.done(market.venue.operator.settleDefault(SELLER, Currency.USD, 0, true));
+        market.allow(SELLER, 100);
+
+        assertEndsWith("200", "0");
+    }
+
+    @Test
     void theProceedsOfAResaleAreCardMoney() {
         market.rent(ALICE, h100(8, 6, Tier.STANDARD));
         market.act(ALICE, "resell", new Resell(1, Optional.of(new BigDecimal("2.75")), Optional.empty()));

@@ -36,6 +36,27 @@ final class CollateralWords {
                 int kindId = words.nextInt("a kind of collateral");
                 yield new CollateralOrder.WithdrawCollateral(accountId, kindId, words.nextMicros("a face amount"));
             }
+            case "guarantee" -> {
+                int accountId = names.accounts.id(words.next("an account"));
+                long micros = words.nextMicros("a limit");
+                Currency currency = specs.currency(words);
+                int bankId = words.take("bank") ? names.accounts.id(words.next("an account")) : 0;
+                yield new CollateralOrder.SetGuarantee(accountId, bankId, currency, micros);
+            }
+            case "contract-hedge" ->
+                new CollateralOrder.SetContractHedge(
+                        names.accounts.id(words.next("an account")),
+                        names.products.id(words.next("a product")),
+                        words.nextLong("the number of a contract"),
+                        words.nextDay("the first day"),
+                        words.nextDay("the last day"),
+                        words.nextLong("units a day"),
+                        words.nextMicros("a gain"),
+                        words.nextMicros("a security"),
+                        words.nextMicros("a fixing"));
+            case "stress-call" ->
+                new CollateralOrder.SetStressCall(
+                        names.accounts.id(words.next("an account")), specs.currency(words), !words.take("off"));
             default -> null;
         };
     }

@@ -3,6 +3,7 @@ package org.calx.lab.scenario;
 import org.calx.core.engine.CommandHeader;
 import org.calx.core.engine.Exchange;
 import org.calx.model.Currency;
+import org.calx.model.DefaultOrder;
 import org.calx.model.OperatorCommand;
 
 /** What an operator says about accounts' money: calls, interest, what is held against defaults, and who bears one. */
@@ -33,6 +34,15 @@ final class DefaultVerbs {
                         yield new OperatorCommand.SetHouseCapital(specs.currency(words), micros);
                     }
                     case "close-default" -> closeDefault(words);
+                    case "declare-default" ->
+                        new DefaultOrder.DeclareDefault(
+                                names.accounts.id(words.next("an account")), words.take("finish"));
+                    case "settle-default" ->
+                        new DefaultOrder.SettleDefault(
+                                names.accounts.id(words.next("an account")),
+                                specs.currency(words),
+                                words.nextMicros("the claims"),
+                                words.take("end"));
                     case "margin-calls" ->
                         new OperatorCommand.SetMarginCallTime(
                                 words.take("off") ? 0 : ScenarioTime.durationNs(words.next("a duration")));

@@ -28,6 +28,18 @@ final class HoldWords {
                         Currency currency = new SpecWords(names).currency(words);
                         yield () -> desk.setAllowance(header, speaker.getAsInt(), serviceId, micros, currency);
                     }
+                    case "give-guarantee" -> {
+                        int holderId = names.accounts.id(words.next("an account"));
+                        long micros = words.nextMicros("a limit");
+                        Currency currency = new SpecWords(names).currency(words);
+                        yield () -> desk.giveGuarantee(header, speaker.getAsInt(), holderId, currency, micros);
+                    }
+                    case "assign-delivery" -> {
+                        long deliveryId = words.nextLong("the number of a delivery");
+                        int buyerId = names.accounts.id(words.next("an account"));
+                        long micros = words.nextMicros("an amount");
+                        yield () -> desk.assignDelivery(header, deliveryId, buyerId, micros);
+                    }
                     case "hold", "release", "pay" -> ofService(verb, words, desk, header);
                     case "restrict" -> status(AccountStatus.RESTRICTED, words, exchange, header);
                     case "freeze" -> status(AccountStatus.FROZEN, words, exchange, header);

@@ -30,6 +30,13 @@ public final class Backing {
         return List.copyOf(contracts);
     }
 
+    /** A backing of only its other contracts. */
+    public Backing withoutContract(long contractId) {
+        Backing rest = new Backing();
+        contracts.stream().filter(each -> each.contractId() != contractId).forEach(rest.contracts::add);
+        return rest;
+    }
+
     /** The sum of the guarantees in its favour. */
     public long receivedMicros(Currency currency) {
         return receivedMicros[currency.ordinal()];
@@ -57,7 +64,7 @@ public final class Backing {
 
     /** Whether its margin depends on the stress, and so on prices of instruments that it does not hold. */
     public boolean followsStress() {
-        return calledBits != 0 || !contracts.isEmpty();
+        return calledBits != 0 || !contracts.isEmpty() || !guarantees.isEmpty();
     }
 
     /** The account's stress margin, from the sum of its products' {@link NetPosition#stressMicros}. */
@@ -70,8 +77,10 @@ public final class Backing {
      *
      * @param productsMicros the sum of {@link NetPosition#marginMicros}
      * @param callMicros the sum of {@link NetPosition#callMicros} during a stress call, otherwise 0
+     * @param guaranteeableMicros the sum of {@link NetPosition#guaranteeableMicros}
      */
-    public long marginMicros(Currency currency, long productsMicros, long callMicros) {
-        return Math.max(productsMicros + givenMicros(currency), stressMicros(currency, callMicros));
+    public long marginMicros(Currency currency, long productsMicros, long callMicros, long guaranteeableMicros) {
+        long ownMicros = productsMicros - Math.min(guaranteeableMicros, receivedMicros(currency));
+        return Math.max(ownMicros + givenMicros(currency), stressMicros(currency, callMicros));
     }
 }

@@ -21,6 +21,11 @@ public final class NetPosition {
     /** Futures on a part of a month overlap the whole one, which alone takes a contract's hours. */
     private static final int MIN_MONTH_DAYS = 28;
 
+    /** Guarantees leave to cash the share of the stress that is a new venue's margin: 18 % of 35 %. */
+    private static final int GUARANTEED_PARTS = 17;
+
+    private static final int STRESS_PARTS = 35;
+
     private final Prices prices;
     private final StressLoss move = new StressLoss();
     private final List<NetMonth> months = new ArrayList<>();
@@ -265,6 +270,23 @@ public final class NetPosition {
         return largestMicros == NetMonth.UNBOUNDED
                 ? micros
                 : Math.min(micros, Math.max(0, largestMicros) + immediateLossMicros);
+    }
+
+    /** The part of a stress loss for which guarantees stand, however far the scan range rises. */
+    public static long guaranteedShareMicros(long stressMicros) {
+        return stressMicros / STRESS_PARTS * GUARANTEED_PARTS;
+    }
+
+    /**
+     * The part of the product's margin that guarantees may cover.
+     *
+     * @param netMarginMicros the result of {@link #marginMicros}
+     * @param immediateLossMicros what the working orders lose by filling at their limits, which always needs cash
+     */
+    public long guaranteeableMicros(long netMarginMicros, long immediateLossMicros) {
+        long worstMicros = worstMicros();
+        long shareMicros = guaranteedShareMicros(worstMicros);
+        return Math.clamp(netMarginMicros - immediateLossMicros - (worstMicros - shareMicros), 0, shareMicros);
     }
 
     /** What the venue holds for this position alone. The arguments are those of {@link #marginMicros}. */

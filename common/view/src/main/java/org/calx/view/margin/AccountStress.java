@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.margin.OpenOrder;
 import org.calx.margin.PortfolioMargin;
-import org.calx.margin.ProductMargin;
 import org.calx.margin.internal.Backing;
 import org.calx.margin.internal.NetPosition;
 import org.calx.margin.internal.StressLoss;
@@ -30,20 +29,28 @@ record AccountStress(AccountView account, Hypothesis hypothesis, AccountMargin m
 
     /** The requirement, from the sum of the products' scanned margins. */
     long marginMicros(Currency currency, long scannedMicros) {
+        return marginMicros(currency, scannedMicros, Map.of());
+    }
+
+    /** The same after rises of the products' scanned margins, which that sum includes. */
+    long marginMicros(Currency currency, long scannedMicros, Map<ProductView, Long> risesMicros) {
+        long guaranteeableMicros = 0;
         long micros = scannedMicros;
         long callMicros = 0;
         for (Map.Entry<ProductView, List<InstrumentView>> each :
                 byProduct(currency).entrySet()) {
             if (nets(each.getKey())) {
-                ProductMargin scanned = margin.of(each.getKey());
+                long productMicros =
+                        margin.of(each.getKey()).requirementMicros() + risesMicros.getOrDefault(each.getKey(), 0L);
                 NetPosition position = position(each.getKey(), each.getValue());
-                micros += position.marginMicros(
-                                scanned.requirementMicros(), immediateLossMicros(each.getKey(), each.getValue()))
-                        - scanned.requirementMicros();
+                long immediateLossMicros = immediateLossMicros(each.getKey(), each.getValue());
+                long netMicros = position.marginMicros(productMicros, immediateLossMicros);
+                micros += netMicros - productMicros;
+                guaranteeableMicros += position.guaranteeableMicros(netMicros, immediateLossMicros);
                 callMicros = StressLoss.plus(callMicros, backing().isCalled(currency) ? position.callMicros() : 0);
             }
         }
-        return backing().marginMicros(currency, micros, callMicros);
+        return backing().marginMicros(currency, micros, callMicros, guaranteeableMicros);
     }
 
     private Backing backing() {

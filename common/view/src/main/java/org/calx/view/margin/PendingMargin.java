@@ -1,7 +1,9 @@
 package org.calx.view.margin;
 
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.calx.model.Currency;
 import org.calx.model.InstrumentKind;
@@ -53,7 +55,7 @@ public final class PendingMargin {
     public long requirementMicros(AccountView account, Currency currency, Rating rating) {
         AccountMargin margin = new AccountMargin(
                 account, venue.listings(), Hypothesis.NOTHING, venue.venue().protocolVersion());
-        long totalMicros = account.requirementMicros(currency);
+        Map<ProductView, Long> risesMicros = new LinkedHashMap<>();
         for (ProductView product : venue.listings().products()) {
             if (product.spec.currency() != currency) {
                 continue;
@@ -65,11 +67,30 @@ public final class PendingMargin {
             long factorBps =
                     Math.ceilDiv(riseBps * multiplierBps(account, product, rating), margin.multiplierBps(product));
             if (factorBps > RiskRules.UNIT_BPS) {
-                totalMicros += Math.ceilDiv(productMicros(margin, account, product), RiskRules.UNIT_BPS)
-                        * (factorBps - RiskRules.UNIT_BPS);
+                risesMicros.put(
+                        product,
+                        Math.ceilDiv(productMicros(margin, account, product), RiskRules.UNIT_BPS)
+                                * (factorBps - RiskRules.UNIT_BPS));
             }
         }
-        return totalMicros;
+        return account.requirementMicros(currency)
+                + (risesMicros.isEmpty() ? 0 : netMicros(margin, currency, risesMicros));
+    }
+
+    /** Guarantees, contracts and a bounded loss absorb a part of the rises. */
+    private long netMicros(AccountMargin margin, Currency currency, Map<ProductView, Long> risesMicros) {
+        long grossMicros =
+                risesMicros.values().stream().mapToLong(Long::longValue).sum();
+        try {
+            long scannedMicros = venue.listings().products().stream()
+                    .filter(product -> product.spec.currency() == currency)
+                    .mapToLong(product -> margin.of(product).requirementMicros())
+                    .sum();
+            return margin.stress().marginMicros(currency, scannedMicros + grossMicros, risesMicros)
+                    - margin.stress().marginMicros(currency, scannedMicros);
+        } catch (UnknownRiskException _) {
+            return grossMicros;
+        }
     }
 
     private static long productMicros(AccountMargin margin, AccountView account, ProductView product) {

@@ -21,6 +21,9 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Order;
 import org.calx.grid.state.Placement;
+import org.calx.model.Currency;
+import org.calx.view.AccountView;
+import org.calx.view.margin.Withdrawable;
 
 /**
  * The nodes of a contract's unpaid months. They leave it for the buyer's leases when an instalment is held, or earlier for another
@@ -88,7 +91,16 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
 
     /** An instalment that is being held must keep its amount, and at the index the loss may have outgrown its hold. */
     boolean canSell(Order offer) {
-        return contract.buyer.pendingRentMicros == 0 && offer.heldMicros >= lossMicros(offer, offer.openNodes());
+        return contract.buyer.pendingRentMicros == 0
+                && offer.heldMicros >= lossMicros(offer, offer.openNodes())
+                && lackingMicros() == 0;
+    }
+
+    /** What its buyer must pay in before a resale, after which the contract no longer backs its futures. */
+    long lackingMicros() {
+        Currency currency = grid.settings.currency();
+        AccountView buyer = grid.runtime.venue().accounts().get(contract.accountId);
+        return buyer.cover().lackingWithoutMicros(contract.id, currency, Withdrawable.requiredMicros(buyer, currency));
     }
 
     /** Gives its nodes up to a lease that has bought them from an offer. */

@@ -36,6 +36,11 @@ record ContractOffers(Grid grid, Leases leases, LeaseBook book) {
 
     /** @throws ApiException unless the offer's hours are unpaid, unsold and not on offer */
     Order prepare(ContractLot unpaid, Order offer) {
+        long lackingMicros = unpaid.lackingMicros();
+        if (lackingMicros > 0) {
+            throw GridErrors.WRONG_STATE.because(
+                    "the contract backs your futures; first close them or pay in " + Amounts.decimal(lackingMicros));
+        }
         Lease lot = unpaid.lot();
         Window window = offer.window;
         if (window.startS() < lot.startS || window.endS() > lot.endS) {

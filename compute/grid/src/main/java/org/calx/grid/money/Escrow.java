@@ -135,12 +135,21 @@ public final class Escrow {
     /** Moves the rejected claims on a declared defaulter to its close-out, where they wait for their rank. */
     public void fileClaims(Account debtor) {
         for (Payment claim : unpaidClaims()) {
-            if (claim.accountId() == debtor.accountId && payments.withdrawClaim(grid.sql(), claim.id())) {
+            if (claim.accountId() == debtor.accountId
+                    && !isCardMoney(claim)
+                    && payments.withdrawClaim(grid.sql(), claim.id())) {
                 grid.changed(debtor).owedMicros -= claim.amount().micros();
                 debtor.closeOut.debtsMicros.merge(
                         claim.toAccountId(), claim.amount().micros(), Long::sum);
             }
         }
+    }
+
+    /** The estate pays in cash, so a claim on card money stays outside it, and outlasts the default. */
+    private boolean isCardMoney(Payment claim) {
+        return PaymentLinks.purposeOf(grid.sql(), claim.id())
+                .flatMap(grid.cardCredit::funding)
+                .isPresent();
     }
 
     /** Nets a payment to a declared defaulter against what that owes the payer, and returns what is left to pay. */

@@ -80,11 +80,17 @@ public final class Defaults {
     /** Whether an account owes more than it has in a currency: others may have to bear that. */
     public boolean isAnyOpen(Currency currency) {
         for (int id = 1; id <= accounts.highestId(); id++) {
-            if (accounts.exists(id) && clearing.equityMicros(id, currency) < 0) {
+            if (accounts.exists(id) && clearing.equityMicros(id, currency) < 0 && !isSecured(id, currency)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Whether contracts or options repay an overdraft, which can then last for months. */
+    private boolean isSecured(int accountId, Currency currency) {
+        return clearing.coverMicros(accountId, currency)
+                >= clearing.collateral().countedMicros(accountId, currency);
     }
 
     /** Has others bear what the account lacks at the valuation prices, and neither its collateral nor its member pays. It must lack something. */

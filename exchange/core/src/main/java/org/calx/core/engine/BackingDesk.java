@@ -95,7 +95,7 @@ final class BackingDesk {
         }
     }
 
-    private void noteChange(int accountId, Currency currency) {
+    void noteChange(int accountId, Currency currency) {
         followers.set(accountId, margins.backings().of(accountId).followsStress());
         margins.noteCash(accountId, currency);
     }

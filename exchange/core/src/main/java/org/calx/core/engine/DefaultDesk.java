@@ -95,6 +95,7 @@ record DefaultDesk(Venue venue) {
         if (isBetweenSteps(order.currency())) {
             return RejectReason.NOT_SETTLED;
         }
+        venue.house.backing.guarantees.cutGivenBy(accountId);
         if (!hasOrdersOrDeliveries(accountId) && venue.clearing.takeovers().instrumentsOf(accountId).length == 0) {
             for (Currency currency : Currency.values()) {
                 raise(accountId, currency, 0);
@@ -135,6 +136,7 @@ record DefaultDesk(Venue venue) {
     }
 
     private DefaultShares allocate(CloseDefault command, Estate estate) {
+        venue.house.backing.guarantees.cutGivenBy(command.accountId());
         venue.house.backing.guarantees.draw(command.accountId(), command.currency(), estate.shortfallMicros());
         int memberId = venue.house.members.memberOf(command.accountId());
         if (memberId != command.accountId()) {

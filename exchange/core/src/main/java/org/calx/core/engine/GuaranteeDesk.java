@@ -94,12 +94,33 @@ record GuaranteeDesk(Venue venue) {
         if (clearing.transfers().standing().isInDefault(accountId)) {
             return RejectReason.GUARANTEE_IN_USE;
         }
-        backings().set(wanted);
-        long retainedMicros = clearing.margins().retainedMicros(accountId, present.currency());
-        backings().set(present);
-        return present.isFunded() && retainedMicros > clearing.coverMicros(accountId, present.currency())
+        return present.isFunded() && lackingMicros(present, wanted.amountMicros()) > 0
                 ? RejectReason.GUARANTEE_IN_USE
                 : RejectReason.NONE;
+    }
+
+    /** What the holder would lack with another limit; not above 0 for nothing. */
+    private long lackingMicros(Guarantee present, long limitMicros) {
+        store(present.withAmount(limitMicros));
+        long retainedMicros = venue.clearing.margins().retainedMicros(present.accountId(), present.currency());
+        store(present);
+        return retainedMicros - venue.clearing.coverMicros(present.accountId(), present.currency());
+    }
+
+    /** Cuts a defaulter's guarantees to what their holders need and it can still pay, which frees the rest for its creditors. */
+    void cutGivenBy(int defaulterId) {
+        for (Currency currency : Currency.values()) {
+            long fundsMicros = Math.max(0, venue.clearing.coverMicros(defaulterId, currency));
+            for (Guarantee each : backings().guarantees()) {
+                if (each.guarantorId() == defaulterId && each.currency() == currency) {
+                    long keptMicros = Math.clamp(lackingMicros(each, 0), 0, Math.min(fundsMicros, each.amountMicros()));
+                    fundsMicros -= keptMicros;
+                    if (keptMicros < each.amountMicros()) {
+                        update(each.withAmount(keptMicros));
+                    }
+                }
+            }
+        }
     }
 
     /** Pays a defaulter's shortfall from its guarantees by account number, and last from its line. Each shrinks by what it pays. */
@@ -156,7 +177,7 @@ record GuaranteeDesk(Venue venue) {
     }
 
     private void recount(int accountId, Currency currency) {
-        venue.clearing.margins().noteCash(accountId, currency);
+        venue.house.backing.noteChange(accountId, currency);
     }
 
     void emit(Guarantee row) {

@@ -15,7 +15,7 @@ record NetMargins(StressBooks books, MarginTable table) {
             return scannedMicros;
         }
         books.order.clear();
-        return sumMicros(accountId, currency, scannedMicros, 0);
+        return sumMicros(accountId, currency, scannedMicros, 0, 0);
     }
 
     /** Whether an order in the instrument can change the requirement by other than its scanned margin. */
@@ -42,21 +42,28 @@ record NetMargins(StressBooks books, MarginTable table) {
             long productMicros) {
         books.order.set(instrument, side, priceTicks, lots, false);
         if (!instrument.product().stress().isOn()) {
-            return sumMicros(accountId, instrument.currency(), scannedMicros, 0);
+            return sumMicros(accountId, instrument.currency(), scannedMicros, 0, 0);
         }
         long immediateLossMicros = books.read(accountId, instrument.productId(), State.WORKING);
+        long netMicros = books.net.marginMicros(productMicros, immediateLossMicros);
+        Backing backing = books.backings.of(accountId);
         return sumMicros(
                 accountId,
                 instrument.currency(),
-                scannedMicros - productMicros + books.net.marginMicros(productMicros, immediateLossMicros),
-                books.backings.of(accountId).isCalled(instrument.currency()) ? books.net.callMicros() : 0);
+                scannedMicros - productMicros + netMicros,
+                backing.isCalled(instrument.currency()) ? books.net.callMicros() : 0,
+                backing.receivedMicros(instrument.currency()) > 0
+                        ? books.net.guaranteeableMicros(netMicros, immediateLossMicros)
+                        : 0);
     }
 
     /** Nets all products but the order's. */
-    private long sumMicros(int accountId, Currency currency, long scannedMicros, long orderCallMicros) {
+    private long sumMicros(
+            int accountId, Currency currency, long scannedMicros, long orderCallMicros, long orderGuaranteeableMicros) {
         Backing backing = books.backings.of(accountId);
         long micros = scannedMicros;
         long callMicros = orderCallMicros;
+        long guaranteeableMicros = orderGuaranteeableMicros;
         for (MarginRow row = table.rows().newest(accountId); row != null; row = row.nextOfAccount) {
             if (row.product.stress().isOn()
                     && row.currency == currency
@@ -64,11 +71,17 @@ record NetMargins(StressBooks books, MarginTable table) {
                     && (backing.followsStress() || hasOptions(row))) {
                 long productMicros = table.requirementMicros(row.number);
                 long immediateLossMicros = books.read(accountId, row.productId, State.ABSENT);
-                micros += books.net.marginMicros(productMicros, immediateLossMicros) - productMicros;
+                long netMicros = books.net.marginMicros(productMicros, immediateLossMicros);
+                micros += netMicros - productMicros;
+                if (backing.receivedMicros(currency) > 0) {
+                    guaranteeableMicros += books.net.guaranteeableMicros(netMicros, immediateLossMicros);
+                }
                 callMicros = StressLoss.plus(callMicros, backing.isCalled(currency) ? books.net.callMicros() : 0);
             }
         }
-        return backing == Backing.NONE ? micros : backing.marginMicros(currency, micros, callMicros);
+        return backing == Backing.NONE
+                ? micros
+                : backing.marginMicros(currency, micros, callMicros, guaranteeableMicros);
     }
 
     private boolean hasOptions(MarginRow row) {

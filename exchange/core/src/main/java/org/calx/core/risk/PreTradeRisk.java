@@ -173,17 +173,30 @@ public final class PreTradeRisk {
             return limits.check(risk, instrumentId, side, lots, lots, false);
         }
         long added = clearing.addedRequirementMicros(accountId, instrumentId, side, priceTicks, lots);
-        long cover = clearing.coverMicros(accountId, currency, instrumentId);
-        boolean isCovered = added <= Math.max(0, cover - margins.requirementMicros(accountId, currency));
+        return checkAdded(accountId, instrument, side, priceTicks, lots, added, allReduce);
+    }
+
+    private RejectReason checkAdded(
+            int accountId,
+            Instrument instrument,
+            Side side,
+            long priceTicks,
+            long lots,
+            long addedMicros,
+            boolean allReduce) {
+        Currency currency = instrument.currency();
+        long freeMicros = clearing.coverMicros(accountId, currency, instrument.id())
+                - margins.requirementMicros(accountId, currency);
+        boolean isCovered = addedMicros <= Math.max(0, freeMicros);
+        boolean opens = addedMicros > 0 && !allReduce && clearing.reachLots(accountId, instrument.id(), side, lots) > 0;
         RejectReason reason = isCovered
-                ? limits.check(accountId, instrumentId, side, lots, added > 0 && reach > 0)
+                ? limits.check(accountId, instrument.id(), side, lots, opens)
                 : RejectReason.INSUFFICIENT_MARGIN;
-        if (reason == RejectReason.NONE || allReduce) {
-            return reason;
-        }
-        // A hedge can add a premium or a calendar charge, which must not keep its holder from lowering its risk.
-        long released = margins.releasedMicros(accountId, instrument, side, priceTicks, lots, cover - collateral);
-        return released >= (isCovered ? 0 : added) ? limits.check(accountId, instrumentId, side, lots, false) : reason;
+        return reason != RejectReason.NONE
+                        && !allReduce
+                        && stress.excuses(accountId, instrument, side, priceTicks, lots, isCovered ? 0 : addedMicros)
+                ? limits.check(accountId, instrument.id(), side, lots, false)
+                : reason;
     }
 
     /**
@@ -216,10 +229,7 @@ public final class PreTradeRisk {
         long after = clearing.requirementMicros(accountId, currency);
         clearing.pairs().part(accountId, instrumentId, buyTicks, buyLots, sellTicks, sellLots);
         clearing.release(accountId, instrumentId, side, priceTicks, lots);
-        if (after > before && after > clearing.coverMicros(accountId, currency, instrumentId)) {
-            return RejectReason.INSUFFICIENT_MARGIN;
-        }
-        return limits.check(accountId, instrumentId, side, lots, after > before && reach > 0);
+        return checkAdded(accountId, instruments.row(instrumentId), side, priceTicks, lots, after - before, false);
     }
 
     /**
@@ -252,10 +262,7 @@ public final class PreTradeRisk {
         clearing.quotes().reserve(accountId, quoteGroup, instrumentId, side, priceTicks, lots);
         long after = clearing.requirementMicros(accountId, currency);
         clearing.quotes().release(accountId, quoteGroup, instrumentId, side, priceTicks, lots);
-        if (after > before && after > clearing.coverMicros(accountId, currency, instrumentId)) {
-            return RejectReason.INSUFFICIENT_MARGIN;
-        }
-        return limits.check(accountId, instrumentId, side, lots, after > before && reach > 0);
+        return checkAdded(accountId, instruments.row(instrumentId), side, priceTicks, lots, after - before, false);
     }
 
     /** Position limit and margin of an account that takes lots over, of an instrument that somebody holds. */

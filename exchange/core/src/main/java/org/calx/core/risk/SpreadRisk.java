@@ -41,7 +41,7 @@ public final class SpreadRisk {
             return stressReason;
         }
         long before = clearing.requirementMicros(accountId, currency(spreadId));
-        return clearing.spreads()
+        RejectReason reason = clearing.spreads()
                 .with(
                         accountId,
                         spreadId,
@@ -49,6 +49,22 @@ public final class SpreadRisk {
                         priceTicks,
                         lots,
                         () -> checkReserved(accountId, spreadId, side, lots, before));
+        if (reason == RejectReason.NONE) {
+            return reason;
+        }
+        long uncoveredMicros = reason == RejectReason.INSUFFICIENT_MARGIN
+                ? required(reason, accountId, spreadId, side, priceTicks, lots) - before
+                : 0;
+        return stress.excuses(accountId, instruments.row(spreadId), side, priceTicks, lots, uncoveredMicros)
+                ? clearing.spreads()
+                        .with(
+                                accountId,
+                                spreadId,
+                                side,
+                                priceTicks,
+                                lots,
+                                () -> limits.checkReserved(accountId, spreads.firstLeg(spreadId), side, lots, false))
+                : reason;
     }
 
     private RejectReason checkReserved(int accountId, int spreadId, Side side, long lots, long before) {

@@ -44,6 +44,17 @@ record StressCheck(Clearing clearing) {
         return micros > 0 && micros + unpaidMicros > coverMicros ? micros + unpaidMicros : 0;
     }
 
+    /**
+     * Whether an order passes without cover for the margin that it adds. A hedge can add a premium or a calendar charge, which must not keep its
+     * holder from lowering its risk.
+     */
+    boolean excuses(int accountId, Instrument instrument, Side side, long priceTicks, long lots, long uncoveredMicros) {
+        long equityMicros = clearing.coverMicros(accountId, instrument.currency(), instrument.id())
+                - clearing.collateral().countedMicros(accountId, instrument);
+        return clearing.margins().releasedMicros(accountId, instrument, side, priceTicks, lots, equityMicros)
+                >= uncoveredMicros;
+    }
+
     /** The part of an overdraft that options are certain to repay, and no longer would be with the order. */
     private long lostGainMicros(int accountId, Instrument instrument, Side side, long priceTicks, long lots) {
         Margins margins = clearing.margins();

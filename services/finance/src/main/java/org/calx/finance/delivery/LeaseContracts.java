@@ -1,8 +1,10 @@
 package org.calx.finance.delivery;
 
+import java.util.Optional;
 import org.calx.finance.api.Leasing.SignedLease;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.delivery.LeaseContract.Facts;
+import org.calx.finance.internal.Standing;
 import org.calx.finance.state.Books;
 import org.calx.model.Rating;
 import org.calx.service.method.ApiException;
@@ -52,6 +54,8 @@ public record LeaseContracts(Books books) {
         });
         update(facts);
         Books.require(contract.facts.unpaidMicros() > 0, "the lease can pay you nothing more");
+        Optional<String> objection = Standing.objectionToFinancing(books, accountId, contract.id);
+        Books.require(objection.isEmpty(), objection.orElse(""));
         Books.require(
                 books.find(Facility.class, contract.loanId)
                         .filter(Facility::isOpen)

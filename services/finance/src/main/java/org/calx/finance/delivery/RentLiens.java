@@ -6,6 +6,7 @@ import org.calx.finance.credit.Covenants;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.credit.Title;
 import org.calx.finance.credit.Titles;
+import org.calx.finance.internal.Standing;
 import org.calx.finance.state.Books;
 
 /** Ties a sale of rent to the GPUs that earn it, and keeps it from taking what their lenders rely on. */
@@ -57,6 +58,7 @@ record RentLiens(Books books, Receivable sale) {
         }
         return loans.stream()
                 .flatMap(loan -> new Covenants(books, loan).objectionTo(sale).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> Standing.objectionToFinancing(books, sale.accountId, sale.leaseId));
     }
 }

@@ -1,5 +1,6 @@
 package org.calx.finance.internal;
 
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.finance.state.Books;
@@ -9,6 +10,7 @@ import org.calx.model.Currency;
 import org.calx.model.Segregation;
 import org.calx.service.method.ApiException;
 import org.calx.view.AccountView;
+import org.calx.view.margin.Withdrawable;
 
 /** What an account's state at the exchange means for its assets and deadlines here. */
 public final class Standing {
@@ -36,6 +38,20 @@ public final class Standing {
                     AccountView account = books.venue.accounts().get(accountId);
                     return account.coverMicros(currency) < account.requirementMicros(currency);
                 });
+    }
+
+    /** Why it may not sell or pledge a contract's rent, which backs its futures; empty if it may. */
+    public static Optional<String> objectionToFinancing(Books books, int accountId, long contractId) {
+        Currency currency = books.settings.currency();
+        return books.venue
+                .accounts()
+                .find(accountId)
+                .map(account -> account.cover()
+                        .lackingWithoutMicros(contractId, currency, Withdrawable.requiredMicros(account, currency)))
+                .filter(micros -> micros > 0)
+                .map(micros ->
+                        "the contract backs its provider's futures; the provider must first close them or pay in "
+                                + Money.decimal(micros));
     }
 
     /** Whether it, or the member whose house subaccount it is, owes the clearing house more than it has. */

@@ -1,11 +1,15 @@
 package org.calx.risk.daily;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.calx.margin.internal.Backing;
+import org.calx.margin.internal.NetPosition;
 import org.calx.model.Currency;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RiskRules;
 import org.calx.model.Side;
 import org.calx.service.method.ApiException;
@@ -78,8 +82,10 @@ final class HedgeCash {
                 .filter(position -> position.lots() != 0
                         && position.instrument().product.spec.currency() == currency)
                 .toList();
-        CashNeed whole =
-                paid.plus(afterMove(account, onTop, months(orders, held))).plus(unmoved(account, currency, held));
+        Collection<MovedMonth> months = months(orders, held);
+        CashNeed whole = paid.plus(afterMove(account, onTop, months))
+                .plus(unmoved(account, currency, held))
+                .plus(guarantees(account, currency, months));
         long unpaidMicros = account.unpaidGainsMicros(currency);
         long depositNowMicros =
                 Math.max(0, openingMicros(onTop, currency) + unpaidMicros - account.coverMicros(currency));
@@ -92,6 +98,17 @@ final class HedgeCash {
                 + Math.min(whole.fundMicros(), account.fundPartMicros(currency));
         return result(
                 currency, now, moved, depositNowMicros, Math.max(depositNowMicros, whole.totalMicros() - ownMicros));
+    }
+
+    /** Guarantees given need cash, and those received save some. Opposite months share one stress, so only one side counts. */
+    private static CashNeed guarantees(AccountView account, Currency currency, Collection<MovedMonth> months) {
+        Backing backing = account.cover().backing();
+        long guaranteeableMicros = Collections.max(months.stream()
+                .collect(Collectors.partitioningBy(
+                        month -> month.futureLots() > 0, Collectors.summingLong(MovedMonth::guaranteeableMicros)))
+                .values());
+        return CashNeed.margin(
+                backing.givenMicros(currency) - Math.min(backing.receivedMicros(currency), guaranteeableMicros));
     }
 
     /** How much less the orders add to this account's requirement than they need alone, by its guarantees, lines and offsets. */
@@ -204,8 +221,26 @@ final class HedgeCash {
         long addOnsMicros = margin.of(product).calendarMicros()
                 + margin.of(product).deliveryMicros()
                 + outlook.concentration().maxAddOnMicros(product, lots, lotMarginMicros);
-        return need.plus(
-                new CashNeed(addOnsMicros, 0, 0, lots * product.parameters().settlementFeeMicrosPerLot(), 0));
+        return bounded(account, months, need.plus(CashNeed.margin(addOnsMicros)))
+                .plus(new CashNeed(0, 0, 0, lots * product.parameters().settlementFeeMicrosPerLot(), 0));
+    }
+
+    /** The venue never calls a book with options that holds its largest loss. */
+    private static CashNeed bounded(AccountView account, List<MovedMonth> months, CashNeed need) {
+        ProductView product = months.getFirst().future.product;
+        if (!product.stressMargin().isOn()
+                || !product.follows(ProtocolVersion.KEPT_PROMISES)
+                || !months.stream().allMatch(MovedMonth::isCashSettled)
+                || months.stream().allMatch(month -> month.marginedLots() == 0)) {
+            return need;
+        }
+        NetPosition position = account.cover().emptyPosition(product, Backing.NONE);
+        long lossMicros = 0;
+        for (MovedMonth month : months) {
+            lossMicros += month.addTo(position);
+        }
+        CashNeed largest = new CashNeed(position.marginMicros(need.totalMicros(), 0), Math.max(0, lossMicros), 0, 0, 0);
+        return largest.totalMicros() < need.totalMicros() ? largest : need;
     }
 
     private static InstrumentView future(InstrumentView instrument) {

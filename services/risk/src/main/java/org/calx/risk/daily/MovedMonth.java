@@ -2,6 +2,7 @@ package org.calx.risk.daily;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.calx.margin.internal.NetPosition;
 import org.calx.model.OptionTerms;
 import org.calx.model.PolicyKind;
 import org.calx.view.InstrumentView;
@@ -80,6 +81,35 @@ final class MovedMonth {
         CashNeed down = at(lowMicros, rateBps, multiplierBps);
         CashNeed up = at(highMicros, rateBps, multiplierBps);
         return down.totalMicros() > up.totalMicros() ? down : up;
+    }
+
+    /** The part of that margin for which guarantees stand. It is certain only for scanned futures alone. */
+    long guaranteeableMicros() {
+        ProductView product = future.product;
+        if (!optionLots.isEmpty() || product.policy().kind() == PolicyKind.PERCENT) {
+            return 0;
+        }
+        long stressBps =
+                Math.min(product.stressMargin().upBps(), product.stressMargin().downBps());
+        long worstValueMicros = valueMicros(Math.abs(futureLots), Math.max(0, futureLots > 0 ? lowMicros : highMicros));
+        return NetPosition.guaranteedShareMicros(Figures.times(worstValueMicros, stressBps));
+    }
+
+    /** The futures' lots; negative for a short position. */
+    long futureLots() {
+        return futureLots;
+    }
+
+    /** Whether all its options last until the month settles. */
+    boolean isCashSettled() {
+        return optionLots.keySet().stream().allMatch(option -> option.exerciseStyle() == null);
+    }
+
+    /** Adds the lots to a position, and returns the futures' loss up to the price at which that counts them. */
+    long addTo(NetPosition position) {
+        position.add(future.spec.instrumentId(), futureLots, 0, 0);
+        optionLots.forEach((option, lots) -> position.add(option.spec.instrumentId(), lots, 0, 0));
+        return Math.subtractExact(costMicros, valueMicros(futureLots, future.valuationMicros()));
     }
 
     private CashNeed at(long priceMicros, long rateBps, long multiplierBps) {

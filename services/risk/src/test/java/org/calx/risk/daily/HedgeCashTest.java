@@ -91,6 +91,26 @@ class HedgeCashTest {
         assertThat(venue.wasCalled(HEDGER)).as("seed %d", seed).isFalse();
     }
 
+    /** The loss of 60,000, and 18 % of 140,000 or of 260,000. The swings take the scan range to the stress. */
+    @ParameterizedTest
+    @CsvSource({"buy, 85200", "sell, 106800"})
+    void aGuaranteeLowersTheDepositAndOutlastsARiseOfTheScanRange(String side, BigDecimal deposit) throws IOException {
+        open("members", 3_500);
+        venue.done(venue.operator.setGuarantee(HEDGER, 1, Currency.USD, 50_000 * Currency.MICROS));
+        assertThat(cash(side, 100).path("deposit_after_move").decimalValue()).isEqualByComparingTo(deposit);
+        venue.deposit(HEDGER, deposit);
+        boolean buys = "buy".equals(side);
+        venue.trade(buys ? HEDGER : 1, buys ? 1 : HEDGER, 100);
+
+        for (int cents : new int[] {200, 260, 260, 260, 200, 140, 140, 200}) {
+            venue.moveTo(cents);
+        }
+
+        assertThat(venue.margin(1)).as("35 % of 200,000").isEqualByComparingTo("70000");
+        assertThat(venue.margin(HEDGER)).isEqualByComparingTo("36000");
+        assertThat(venue.wasCalled(HEDGER)).isFalse();
+    }
+
     @Test
     void badOrdersAreRejectedWithTheirCause() throws IOException {
         open("members", 3_500);

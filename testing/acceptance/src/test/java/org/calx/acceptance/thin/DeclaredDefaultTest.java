@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** On the venue of {@code calx init}, a provider with a contract, sold rent, a loan and futures defaults when the index halves. */
+/** On the venue of {@code calx init}, a provider defaults when the index halves. It has futures, a contract that offsets them, another whose rent is sold, a loan, a guarantee and a line. */
 @Tag("long")
 class DeclaredDefaultTest {
     private static final LocalDate START = LocalDate.of(2026, 8, 5);
@@ -28,6 +28,7 @@ class DeclaredDefaultTest {
     private Customer lab;
     private Customer lender;
     private Customer winner;
+    private Customer guarantor;
 
     @Test
     void theOperatorFinishesItAndLossesFollowTheRank(@TempDir Path temp) throws IOException {
@@ -41,6 +42,7 @@ class DeclaredDefaultTest {
                 assertThat(date).isBefore(START.plusDays(12));
                 pass(date);
             }
+            assertThat(provider.customer.money("secured_gain")).isPositive();
             int id = provider.customer.accountId;
             assertThat(venue.status().out()).contains("default declare --account " + id);
             assertThat(lender.api.call("private/home.get_notifications", "").toString())
@@ -50,10 +52,11 @@ class DeclaredDefaultTest {
             venue.operator.run("default", "close", "--account", id, "--despite-assets");
             assertThat(provider.customer.money("equity")).isZero();
             assertThat(winner.profit()).isLessThan(gain);
+            assertThat(guarantor.profit()).isEqualByComparingTo("-100000");
             pass(date);
             assertThat(venue.operator.run("default", "show", "--account", id)).contains("the auction of loan 1");
 
-            lab.api.call("private/finance.bid", "'request_id': 'a', 'id': 1, 'amount': 200000");
+            lab.api.call("private/finance.bid", "'request_id': 'a', 'id': 1, 'amount': 400000");
             venue.awaitDueWork();
             venue.operator.run("default", "finish", "--account", id);
             pass(date.plusDays(1));
@@ -61,6 +64,8 @@ class DeclaredDefaultTest {
             assertThat(venue.operator.run("default", "show", "--account", id)).contains("ended");
             assertThat(winner.profit()).as("repaid from the auction's surplus").isEqualByComparingTo(gain);
             assertThat(lender.profit()).isZero();
+            assertThat(guarantor.profit()).isZero();
+            assertThat(venue.operator.run("risk", "resources")).contains("20000");
             assertThat(lab.api
                             .call("private/grid.get_contracts", "")
                             .at("/contracts/0/state")
@@ -82,7 +87,8 @@ class DeclaredDefaultTest {
         lender = venue.openAccount("lender");
         Customer investor = venue.openAccount("investor");
         winner = venue.openAccount("winner");
-        provider = new Provider(venue, "provider", 2, BigDecimal.TEN);
+        guarantor = venue.openAccount("guarantor", "read,trade,withdraw");
+        provider = new Provider(venue, "provider", 3, BigDecimal.TEN);
         Customer seller = provider.customer;
         for (Customer customer : venue.customers()) {
             customer.deposit(CASH);
@@ -114,9 +120,25 @@ class DeclaredDefaultTest {
         finance(lender, "fund_loan", "'id': 1");
         finance(seller, "draw", "'id': 1, 'amount': 100000");
         venue.runClient(() -> new PledgeCommands(seller.api, Provider.TERMINAL).claims(Map.of()));
+        back(seller);
         winner.order(-380, venue.markTimes(1));
         assertThat(seller.order(380, venue.markTimes(1))).isEqualTo(380);
         seller.withdrawAll();
+    }
+
+    private void back(Customer seller) {
+        lab.api.call(
+                "private/grid.post_tender",
+                "'request_id': 'b', 'terms': {'model': 'H100', 'gpus': 8, 'months': 3, 'start_s': %d}"
+                        .formatted(Instant.parse(START + "T10:30:00Z").getEpochSecond()));
+        seller.api.call("private/grid.answer_tender", "'tender_id': 2, 'price': 2.50");
+        lab.api.call("private/grid.accept_answer", "'tender_id': 2, 'answer_id': 1");
+        venue.awaitDueWork();
+        venue.operator.run("default", "capital", "--amount", 20_000);
+        venue.operator.run("collateral", "guarantee", "--account", seller.accountId, "--amount", 20_000);
+        guarantor.api.call(
+                "private/calx.set_guarantee",
+                "'currency': 'USD', 'amount': 100000, 'beneficiary': " + seller.accountId);
     }
 
     private void finance(Customer customer, String method, String fields) {

@@ -88,6 +88,12 @@ class OneRequirementTest {
         assertThat(locked()).as("100 lots of 730 hours, 0.10 wide").isEqualTo(7_300);
 
         withdraw(money(hedger, "available_withdrawal_funds"));
+        String oneMore = "'orders': [{%s, 'direction': 'buy'}]".formatted(terms(option("call", 2.60), 1));
+        assertThat(hedger.call("private/risk.get_hedge_cash", oneMore)
+                        .get("deposit_after_move")
+                        .asDouble())
+                .as("one premium and fees, with no reserve for the spreads")
+                .isLessThan(500);
         moveAndSettle(4.00);
 
         assertThat(locked()).isEqualTo(7_300);
@@ -141,6 +147,11 @@ class OneRequirementTest {
         trade(YEAR, GPUS);
         assertThat(money(hedger, "stress_margin")).isCloseTo(stress - secured, withinPercentage(2));
         assertThat(locked()).isLessThanOrEqualTo(money(hedger, "stress_margin"));
+        JsonNode rent = hedger.call("private/grid.get_lease_statement", "'lease_id': 1");
+        assertThatThrownBy(() -> hedger.call(
+                        "private/finance.offer_lease_receivable",
+                        "'request_id': 'a', 'terms': {'lease': %s, 'face': 2000000}".formatted(rent)))
+                .hasMessageContaining("backs its provider's futures");
 
         moveAndSettle(1.90);
         assertThat(money(hedger, "equity")).as("the futures have lost 24 %").isNegative();

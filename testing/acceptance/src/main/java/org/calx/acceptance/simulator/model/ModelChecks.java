@@ -288,16 +288,19 @@ final class ModelChecks {
         account.orders.add(order);
         long added = margin.requirementMicros(account, currency) - before;
         account.orders.remove(order);
+        return checkAdded(order, before, added);
+    }
+
+    private RejectReason checkAdded(ModelOrder order, long before, long added) {
+        Currency currency = order.instrument.product.spec.currency();
         boolean covered = added <= 0 || added <= margin.coverMicros(order.accountId, currency) - before;
-        boolean isCapped = order.quoteGroup != 0
-                && account.quoteGroups.get(order.quoteGroup).isCapped(instrument);
-        if (added > 0 && !isCapped && margin.stress().isExcused(order, covered ? 0 : added)) {
+        if (added > 0 && margin.stress().isExcused(order, covered ? 0 : added)) {
             return RejectReason.NONE;
         }
         if (!covered) {
             return RejectReason.INSUFFICIENT_MARGIN;
         }
-        boolean opens = added > 0 && reachLots(order) > 0;
+        boolean opens = added > 0 && order.counted().stream().anyMatch(leg -> reachLots(leg) > 0);
         return opens ? checkOpening(order.accountId, currency) : RejectReason.NONE;
     }
 
@@ -323,11 +326,7 @@ final class ModelChecks {
         account.orders.add(order);
         long after = margin.requirementMicros(account, currency);
         account.orders.remove(order);
-        if (after > before && after > margin.coverMicros(order.accountId, currency)) {
-            return RejectReason.INSUFFICIENT_MARGIN;
-        }
-        boolean opens = after > before && order.counted().stream().anyMatch(leg -> reachLots(leg) > 0);
-        return opens ? checkOpening(order.accountId, currency) : RejectReason.NONE;
+        return checkAdded(order, before, after - before);
     }
 
     boolean isOverLimit(ModelOrder order) {
@@ -354,11 +353,7 @@ final class ModelChecks {
         long after = margin.requirementMicros(account, currency);
         order.unlink();
         account.orders.remove(order);
-        if (after > before && after > margin.coverMicros(order.accountId, currency)) {
-            return RejectReason.INSUFFICIENT_MARGIN;
-        }
-        boolean opens = after > before && reachLots(order) > 0;
-        return opens ? checkOpening(order.accountId, currency) : RejectReason.NONE;
+        return checkAdded(order, before, after - before);
     }
 
     ModelStanding standing() {

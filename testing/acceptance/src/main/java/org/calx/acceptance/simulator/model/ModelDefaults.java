@@ -119,7 +119,7 @@ final class ModelDefaults {
     }
 
     private boolean isAnyOwed(Currency currency) {
-        return state.accounts.keySet().stream().anyMatch(id -> margin.equityMicros(id, currency) < 0);
+        return state.accounts.keySet().stream().anyMatch(id -> margin.securedEquityMicros(id, currency) < 0);
     }
 
     private long part(int accountId, Currency currency) {

@@ -172,21 +172,25 @@ record Bills(Scene scene) implements Check {
         // The venue's card account stands in for a buyer who has paid by card.
         IntPredicate buyer = id -> id == deal.buyer.accountId()
                 || id > 0 && scene.world.allCustomers().stream().noneMatch(each -> each.accountId() == id);
-        // Sold rent goes to its buyer, as other rent goes to the owner of the titles.
-        boolean hasSoldRent =
-                providers.stream().anyMatch(each -> scene.history.hasFinanced(each, "offer_lease_receivable"));
-        boolean hasTitles = providers.stream().anyMatch(scene.history::hasTitles) || hasSoldRent;
+        Map<Integer, BigDecimal> boughtRent = scene.history.boughtRent(providers);
+        boolean hasTitles = providers.stream().anyMatch(scene.history::hasTitles);
         BigDecimal paid = cash.paidBy(buyer);
-        boolean mayOwnGpus = hasTitles && scene.history.ownsTitles(deal.buyer)
-                || hasSoldRent && scene.history.hasFinanced(deal.buyer, "buy_lease_receivable");
-        if (Money.exceeds(paid, bill.gross()) || Money.exceeds(bill.gross(), paid) && !mayOwnGpus) {
+        boolean mayOwnGpus = hasTitles && scene.history.ownsTitles(deal.buyer);
+        // A buyer who has bought this provider's rent pays up to that much to itself.
+        BigDecimal ownRent = boughtRent.getOrDefault(deal.buyer.accountId(), BigDecimal.ZERO);
+        if (Money.exceeds(paid, bill.gross()) || Money.exceeds(bill.gross(), paid.add(ownRent)) && !mayOwnGpus) {
             scene.violate(
                     Promise.MONEY_IS_EXPLAINED,
                     "payment-differs-from-bill",
                     deal,
                     "is billed %s, and its buyer paid %s".formatted(bill.gross(), paid));
         }
-        if (mayOwnGpus) {
+        if (mayOwnGpus
+                || ownRent.signum() > 0
+                        && (Money.differs(paid, bill.gross())
+                                || cash.paidBy(id -> id == deal.buyer.accountId())
+                                                .compareTo(paid)
+                                        != 0)) {
             return;
         }
         // Resold hours are bought with cash, so the card account then stands in for their seller.
@@ -200,10 +204,11 @@ record Bills(Scene scene) implements Check {
                     "is credited %s, and its buyer got %s".formatted(bill.credits, repaid));
         }
         if (!deal.noted("bought in")) {
-            IntPredicate provider = id -> providers.stream().anyMatch(each -> each.accountId() == id);
+            IntPredicate provider = id -> providers.stream().anyMatch(each -> each.accountId() == id)
+                    || boughtRent.containsKey(id) && !buyer.test(id);
             if (sources.isEmpty()) {
                 checkShares(deal, bill, cash, hasTitles ? buyer.negate().and(id -> id > 0) : provider, percent);
-            } else if (!hasTitles && sources.stream().noneMatch(source -> providers.contains(source.buyer))) {
+            } else if (!hasTitles && sources.stream().noneMatch(source -> provider.test(source.buyer.accountId()))) {
                 checkResale(deal, bill, cash.paidTo(provider), sources, percent);
             }
         }

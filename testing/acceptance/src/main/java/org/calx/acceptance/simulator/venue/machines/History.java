@@ -2,6 +2,7 @@ package org.calx.acceptance.simulator.venue.machines;
 
 import static org.calx.acceptance.simulator.venue.machines.Scene.GRID;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,10 +76,21 @@ final class History implements Check {
         return calls(methods).filter(call -> call.params().path("lease_id").asLong(0) == leaseId);
     }
 
-    /** Whether a customer has called a method of the finance service. */
-    boolean hasFinanced(Customer customer, String method) {
-        return calls.getOrDefault("private/finance." + method, List.of()).stream()
-                .anyMatch(call -> call.customer() == customer);
+    /** The face value of these providers' rent that each account has bought. */
+    Map<Integer, BigDecimal> boughtRent(Set<Customer> providers) {
+        Map<Integer, BigDecimal> faces = new TreeMap<>();
+        for (Call offer : calls.getOrDefault("private/finance.offer_lease_receivable", List.of())) {
+            if (offer.isOk() && providers.contains(offer.customer())) {
+                calls.getOrDefault("private/finance.buy_lease_receivable", List.of()).stream()
+                        .filter(buy -> buy.params().path("id").asLong(0)
+                                == offer.result().get("id").asLong())
+                        .map(buy -> buy.customer().accountId())
+                        .distinct()
+                        .forEach(
+                                id -> faces.merge(id, offer.result().get("face").decimalValue(), BigDecimal::add));
+            }
+        }
+        return faces;
     }
 
     /** Whether a provider has titles to its GPUs, whose next owner would get their rent. */

@@ -71,7 +71,7 @@ record Guarantors(Board board) {
         int lots =
                 (int) Math.min(Board.MAX_ORDER_LOTS, funds / (CASH_SHARE * price.doubleValue() * Board.HOURS_PER_LOT));
         if (lots > 0) {
-            Board.cross(turn, name, turn.chance(0.5) ? lots : -lots, price);
+            Board.cross(turn, name, new Speculators(board).sign(turn, false) * lots, price);
         }
     }
 

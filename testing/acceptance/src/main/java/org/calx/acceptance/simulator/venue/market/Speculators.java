@@ -15,6 +15,7 @@ record Speculators(Board board) {
     private static final int FORESIGHT_DAYS = 10;
     private static final int MAX_INFORMED_LOTS = 100;
     private static final int MAX_ORDERS = 3;
+    private static final double STRESS = 0.35;
 
     List<Action> actions() {
         return List.of(
@@ -54,7 +55,7 @@ record Speculators(Board board) {
     private void overreach(Turn turn) {
         turn.other(Trait.INFORMED).or(turn::other).ifPresent(dealer -> {
             String name = turn.pick(board.months().subList(1, 4));
-            int sign = (dealer.is(Trait.INFORMED) ? comingMove(turn, FORESIGHT_DAYS) < 0 : turn.chance(0.5)) ? 1 : -1;
+            int sign = sign(turn, dealer.is(Trait.INFORMED));
             BigDecimal price = board.price(name, 1);
             int wantedLots = (int) (turn.random().nextDouble(0.85, 0.98)
                     * turn.customer().money("available_funds").doubleValue()
@@ -74,6 +75,12 @@ record Speculators(Board board) {
                         () -> Board.order(turn, name, lots, price, Board.IMMEDIATE));
             }
         });
+    }
+
+    /** The side of a bet. Before a shock it is the losing one, or few stories would reach a default. */
+    int sign(Turn turn, boolean isSureToLose) {
+        double move = comingMove(turn, FORESIGHT_DAYS);
+        return (isSureToLose || Math.abs(move) > STRESS ? move < 0 : turn.chance(0.5)) ? 1 : -1;
     }
 
     private void meetCalls(Turn turn) {
