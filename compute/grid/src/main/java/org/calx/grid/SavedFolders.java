@@ -80,7 +80,7 @@ record SavedFolders(Grid grid) {
     }
 
     private static boolean hasLastingFolder(Lease lease) {
-        return lease.origin != Lease.Origin.JOB
+        return (lease.origin != Lease.Origin.JOB || lease.use.placeId != 0)
                 && lease.origin != Lease.Origin.DISK
                 && lease.origin != Lease.Origin.AUCTION;
     }
@@ -91,6 +91,7 @@ record SavedFolders(Grid grid) {
         Lease lease = grid.leases
                 .find(Stamping.number(call.leaseId()))
                 .filter(found -> call.leaseId() == Stamping.stampedId(found.id, found.stamp))
+                .map(this::lastOfPlace)
                 .orElse(null);
         if (lease == null) {
             return unwanted;
@@ -124,6 +125,15 @@ record SavedFolders(Grid grid) {
                                 account.accountId, folder.space(), isListed && folder.archive == null)),
                         folder.offsetBytes,
                         isListed ? wantedBytes(account, folder, call) : 0);
+    }
+
+    /** An agent knows adjoining leases by the first. The folder belongs to the last, which may have been given away. */
+    private Lease lastOfPlace(Lease first) {
+        Lease last = first;
+        while (last.use.heirId != 0) {
+            last = grid.leases.find(last.use.heirId).orElseThrow();
+        }
+        return last;
     }
 
     private static Optional<KeptFolder> find(Account account, Lease lease, long folderId) {
@@ -213,7 +223,8 @@ record SavedFolders(Grid grid) {
 
     /** A job on machines of its own names what it keeps, unless they end before it does. */
     private boolean isWanted(Cluster cluster, Lease lease, Saving.SaveFolder call) {
-        return lease.placements.stream().anyMatch(placement -> placement.clusterId == cluster.id)
+        return (lease.clusterId == cluster.id
+                        || lease.placements.stream().anyMatch(placement -> placement.clusterId == cluster.id))
                 && !grid.runtime.makers().people().isClosed(lease.holder())
                 && (hasLastingFolder(lease)
                         || grid.jobs

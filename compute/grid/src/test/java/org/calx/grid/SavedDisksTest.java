@@ -14,15 +14,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.calx.grid.api.Instancing.InstanceState;
+import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Tasks;
+import org.calx.grid.api.Transferring.TransferLease;
 import org.calx.grid.api.internal.Batching;
+import org.calx.grid.api.internal.Disks;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.internal.Saving;
+import org.calx.grid.protocol.internal.Stamping;
 import org.calx.service.method.Caller;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -147,6 +152,49 @@ class SavedDisksTest extends InstanceTestBase {
         host.jump(HOUR);
         host.jump(HOUR);
         assertThat(host.notices()).containsExactly("folder_expiring");
+    }
+
+    @Test
+    void theFolderOfAdjoiningLeasesGoesToTheLastHolder() {
+        LeaseView first = market.rent(ALICE, Market.h100(8, 2, Tier.STANDARD));
+        LeaseView second = market.rent(ALICE, Market.h100(8, 2, Tier.STANDARD).from(first.endS()));
+        int stamp = market.as(Caller.ANONYMOUS)
+                .call(
+                        "public/grid.agent_sync_stamps",
+                        new Stamping.SyncStamps(host.secret, List.of()),
+                        Stamping.ClusterStamps.class)
+                .leases()
+                .getFirst()
+                .stamp();
+        host.jump(2 * HOUR);
+        host.jump(HOUR);
+        market.call(ALICE, "transfer_lease", new TransferLease("gift", second.leaseId(), Market.BOB, ""), String.class);
+        host.jump(2 * HOUR);
+        Saving.SaveFolder offer = new Saving.SaveFolder(
+                host.secret,
+                Stamping.stampedId(first.leaseId(), stamp),
+                0,
+                1,
+                Optional.of(1L << 40),
+                Optional.empty(),
+                false);
+        Saving.FolderRoom room =
+                market.as(Caller.ANONYMOUS).call("public/grid.agent_save_folder", offer, Saving.FolderRoom.class);
+
+        assertThat(room.ticket()).as("the provider keeps it").isPresent();
+        assertThat(room.maxBytes()).as("a terabyte does not come unasked").isZero();
+        assertThat(market.call(ALICE, "get_saved_folders", Map.of(), JsonNode.class))
+                .isEmpty();
+        assertThat(market.call(Market.BOB, "get_saved_folders", Map.of(), JsonNode.class)
+                        .at("/0/lease_id")
+                        .asLong())
+                .isEqualTo(second.leaseId());
+        assertThatThrownBy(() -> market.call(
+                        ALICE,
+                        "request_folder_part",
+                        new Disks.RequestFolderPart(second.leaseId(), 1, 0, 1),
+                        JsonNode.class))
+                .hasMessageContaining("transferred");
     }
 
     private void unlist() {

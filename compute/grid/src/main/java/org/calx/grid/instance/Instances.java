@@ -292,7 +292,10 @@ public final class Instances {
     /** Ends the bill for an instance's machines, and starts the days for which its disk is kept. */
     public void stop(Instance instance, Optional<Integer> keepDays) {
         Lease disk = disk(instance)
-                .orElseThrow(() -> GridErrors.WRONG_STATE.because(instance.name + " has no disk: " + instance.message));
+                .orElseThrow(() -> GridErrors.WRONG_STATE.because(instance.name
+                        + (instance.isSaved()
+                                ? " is stopped, and its disk is saved at the venue"
+                                : " has no disk: " + instance.message)));
         new UserBudgets(grid).requireOwn(disk);
         if (!instance.isPlaced()) {
             discard(instance, InstanceState.FAILED, "it was stopped before its first start");

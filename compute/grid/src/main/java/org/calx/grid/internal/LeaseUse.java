@@ -18,7 +18,10 @@ public final class LeaseUse {
     /** The earlier lease whose processes and working folder it continues, and by whose number its agent knows it; 0 for none. */
     public long placeId;
 
-    /** When that lease began. */
+    /** The lease that has taken its working folder over; 0 for none. */
+    public long heirId;
+
+    /** When the first lease of its place began. */
     public long placeStartS;
 
     /** The end before which its holder has been warned that its working folder is wiped. */

@@ -121,7 +121,10 @@ record Successions(Grid grid, Leases leases) {
         if (!idle.isEmpty()) {
             return Optional.of(carry(lease, idle));
         }
-        next.ifPresent(found -> move(lease, fitting, found));
+        next.ifPresent(found -> {
+            grid.changed(lease).use.heirId = found.id;
+            move(lease, fitting, found);
+        });
         return next.or(() -> restartElsewhere(lease));
     }
 
@@ -192,6 +195,7 @@ record Successions(Grid grid, Leases leases) {
         new LeaseStates(grid).move(own, LeaseState.RESERVED);
         leases.open(own);
         link(own, lease);
+        grid.changed(lease).use.heirId = own.id;
         move(lease, List.copyOf(lease.jobs), own);
         return own;
     }

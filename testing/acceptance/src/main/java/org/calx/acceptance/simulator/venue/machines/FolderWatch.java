@@ -42,8 +42,8 @@ record FolderWatch(Scene scene) implements Check {
                         .noneMatch(History::isLoss))
                 .map(Call::customer)
                 .filter(buyer -> !buyer.hasLeft()
-                        && scene.history
-                                .callsOn(leaseId, "transfer_lease", "delete_saved_folder")
+                        && leasesOf(leaseId).stream()
+                                .flatMap(id -> scene.history.callsOn(id, "transfer_lease", "delete_saved_folder"))
                                 .findAny()
                                 .isEmpty())
                 .findFirst();
@@ -54,7 +54,9 @@ record FolderWatch(Scene scene) implements Check {
         List<List<String>> copies = buyer.api()
                 .read(GRID + "get_saved_folders", "")
                 .valueStream()
-                .filter(folder -> folder.get("lease_id").asLong() == wiped.leaseId() && folder.hasNonNull("copy"))
+                .filter(folder -> leasesOf(wiped.leaseId())
+                                .contains(folder.get("lease_id").asLong())
+                        && folder.hasNonNull("copy"))
                 .map(folder -> scene.files.download(buyer, subject, folder.get("copy")))
                 .toList();
         scene.world.note(buyer + " fetches " + subject);
@@ -65,8 +67,18 @@ record FolderWatch(Scene scene) implements Check {
                     subject,
                     "had %s, and its owner gets %s".formatted(wiped.files(), copies));
         } else if (scene.nowS() < wiped.atS() + 2 * Draws.DAY_S
-                && !scene.history.hasHeardOfFolder(buyer, wiped.leaseId(), wiped.atS() - Draws.HOUR_S)) {
+                && leasesOf(wiped.leaseId()).stream()
+                        .noneMatch(id -> scene.history.hasHeardOfFolder(buyer, id, wiped.atS() - Draws.HOUR_S))) {
             scene.violate(Promise.DATA_STAYS, "folder-not-announced", subject, "is kept without a notification");
         }
+    }
+
+    /** The lease that an engine knows, and those that have continued it. */
+    private List<Long> leasesOf(long placeId) {
+        return scene.deals
+                .all()
+                .filter(deal -> deal.place() == placeId)
+                .map(Deal::id)
+                .toList();
     }
 }
