@@ -14,6 +14,7 @@ import { Tracking } from './Tracking';
 import { useDiary } from './useDiary';
 import type { Plan } from './usePlan';
 import type { Quote } from './useQuote';
+import { WaitNotice } from './ways/WaitNotice';
 import { wishes } from './wishStore';
 
 interface OfferPanelProps {
@@ -51,6 +52,7 @@ export function OfferPanel({ plan, quote, fresh }: OfferPanelProps) {
         </div>
       )}
       {link === 'live' && view === 'price' && stage !== 'done' && plan && <Tracking product={plan.product} />}
+      {link === 'live' && view === 'price' && stage === 'price' && plan && <WaitNotice plan={plan} />}
       {link !== 'live' ? (
         <p className={css.wait} data-testid="veil">
           {t(link === 'lost' ? 'link.suspended' : 'link.connecting')}

@@ -3,7 +3,16 @@ import { useVisitor } from '../../../sections/useVisitor';
 import { useExchange } from '../../../services/context';
 import { useHedgeFormat } from '../useHedgeFormat';
 import type { Plan } from '../usePlan';
-import { EXECUTE, needOf, PAUSE_MS, type CappedOffer, type Comparison, type Need, type Way } from './offers';
+import {
+  methodOf,
+  needOf,
+  PAUSE_MS,
+  type CappedOffer,
+  type Comparison,
+  type Need,
+  type WaitingHedge,
+  type Way,
+} from './offers';
 import { useWayTexts } from './texts';
 import { TradeButton } from './TradeButton';
 
@@ -33,18 +42,27 @@ function Compared({ need, mayTrade }: { need: Need; mayTrade: boolean }) {
   const { value, error } = usePolled<Comparison>('private/risk.compare_hedges', need, PAUSE_MS);
   const price = (amount = 0) => (value ? format.price(amount, value.currency) : '');
   const money = (amount: number) => (value ? format.money(amount, value.currency) : '');
-  const note = ({ kind, obstacle, low, high }: Way) =>
+  const note = ({ kind, obstacle, low, high, waits }: Way) =>
     ({
       futures: obstacle ? texts.thin : texts.futures(Math.round((value?.move ?? 0) * 100)),
-      capped: obstacle ?? texts.band(price(low), price(high)),
+      capped: obstacle ?? [texts.band(price(low), price(high)), ...(waits ? [texts.waits] : [])].join(' '),
+      waiting_futures: texts.waits,
       contract: texts.contract,
     })[kind];
   const open = async (shown: Way) => {
+    if (shown.kind === 'waiting_futures') {
+      for (const order of shown.orders) await api.call(`private/${need.direction}`, order);
+      return;
+    }
     const offer = await api.call<CappedOffer>('private/risk.prepare_capped_hedge', { ...need });
-    if (offer.price !== shown.price) throw new Error(texts.moved);
-    await api.call(EXECUTE, offer.trade);
+    if (offer.price !== shown.price || offer.waits !== shown.waits) throw new Error(texts.moved);
+    await api.call(methodOf(offer), offer.trade);
   };
-  const terms = (way: Way) => [texts.opening(price(way.price), money(way.cash_now)), note(way), texts.aboutOpen];
+  const terms = (way: Way) => [
+    texts.opening(price(way.price), money(way.cash_now)),
+    note(way),
+    way.kind === 'capped' ? texts.aboutOpen : texts.aboutOrders,
+  ];
   return (
     <List
       title={texts.title}
@@ -64,9 +82,9 @@ function Compared({ need, mayTrade }: { need: Need; mayTrade: boolean }) {
       ]}
       rowActions={(way) =>
         mayTrade &&
-        way.kind === 'capped' && (
+        (way.kind === 'capped' || way.kind === 'waiting_futures') && (
           <TradeButton
-            label={texts.open}
+            label={way.kind === 'capped' ? texts.open : texts.place}
             disabled={!!way.obstacle}
             terms={terms(way).join(' ')}
             send={() => open(way)}
@@ -78,18 +96,57 @@ function Compared({ need, mayTrade }: { need: Need; mayTrade: boolean }) {
 }
 
 function Held({ mayTrade }: { mayTrade: boolean }) {
+  const { value } = usePolled<{ exits: CappedOffer[]; waiting: WaitingHedge[] }>(
+    'private/risk.get_capped_exits',
+    {},
+    PAUSE_MS,
+  );
+  return (
+    <>
+      {!!value?.exits.length && <Exits exits={value.exits} mayTrade={mayTrade} />}
+      {!!value?.waiting.length && <Waiting offers={value.waiting} mayTrade={mayTrade} />}
+    </>
+  );
+}
+
+function Waiting({ offers, mayTrade }: { offers: WaitingHedge[]; mayTrade: boolean }) {
+  const texts = useWayTexts();
+  const { api } = useExchange();
+  const cell = (offer: WaitingHedge) => (
+    <Named name={offer.instrument_name} note={texts.size(offer.amount, offer.months)} />
+  );
+  return (
+    <List
+      title={texts.waiting}
+      answer={{ value: offers }}
+      rowKey={(offer) => offer.signature}
+      empty=""
+      columns={[{ key: 'hedge', head: texts.hedge, start: true, cell }]}
+      rowActions={({ signature }) =>
+        mayTrade && (
+          <TradeButton
+            label={texts.withdraw}
+            disabled={false}
+            terms={texts.aboutWithdraw}
+            send={() => api.call('private/invalidate_block_trade_signature', { signature })}
+          />
+        )
+      }
+    />
+  );
+}
+
+function Exits({ exits, mayTrade }: { exits: CappedOffer[]; mayTrade: boolean }) {
   const texts = useWayTexts();
   const format = useHedgeFormat();
   const { api } = useExchange();
-  const { value } = usePolled<{ exits: CappedOffer[] }>('private/risk.get_capped_exits', {}, PAUSE_MS);
-  if (!value?.exits.length) return null;
   const freed = (exit: CappedOffer) => format.money(-exit.cash, exit.currency);
   const name = (exit: CappedOffer) => exit.trade.trades[0].instrument_name;
   const note = ({ trade, obstacle }: CappedOffer) => obstacle ?? texts.size(trade.trades[0].amount, trade.swap_months);
   return (
     <List
       title={texts.held}
-      answer={{ value: value.exits }}
+      answer={{ value: exits }}
       rowKey={name}
       empty=""
       columns={[
@@ -101,8 +158,8 @@ function Held({ mayTrade }: { mayTrade: boolean }) {
           <TradeButton
             label={texts.close}
             disabled={!!exit.obstacle}
-            terms={texts.closing(freed(exit))}
-            send={() => api.call(EXECUTE, exit.trade)}
+            terms={[texts.closing(freed(exit)), ...(exit.waits ? [texts.waits] : [])].join(' ')}
+            send={() => api.call(methodOf(exit), exit.trade)}
           />
         )
       }

@@ -10,12 +10,15 @@ export interface Need {
 }
 
 export interface Way {
-  kind: 'futures' | 'capped' | 'contract';
+  kind: 'futures' | 'capped' | 'contract' | 'waiting_futures';
   price: number;
   cash_now: number;
   cash_at_worst: number;
   low?: number;
   high?: number;
+  /** It trades when the next day's prices arrive. */
+  waits: boolean;
+  orders: { instrument_name: string; amount: number; price: number }[];
   obstacle?: string;
 }
 
@@ -30,13 +33,24 @@ export interface CappedOffer {
   price: number;
   /** Negative if the trade frees cash. */
   cash: number;
+  waits: boolean;
   trade: { trades: [{ instrument_name: string; amount: number }]; swap_months: number };
   obstacle?: string;
 }
 
+export interface WaitingHedge {
+  signature: string;
+  instrument_name: string;
+  amount: number;
+  months: number;
+}
+
 export const PAUSE_MS = 5_000;
-export const EXECUTE = 'private/execute_block_trade';
 const MAX_MONTHS = 24;
+
+/** The method that takes an offer's trade. */
+export const methodOf = ({ waits }: CappedOffer) =>
+  waits ? 'private/verify_block_trade' : 'private/execute_block_trade';
 
 /** The plan as one size over consecutive months; null if it is not that. */
 export function needOf({ product, side, planned, months }: Plan): Need | null {

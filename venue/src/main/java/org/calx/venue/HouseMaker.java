@@ -11,6 +11,7 @@ import org.calx.model.Currency;
 import org.calx.model.Decimals;
 import org.calx.model.SenderRole;
 import org.calx.model.VenueLimits;
+import org.calx.service.internal.house.LargeOrders;
 
 /** The venue's own market makers. Each has its section under {@code services}, its account, its sender and its process. */
 enum HouseMaker {
@@ -58,7 +59,16 @@ enum HouseMaker {
     Optional<VenueDefinition.Maker> read(ConfigFile file, List<ProductDefinition> products, VenueLimits limits) {
         if (file.has(section())) {
             file.refuseUnknown(
-                    section(), Set.of("enabled", "account", "capital", "currency", "products", "loss-limit", "months"));
+                    section(),
+                    Set.of(
+                            "enabled",
+                            "account",
+                            "capital",
+                            "currency",
+                            "products",
+                            "loss-limit",
+                            "months",
+                            LargeOrders.KEY));
         }
         if (!isEnabled(file)) {
             return Optional.empty();
@@ -78,7 +88,7 @@ enum HouseMaker {
         }
         long capitalMicros = file.decimal(section() + ".capital", MICRO_DIGITS, 0, MAX_CAPITAL_MICROS);
         lossLimitMicros(file, capitalMicros);
-        monthsText(file);
+        optionalKeysText(file);
         return Optional.of(new VenueDefinition.Maker(accountId, capitalMicros, quoted));
     }
 
@@ -113,7 +123,7 @@ enum HouseMaker {
                         currency(file).name().toLowerCase(Locale.ROOT),
                         Decimals.format(maker.capitalMicros(), MICRO_DIGITS),
                         Decimals.format(lossLimitMicros(file, maker.capitalMicros()), MICRO_DIGITS),
-                        monthsText(file));
+                        optionalKeysText(file));
     }
 
     /** Its account and limits as the value of a service's key; empty unless it is enabled. */
@@ -132,12 +142,21 @@ enum HouseMaker {
                                 .map(ConfigUtil::quoteString)
                                 .toList(),
                         Decimals.format(lossLimitMicros(file, capitalMicros), MICRO_DIGITS),
-                        monthsText(file)));
+                        optionalKeysText(file)));
     }
 
-    private String monthsText(ConfigFile file) {
-        String key = section() + ".months";
-        return file.has(key) ? ", months = " + file.whole(key, 1, Integer.MAX_VALUE) : "";
+    private String optionalKeysText(ConfigFile file) {
+        String monthsKey = section() + ".months";
+        String months = file.has(monthsKey) ? ", months = " + file.whole(monthsKey, 1, Integer.MAX_VALUE) : "";
+        String key = section() + "." + LargeOrders.KEY;
+        if (!file.has(key)) {
+            return months;
+        }
+        if (this == OPTIONS) {
+            throw file.wrong(key, "applies only to services.maker; remove it");
+        }
+        LargeOrders rule = file.oneOf(key, LargeOrders.class, LargeOrders.IMMEDIATE);
+        return months + ", " + LargeOrders.KEY + " = " + rule.name().toLowerCase(Locale.ROOT);
     }
 
     /** The currency of its capital. */

@@ -11,6 +11,7 @@ import org.calx.service.internal.house.HedgeShapes.CappedLeg;
 import org.calx.service.internal.house.HedgeShapes.CappedOffer;
 import org.calx.service.internal.house.HedgeShapes.HedgeComparison;
 import org.calx.service.internal.house.HedgeShapes.HedgeNeed;
+import org.calx.service.internal.house.HedgeShapes.WaitingOrder;
 import org.calx.service.method.NoParams;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +23,38 @@ import tools.jackson.databind.JsonNode;
 final class CappedCommands {
     private static final String SERVICE = "risk service";
 
+    private static final String WAITS = "trades when the next day's prices arrive, if its price still holds";
+
     private CappedCommands() {}
+
+    private static Optional<String> note(Optional<String> obstacle, boolean waits) {
+        return obstacle.or(() -> Optional.of(WAITS).filter(_ -> waits));
+    }
+
+    private static String waitingOrders(HedgeComparison comparison) {
+        List<WaitingOrder> orders =
+                comparison.ways().stream().flatMap(way -> way.orders().stream()).toList();
+        return orders.isEmpty()
+                ? ""
+                : "%nFor waiting futures, leave these limit orders in the books:%n%s"
+                        .formatted(Terminal.table(
+                                "FUTURE,LOTS,LIMIT",
+                                orders,
+                                order -> List.of(order.instrumentName(), order.amount(), order.price())));
+    }
+
+    private static String waitingOffers(CappedExits held) {
+        return held.waiting().isEmpty()
+                ? ""
+                : "%nOffers that wait; name one to withdraw it:%n%s"
+                        .formatted(Terminal.table(
+                                "OFFER,HEDGE,MONTHS,GPUS",
+                                held.waiting(),
+                                offer -> List.of(
+                                        offer.signature(), offer.instrumentName(), offer.months(), offer.amount())));
+    }
+
+    record Withdrawal(String signature) {}
 
     static final class Need {
         @Parameters(paramLabel = "PRODUCT", description = "A compute product, such as H100.")
@@ -67,22 +99,23 @@ final class CappedCommands {
                             result,
                             () ->
                                     "The rent is %.2f %s, at %.4f an hour on the curve. At worst, prices move %.0f %% against the hedge.%n%s"
-                                            .formatted(
-                                                    result.rent(),
-                                                    result.currency(),
-                                                    result.curvePrice(),
-                                                    result.move().movePointRight(2),
-                                                    Terminal.table(
-                                                            "WAY,PRICE,CASH NOW,CASH AT WORST,HOLDS FROM,TO,NOTE",
-                                                            result.ways(),
-                                                            way -> List.of(
-                                                                    way.kind(),
-                                                                    way.price(),
-                                                                    way.cashNow(),
-                                                                    way.cashAtWorst(),
-                                                                    way.low(),
-                                                                    way.high(),
-                                                                    way.obstacle()))));
+                                                    .formatted(
+                                                            result.rent(),
+                                                            result.currency(),
+                                                            result.curvePrice(),
+                                                            result.move().movePointRight(2),
+                                                            Terminal.table(
+                                                                    "WAY,PRICE,CASH NOW,CASH AT WORST,HOLDS FROM,TO,NOTE",
+                                                                    result.ways(),
+                                                                    way -> List.of(
+                                                                            way.kind(),
+                                                                            way.price(),
+                                                                            way.cashNow(),
+                                                                            way.cashAtWorst(),
+                                                                            way.low(),
+                                                                            way.high(),
+                                                                            note(way.obstacle(), way.waits()))))
+                                            + waitingOrders(result));
         }
     }
 
@@ -110,7 +143,16 @@ final class CappedCommands {
                                             offer.cash().signum() < 0 ? "frees" : "ties up",
                                             offer.cash().abs(),
                                             offer.currency()),
-                            question);
+                            offer.waits() ? "It " + WAITS + ". " + question : question);
+            if (offer.waits()) {
+                rpc().call("private/verify_block_trade", offer.trade(), JsonNode.class);
+                terminal()
+                        .result(
+                                offer,
+                                () -> "Not traded yet: the offer " + WAITS
+                                        + ". It lasts five days; calx hedge close lists it.");
+                return;
+            }
             rpc().call("private/execute_block_trade", offer.trade(), JsonNode.class);
             terminal().result(offer, () -> "Traded %d months from %s."
                     .formatted(offer.trade().swapMonths(), leg.instrumentName()));
@@ -130,7 +172,10 @@ final class CappedCommands {
 
     @Command(name = "close", description = "Close a capped hedge, or list them with their closing prices.")
     static final class Close extends Trading {
-        @Parameters(paramLabel = "HEDGE", arity = "0..1", description = "Its first month, as the list names it.")
+        @Parameters(
+                paramLabel = "HEDGE",
+                arity = "0..1",
+                description = "Its first month, or the number of a waiting offer to withdraw.")
         private String name;
 
         @Override
@@ -141,15 +186,22 @@ final class CappedCommands {
                         .result(
                                 held,
                                 () -> Terminal.table(
-                                        "HEDGE,MONTHS,GPUS,PRICE,FREES,NOTE",
-                                        held.exits(),
-                                        exit -> List.of(
-                                                leg(exit).instrumentName(),
-                                                exit.trade().swapMonths(),
-                                                leg(exit).amount(),
-                                                exit.price(),
-                                                exit.cash().negate(),
-                                                exit.obstacle())));
+                                                "HEDGE,MONTHS,GPUS,PRICE,FREES,NOTE",
+                                                held.exits(),
+                                                exit -> List.of(
+                                                        leg(exit).instrumentName(),
+                                                        exit.trade().swapMonths(),
+                                                        leg(exit).amount(),
+                                                        exit.price(),
+                                                        exit.cash().negate(),
+                                                        note(exit.obstacle(), exit.waits())))
+                                        + waitingOffers(held));
+                return;
+            }
+            if (held.waiting().stream().anyMatch(offer -> offer.signature().equals(name))) {
+                Withdrawal offer = new Withdrawal(name);
+                rpc().call("private/invalidate_block_trade_signature", offer, JsonNode.class);
+                terminal().result(offer, () -> "Withdrew offer " + name + ".");
                 return;
             }
             trade(

@@ -185,7 +185,7 @@ public final class FillReplay implements RecordingReader.Listener {
                 equityMicros,
                 recorded.feesMicros(),
                 recorded.depositedMicros(),
-                months,
+                recorded.keepAnchors(months),
                 recorded.vitals(),
                 protection.at(nowNs, recorded.protection()));
         orders.send(strategy.decide(picture), nowNs);

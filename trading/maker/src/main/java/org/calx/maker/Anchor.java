@@ -6,7 +6,7 @@ package org.calx.maker;
  * @param indexMicros the future's value per unit by the index alone; 0 if the venue gives none
  * @param cashLots the lots that each quote may open
  */
-public record Anchor(long indexMicros, long cashLots) {
+record Anchor(long indexMicros, long cashLots) {
     /** Nothing is known, as in older recordings: quotes follow the mark, without skew. */
-    public static final Anchor NONE = new Anchor(0, Integer.MAX_VALUE);
+    static final Anchor NONE = new Anchor(0, Integer.MAX_VALUE);
 }

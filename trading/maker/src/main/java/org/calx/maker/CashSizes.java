@@ -1,7 +1,8 @@
 package org.calx.maker;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.calx.maker.Picture.Month;
@@ -24,7 +25,7 @@ final class CashSizes {
      * @param lotMicros the cover that one lot of a month's future needs
      * @param indexMicros a month's value by the index, or 0
      */
-    static List<Month> anchor(
+    static AnchoredMonths anchor(
             List<Month> months, long freeMicros, ToLongFunction<Month> lotMicros, ToLongFunction<Month> indexMicros) {
         long[] costsMicros = months.stream()
                 .mapToLong(month -> month.isOpen() ? costMicros(month, lotMicros.applyAsLong(month)) : 0)
@@ -33,13 +34,13 @@ final class CashSizes {
         long lots =
                 Math.clamp(leftMicros / Math.max(1, LongStream.of(costsMicros).sum()), 1, Integer.MAX_VALUE);
         lots -= lots % Math.max(1, Long.highestOneBit(lots) >> SIZE_BITS - 1);
-        List<Month> anchored = new ArrayList<>();
-        for (Month month : months) {
-            leftMicros -= lots * costsMicros[anchored.size()];
-            anchored.add(month.with(
-                    month.bid(), month.ask(), new Anchor(indexMicros.applyAsLong(month), leftMicros < 0 ? 0 : lots)));
+        Map<Integer, Anchor> anchors = new HashMap<>();
+        for (int i = 0; i < months.size(); i++) {
+            Month month = months.get(i);
+            leftMicros -= lots * costsMicros[i];
+            anchors.put(month.instrumentId(), new Anchor(indexMicros.applyAsLong(month), leftMicros < 0 ? 0 : lots));
         }
-        return anchored;
+        return new AnchoredMonths(months, anchors);
     }
 
     /** The cover for one lot in each of a month's quotes. Calls and puts cannot both lose. */

@@ -15,7 +15,7 @@ record ChainValues(List<MonthValues> months) {
     static ChainValues of(Picture picture, Surfaces surfaces, MakerSettings settings, VanillaKernel kernel) {
         List<MonthValues> months = new ArrayList<>();
         for (Month month : picture.months()) {
-            months.add(new MonthValues(month, surfaces, settings, kernel));
+            months.add(new MonthValues(month, picture.anchor(month), surfaces, settings, kernel));
         }
         return new ChainValues(months);
     }

@@ -21,6 +21,7 @@ final class MonthValues {
     private static final double LOG_FURTHER = 0.009950330853168083;
 
     private final Month month;
+    private final Anchor anchor;
     private final ChainSurface[] surfaces;
     private final double atTheMoney;
     private final long widestSpreadTicks;
@@ -30,8 +31,9 @@ final class MonthValues {
     private final OptionColumns columns;
     private final ValueColumns values;
 
-    MonthValues(Month month, Surfaces all, MakerSettings settings, VanillaKernel kernel) {
+    MonthValues(Month month, Anchor anchor, Surfaces all, MakerSettings settings, VanillaKernel kernel) {
         this.month = month;
+        this.anchor = anchor;
         widestSpreadTicks = settings.widestSpreadTicks();
         forward = forward(month.bidTicks(), month.askTicks());
         atTheMoney = all.of(month).volatility(month.years(), 1, settings, 0);
@@ -62,10 +64,19 @@ final class MonthValues {
         kernel.valueAll(VanillaModel.BLACK76, columns, values);
     }
 
+    Anchor anchor() {
+        return anchor;
+    }
+
+    /** The future's value per unit: by the index if that is known, else its mark. */
+    long futureMicros() {
+        return anchor.indexMicros() > 0 ? anchor.indexMicros() : month.markMicros();
+    }
+
     /** The middle of the future's book if it is narrow enough, else its value; at least a tick. */
     double forward(long bidTicks, long askTicks) {
         double micros =
-                hasMiddle(bidTicks, askTicks) ? (bidTicks + askTicks) / 2.0 * month.tickMicros() : month.valueMicros();
+                hasMiddle(bidTicks, askTicks) ? (bidTicks + askTicks) / 2.0 * month.tickMicros() : futureMicros();
         return Math.max(micros, month.tickMicros()) / MICROS;
     }
 

@@ -99,11 +99,11 @@ public final class OwedQuotes {
                 picture.equityMicros(),
                 picture.feesMicros(),
                 picture.depositedMicros(),
-                picture.months().stream()
+                picture.keepAnchors(picture.months().stream()
                         .map(month -> month.with(month.options().stream()
                                 .map(option -> within(option, owed.get(option.instrumentId())))
                                 .toList()))
-                        .toList(),
+                        .toList()),
                 picture.vitals(),
                 picture.protection());
     }

@@ -26,7 +26,7 @@ public record Picture(
         Vitals vitals,
         Protection protection) {
     public Picture {
-        months = List.copyOf(months);
+        months = months instanceof AnchoredMonths ? months : List.copyOf(months);
     }
 
     /** One whose quotes have not traded. */
@@ -52,6 +52,16 @@ public record Picture(
             long depositedMicros,
             List<Month> months) {
         this(timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, months, Vitals.NONE);
+    }
+
+    /** Returns changed months for a new picture, with the index values and cash limits that the venue gave to this one. */
+    public List<Month> keepAnchors(List<Month> changed) {
+        return months instanceof AnchoredMonths anchored ? anchored.with(changed) : changed;
+    }
+
+    /** What a month's quotes follow besides the market. */
+    Anchor anchor(Month month) {
+        return months instanceof AnchoredMonths anchored ? anchored.anchor(month) : Anchor.NONE;
     }
 
     /** The same with other vitals. */
@@ -80,7 +90,6 @@ public record Picture(
      * @param options on it, in the order of their ids
      * @param bid the maker's own, if it quotes futures; else {@link Quote#NONE}
      * @param ask likewise
-     * @param anchor what its quotes follow besides the market
      */
     public record Month(
             int instrumentId,
@@ -97,54 +106,12 @@ public record Picture(
             Expiry expiry,
             List<Option> options,
             Quote bid,
-            Quote ask,
-            Anchor anchor) {
+            Quote ask) {
         /** No order on that side. */
         public static final long NO_PRICE = Long.MIN_VALUE;
 
         public Month {
             options = List.copyOf(options);
-        }
-
-        /** A month without an anchor. */
-        public Month(
-                int instrumentId,
-                int productId,
-                double years,
-                boolean isOpen,
-                long tickMicros,
-                int unitsPerLot,
-                long markMicros,
-                long bidTicks,
-                long askTicks,
-                Holding holding,
-                boolean isBusy,
-                Expiry expiry,
-                List<Option> options,
-                Quote bid,
-                Quote ask) {
-            this(
-                    instrumentId,
-                    productId,
-                    years,
-                    isOpen,
-                    tickMicros,
-                    unitsPerLot,
-                    markMicros,
-                    bidTicks,
-                    askTicks,
-                    holding,
-                    isBusy,
-                    expiry,
-                    options,
-                    bid,
-                    ask,
-                    Anchor.NONE);
-        }
-
-        /** The future's value per unit: by the index if that is known, else its mark. */
-        long valueMicros() {
-            return anchor.indexMicros() > 0 ? anchor.indexMicros() : markMicros;
         }
 
         /** A month whose future is not quoted. */
@@ -187,11 +154,6 @@ public record Picture(
 
         /** Returns a copy with the maker's own quotes in the future. */
         Month withQuotes(Quote newBid, Quote newAsk) {
-            return with(newBid, newAsk, anchor);
-        }
-
-        /** Returns a copy with these quotes and this anchor. */
-        Month with(Quote newBid, Quote newAsk, Anchor newAnchor) {
             return new Month(
                     instrumentId,
                     productId,
@@ -207,8 +169,7 @@ public record Picture(
                     expiry,
                     options,
                     newBid,
-                    newAsk,
-                    newAnchor);
+                    newAsk);
         }
 
         /** The same with other options. */
@@ -253,8 +214,7 @@ public record Picture(
                     expiry,
                     newOptions,
                     bid,
-                    ask,
-                    anchor);
+                    ask);
         }
     }
 

@@ -21,6 +21,7 @@ final class PictureReader {
             Stream.of(LETTERS.split("")).map(RecordingLine::bytes).toArray(byte[][]::new);
 
     private final Map<Integer, Month> months = new HashMap<>();
+    private final Map<Integer, Anchor> anchors = new HashMap<>();
     private final Map<Integer, SortedMap<Integer, Option>> optionsByMonth = new HashMap<>();
     private Vitals vitals = Vitals.NONE;
     private Protection protection = Protection.UNUSED;
@@ -37,6 +38,8 @@ final class PictureReader {
             case 'm' -> {
                 Month month = month(line);
                 months.put(month.instrumentId(), month);
+                anchors.put(
+                        month.instrumentId(), line.hasMore() ? new Anchor(line.whole(), line.whole()) : Anchor.NONE);
             }
             case 'o' -> {
                 int monthId = line.id();
@@ -60,6 +63,7 @@ final class PictureReader {
 
     private void forget(int instrumentId) {
         months.remove(instrumentId);
+        anchors.remove(instrumentId);
         optionsByMonth.values().forEach(options -> options.remove(instrumentId));
     }
 
@@ -79,8 +83,7 @@ final class PictureReader {
                 line.hasMore() ? new Expiry(line.word(), line.id()) : Expiry.UNKNOWN,
                 List.of(),
                 line.hasMore() ? quote(line) : Quote.NONE,
-                line.hasMore() ? quote(line) : Quote.NONE,
-                line.hasMore() ? new Anchor(line.whole(), line.whole()) : Anchor.NONE);
+                line.hasMore() ? quote(line) : Quote.NONE);
     }
 
     private static Quote quote(RecordingLine line) {
@@ -119,6 +122,14 @@ final class PictureReader {
             seen.add(month.with(List.copyOf(options(id).values())));
         }
         return new Picture(
-                timeNs, ageNs, businessDay, equityMicros, feesMicros, depositedMicros, seen, vitals, protection);
+                timeNs,
+                ageNs,
+                businessDay,
+                equityMicros,
+                feesMicros,
+                depositedMicros,
+                new AnchoredMonths(seen, anchors),
+                vitals,
+                protection);
     }
 }

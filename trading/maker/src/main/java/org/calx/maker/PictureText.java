@@ -43,7 +43,7 @@ final class PictureText {
                 picture.depositedMicros()));
         for (Month month : picture.months()) {
             end.append(' ').append(month.instrumentId());
-            put(lines, gone, month.instrumentId(), line(month));
+            put(lines, gone, month.instrumentId(), line(month, picture.anchor(month)));
             for (Option option : month.options()) {
                 put(lines, gone, option.instrumentId(), line(month, option));
             }
@@ -77,7 +77,7 @@ final class PictureText {
         }
     }
 
-    private static String line(Month month) {
+    private static String line(Month month, Anchor anchor) {
         String line = join(
                 'm',
                 month.instrumentId(),
@@ -94,13 +94,8 @@ final class PictureText {
                 month.isBusy(),
                 month.expiry().product(),
                 month.expiry().lastDay());
-        if (!month.anchor().equals(Anchor.NONE)) {
-            return join(
-                    line,
-                    text(month.bid()),
-                    text(month.ask()),
-                    month.anchor().indexMicros(),
-                    month.anchor().cashLots());
+        if (!anchor.equals(Anchor.NONE)) {
+            return join(line, text(month.bid()), text(month.ask()), anchor.indexMicros(), anchor.cashLots());
         }
         boolean isQuoted = !month.bid().equals(Quote.NONE) || !month.ask().equals(Quote.NONE);
         return isQuoted ? join(line, text(month.bid()), text(month.ask())) : line;

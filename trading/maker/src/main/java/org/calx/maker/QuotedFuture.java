@@ -27,8 +27,8 @@ final class QuotedFuture {
         maxLots = Math.min(settings.mostHeldLots(), settings.tactics().futures().maxPositionLots());
         bids = new QuotedSide(Side.BUY, new long[] {month.holding().lots()}, maxLots, 0);
         asks = new QuotedSide(Side.SELL, new long[] {month.holding().lots()}, maxLots, 0);
-        bids.limitOpening(month.anchor().cashLots());
-        asks.limitOpening(month.anchor().cashLots());
+        bids.limitOpening(values.anchor().cashLots());
+        asks.limitOpening(values.anchor().cashLots());
         lots = month.isOpen() && month.markMicros() > 0 ? settings.lots() : 0;
     }
 
@@ -63,9 +63,9 @@ final class QuotedFuture {
         // The side that closes the position comes nearer, but stays a tick from the value.
         long minTicks = Math.min(1, halfTicks);
         long bidTicks =
-                Math.floorDiv(month.valueMicros(), month.tickMicros()) - Math.max(minTicks, halfTicks + skewTicks());
+                Math.floorDiv(values.futureMicros(), month.tickMicros()) - Math.max(minTicks, halfTicks + skewTicks());
         long askTicks =
-                Math.ceilDiv(month.valueMicros(), month.tickMicros()) + Math.max(minTicks, halfTicks - skewTicks());
+                Math.ceilDiv(values.futureMicros(), month.tickMicros()) + Math.max(minTicks, halfTicks - skewTicks());
         if (month.askTicks() != Month.NO_PRICE) {
             bidTicks = Math.min(bidTicks, month.askTicks() - 1);
         }
@@ -81,7 +81,7 @@ final class QuotedFuture {
 
     /** How far the position lowers both quotes. Without an index it does not, since the mark would follow them without end. */
     private long skewTicks() {
-        long fullMicros = month.anchor().indexMicros() * MAX_SKEW_PERCENT / 100;
+        long fullMicros = values.anchor().indexMicros() * MAX_SKEW_PERCENT / 100;
         return fullMicros
                 * Math.clamp(month.holding().lots(), -maxLots, maxLots)
                 / Math.max(1, maxLots)

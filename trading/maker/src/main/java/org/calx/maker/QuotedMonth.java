@@ -42,8 +42,8 @@ final class QuotedMonth {
         long mostHeldLots = settings.mostHeldLots();
         bids = new QuotedSide(Side.BUY, held, mostHeldLots, weight * markouts.lossTicks(id, Side.BUY, quoteLots));
         asks = new QuotedSide(Side.SELL, held, mostHeldLots, weight * markouts.lossTicks(id, Side.SELL, quoteLots));
-        bids.limitOpening(values.month().anchor().cashLots());
-        asks.limitOpening(values.month().anchor().cashLots());
+        bids.limitOpening(values.anchor().cashLots());
+        asks.limitOpening(values.anchor().cashLots());
         future = new QuotedFuture(values, settings);
         lots = new long[values.size()];
         ownWidening = new double[lots.length];

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.calx.maker.Picture.Holding;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Quote;
@@ -28,9 +28,9 @@ class FutureQuotesTest {
     private Quote bid = Quote.NONE;
     private Quote ask = Quote.NONE;
 
-    private Picture picture() {
-        Month month = new Month(
-                1,
+    private Month month(int id) {
+        return new Month(
+                id,
                 1,
                 0.25,
                 isOpen,
@@ -44,9 +44,12 @@ class FutureQuotesTest {
                 new Expiry("H100", Chain.DAY + 91),
                 List.of(),
                 bid,
-                ask,
-                anchor);
-        return new Picture(0, 0, Chain.DAY, equityMicros, 0, 0, List.of(month));
+                ask);
+    }
+
+    private Picture picture() {
+        return new Picture(
+                0, 0, Chain.DAY, equityMicros, 0, 0, new AnchoredMonths(List.of(month(1)), Map.of(1, anchor)));
     }
 
     private List<String> decide() {
@@ -71,10 +74,11 @@ class FutureQuotesTest {
 
     @Test
     void cashLimitsWhatAQuoteOpensButNotWhatItCloses() {
-        Month month = picture().months().getFirst();
+        List<Month> months = IntStream.rangeClosed(1, 8).mapToObj(this::month).toList();
         // Four fifths of 5,000 carry six lots of 638.75.
-        assertThat(CashSizes.anchor(Collections.nCopies(8, month), 5_000_000_000L, _ -> 638_750_000, _ -> 0))
-                .extracting(each -> each.anchor().cashLots())
+        AnchoredMonths sized = CashSizes.anchor(months, 5_000_000_000L, _ -> 638_750_000, _ -> 0);
+        assertThat(months)
+                .extracting(each -> sized.anchor(each).cashLots())
                 .containsExactly(1L, 1L, 1L, 1L, 1L, 1L, 0L, 0L);
         anchor = new Anchor(0, 0);
         heldLots = 4;

@@ -19,6 +19,9 @@ public final class CappedTerms {
     /** The nonce of a swap that is offered to the house maker. It is no secret, so any account may take the offer. */
     public static final String HOUSE = "house";
 
+    /** The nonce of an offer that waits for the next day's prices. Like a resting order, any account may take it meanwhile. */
+    public static final String HOUSE_WAITING = "house-waiting";
+
     /** The example {@code call-spread} of {@code calx contract new}. Listed instruments name its digest, so it never changes. */
     private static final String CODE_HEX =
             "0061736d01000000010a0160057f7f7f7f7f017e03020100050401010101071302067061796f66"

@@ -122,7 +122,7 @@ public final class Blocks {
     }
 
     private RejectReason check(int accountId, BlockTerms terms) {
-        RejectReason reason = checkLegs(accountId, terms);
+        RejectReason reason = checkLegs(accountId, terms, false);
         if (reason != RejectReason.NONE) {
             return reason;
         }
@@ -158,15 +158,15 @@ public final class Blocks {
     }
 
     /** Whether the account may trade, and each contract of the block. */
-    private RejectReason checkLegs(int accountId, BlockTerms terms) {
-        RejectReason reason = checkNames(accountId, terms);
+    private RejectReason checkLegs(int accountId, BlockTerms terms, boolean isConfirming) {
+        RejectReason reason = checkNames(accountId, terms, isConfirming);
         for (int i = 0; reason == RejectReason.NONE && i < legs.size(); i++) {
             reason = checks.checkTrading(legs.id(i));
         }
         return reason;
     }
 
-    private RejectReason checkNames(int accountId, BlockTerms terms) {
+    private RejectReason checkNames(int accountId, BlockTerms terms, boolean isConfirming) {
         boolean isInRange = terms.hasPossibleMonths()
                 && OrderChecks.isPrice(terms.priceTicks())
                 && NumericBounds.isWithin(terms.quantityLots(), 1, NumericBounds.MAX_LOTS);
@@ -180,13 +180,21 @@ public final class Blocks {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         RejectReason reason = killSwitches.check(accountId, false);
+        // Otherwise a maker that has stopped itself would lock its customers into their capped hedges.
+        if (reason == RejectReason.KILL_SWITCH
+                && isConfirming
+                && legs.isCapped()
+                && !killSwitches.isPulledBy(true, accountId)
+                && capped.closes(accountId, terms)) {
+            reason = RejectReason.NONE;
+        }
         return reason == RejectReason.NONE ? clearing.transfers().standing().check(accountId) : reason;
     }
 
     /** Takes the other side, and clears the trade. */
     public RejectReason confirm(int accountId, long blockId, BlockTerms terms, long nonceHigh, long nonceLow) {
         table.expire(logNowNs.getAsLong());
-        RejectReason reason = checkLegs(accountId, terms);
+        RejectReason reason = checkLegs(accountId, terms, true);
         if (reason != RejectReason.NONE) {
             return reason;
         }
@@ -226,8 +234,8 @@ public final class Blocks {
                 Side.BUY,
                 order.priceTicks(),
                 order.quantityLots());
-        RejectReason reason = buyerId == sellerId ? RejectReason.INVALID_PARAMETER : checkLegs(buyerId, buys);
-        reason = reason == RejectReason.NONE ? checkLegs(sellerId, buys.opposite()) : reason;
+        RejectReason reason = buyerId == sellerId ? RejectReason.INVALID_PARAMETER : checkLegs(buyerId, buys, false);
+        reason = reason == RejectReason.NONE ? checkLegs(sellerId, buys.opposite(), false) : reason;
         reason = reason == RejectReason.NONE ? checkAtFixing(order.instrumentId(), order.priceTicks()) : reason;
 
         reason = reason == RejectReason.NONE ? checkExposure(buyerId, buys) : reason;

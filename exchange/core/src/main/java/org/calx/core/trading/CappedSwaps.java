@@ -18,14 +18,31 @@ record CappedSwaps(TradingTables tables, BlockLegs legs) {
     /** Anybody can take an offer to the house, so it must not outlast its price. */
     private static final long HOUSE_CONFIRM_NS = 10_000_000_000L;
 
+    /** Five days, which cover a long weekend. */
+    private static final long WAITING_CONFIRM_NS = 5 * 86_400_000_000_000L;
+
     /** An account without free cash may give away at most one part in this many of the cap, against the marks. */
     private static final int MAX_LOSS_DIVISOR = 5;
 
     /** The log time that the other side has to confirm. */
     static long confirmNs(long nonceHigh, long nonceLow) {
+        if (nonceHigh == ShortText.high(CappedTerms.HOUSE_WAITING)
+                && nonceLow == ShortText.low(CappedTerms.HOUSE_WAITING)) {
+            return WAITING_CONFIRM_NS;
+        }
         boolean isForHouse =
                 nonceHigh == ShortText.high(CappedTerms.HOUSE) && nonceLow == ShortText.low(CappedTerms.HOUSE);
         return isForHouse ? HOUSE_CONFIRM_NS : BlockRules.MAX_CONFIRM_NS;
+    }
+
+    /** Whether the account's side only closes its positions, in every month. */
+    boolean closes(int accountId, BlockTerms terms) {
+        for (int i = 0; i < legs.size(); i++) {
+            if (-terms.side().sign() * tables.clearing().positionLots(accountId, legs.id(i)) < terms.quantityLots()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether the account has the cash for its side. Its limits must have passed, which bounds the amounts. */

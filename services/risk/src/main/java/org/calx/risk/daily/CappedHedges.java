@@ -21,6 +21,7 @@ import org.calx.service.internal.house.HedgeShapes.CappedExits;
 import org.calx.service.internal.house.HedgeShapes.CappedLeg;
 import org.calx.service.internal.house.HedgeShapes.CappedOffer;
 import org.calx.service.internal.house.HedgeShapes.CappedTrade;
+import org.calx.service.internal.house.HedgeShapes.WaitingHedge;
 import org.calx.service.internal.house.HouseBook;
 import org.calx.service.internal.house.HouseLimits;
 import org.calx.service.method.ServiceErrors;
@@ -117,7 +118,29 @@ record CappedHedges(ServiceRuntime runtime, Optional<HouseLimits> house) {
                 start = end;
             }
         }
-        return new CappedExits(exits);
+        return new CappedExits(exits, waiting(account));
+    }
+
+    private List<WaitingHedge> waiting(AccountView account) {
+        return runtime.venue().blocks().waiting().stream()
+                .filter(offer -> offer.isOf(account.accountId)
+                        && offer.timeNs() > runtime.venue().logNowNs()
+                        && CappedTerms.isCapped(offer.instrument().spec))
+                .map(offer -> new WaitingHedge(
+                        Long.toString(offer.blockId()),
+                        offer.instrument().spec.symbol(),
+                        offer.quantityLots(),
+                        offer.months()))
+                .toList();
+    }
+
+    /** A second offer beside a waiting one would trade twice. */
+    private Optional<String> duplicate(AccountView account, CappedMonths months) {
+        String name = months.symbol(months.futures().getFirst());
+        return waiting(account).stream()
+                .filter(offer -> offer.instrumentName().equals(name))
+                .findFirst()
+                .map(_ -> "your offer in " + name + " still waits; withdraw it first");
     }
 
     private boolean isTradable(InstrumentView month) {
@@ -146,7 +169,7 @@ record CappedHedges(ServiceRuntime runtime, Optional<HouseLimits> house) {
                         Math.abs(position.lots()))
                 .orElseThrow(() -> ServiceErrors.WRONG_STATE.because(
                         "the venue has no house maker; close " + first.spec.symbol() + " in its book or by a swap"));
-        return describe(quotes, months, 0);
+        return describe(quotes.closesHouse(months) ? quotes.atOnce() : quotes, months, 0);
     }
 
     private CappedOffer opening(CappedQuotes quotes, CappedMonths months) {
@@ -169,14 +192,16 @@ record CappedHedges(ServiceRuntime runtime, Optional<HouseLimits> house) {
                 Figures.moneyUp(laterFeesMicros
                         + months.cashMicros(
                                 listings(), quotes.customer(), quotes.side().sign() * quotes.lots(), premiumMicros)),
+                quotes.waits(),
                 CappedTrade.of(
                         new CappedLeg(
                                 months.symbol(months.futures().getFirst()),
                                 quotes.side(),
                                 new Money(premiumMicros).shortest(),
                                 quotes.lots()),
-                        months.futures().size()),
-                quotes.refusal(months));
+                        months.futures().size(),
+                        quotes.waits()),
+                quotes.refusal(months).or(() -> duplicate(quotes.customer(), months)));
     }
 
     static BigDecimal price(long micros) {
@@ -184,13 +209,18 @@ record CappedHedges(ServiceRuntime runtime, Optional<HouseLimits> house) {
     }
 
     private Optional<CappedQuotes> quotes(AccountView account, List<InstrumentView> futures, Side side, long lots) {
-        VenueMirror venue = runtime.venue();
         ProductView product = futures.getFirst().product;
-        return house.filter(limits -> venue.accounts().find(limits.accountId()).isPresent()
-                        && product.follows(ProtocolVersion.KEPT_PROMISES)
+        return book(product)
+                .filter(_ -> product.follows(ProtocolVersion.KEPT_PROMISES)
                         && product.policy().kind() != PolicyKind.PERCENT)
-                .map(limits -> new CappedQuotes(
-                        venue, new HouseBook(venue, limits, product.spec.currency()), account, side, lots));
+                .map(book -> new CappedQuotes(runtime.venue(), book, account, side, lots, book.mustWait(product)));
+    }
+
+    /** The house's book in a product's currency; empty without a house maker. */
+    Optional<HouseBook> book(ProductView product) {
+        VenueMirror venue = runtime.venue();
+        return house.filter(limits -> venue.accounts().find(limits.accountId()).isPresent())
+                .map(limits -> new HouseBook(venue, limits, product.spec.currency()));
     }
 
     private Listings listings() {

@@ -53,7 +53,9 @@ final class HedgeMethods {
                     OFFER.cash(),
                     Optional.of(OFFER.low()),
                     Optional.of(OFFER.high()),
-                    Optional.empty())));
+                    Optional.empty(),
+                    false,
+                    List.of())));
 
     private final VenueMirror venue;
     private final HedgeCash cash;
@@ -74,9 +76,11 @@ final class HedgeMethods {
                 BigDecimal.TWO,
                 new BigDecimal("3"),
                 new BigDecimal(cash),
+                false,
                 CappedTrade.of(
                         new CappedLeg("H100.CAP250-29JAN27", side, new BigDecimal("365"), NEED.amount()),
-                        NEED.months()),
+                        NEED.months(),
+                        false),
                 Optional.empty());
     }
 
@@ -106,7 +110,7 @@ final class HedgeMethods {
                                 Access.READ,
                                 "Returns the trades that close the account's capped hedges at the house maker's prices.",
                                 new NoParams(),
-                                new CappedExits(List.of(example(Side.SELL, "-43620"))))
+                                new CappedExits(List.of(example(Side.SELL, "-43620")), List.of()))
                         .errors(ServiceErrors.NOT_FOUND, ServiceErrors.WRONG_STATE),
                 (caller, _) -> capped.exits(account(caller.accountId())));
     }
@@ -116,6 +120,7 @@ final class HedgeMethods {
         return new HedgeWays(account, futures, need.direction(), need.amount())
                 .compare(
                         cash,
+                        capped.book(futures.getFirst().product),
                         capped.offer(account, futures, need.direction(), need.amount()),
                         deposits.flatMap(grid -> grid.await(new LeaseMonths.Query(account.accountId))));
     }

@@ -11,6 +11,9 @@ import org.calx.service.internal.house.HedgeShapes.CappedOffer;
 import org.calx.service.internal.house.HedgeShapes.HedgeComparison;
 import org.calx.service.internal.house.HedgeShapes.HedgeKind;
 import org.calx.service.internal.house.HedgeShapes.HedgeWay;
+import org.calx.service.internal.house.HedgeShapes.WaitingOrder;
+import org.calx.service.internal.house.HouseBook;
+import org.calx.support.Money;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.internal.FirmPrices;
@@ -26,7 +29,11 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
     private static final int DAY_HOURS = 24;
 
     /** Compares the ways; one whose terms are empty is left out. */
-    HedgeComparison compare(HedgeCash cash, Optional<CappedOffer> capped, Optional<ContractDeposit> deposit) {
+    HedgeComparison compare(
+            HedgeCash cash,
+            Optional<HouseBook> house,
+            Optional<CappedOffer> capped,
+            Optional<ContractDeposit> deposit) {
         List<HedgeWay> ways = new ArrayList<>(List.of(inFutures(cash)));
         capped.ifPresent(offer -> ways.add(new HedgeWay(
                 HedgeKind.CAPPED,
@@ -35,9 +42,13 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
                 offer.cash(),
                 Optional.of(offer.low()),
                 Optional.of(offer.high()),
-                offer.obstacle())));
+                offer.obstacle(),
+                offer.waits(),
+                List.of())));
         deposit.ifPresent(terms -> ways.add(byContract(terms.percent())));
         InstrumentView first = futures.getFirst();
+        house.filter(book -> book.mustWait(first.product) && book.carriedLots(futures, side) >= lots)
+                .ifPresent(book -> ways.add(byWaiting(cash, book)));
         return new HedgeComparison(
                 first.product.spec.currency().name(),
                 CappedHedges.price(curveMicros()),
@@ -74,20 +85,55 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
             orders.add(new HypotheticalOrder(future, side, ticks, lots));
         }
         long allLots = lots * futures.size();
+        Optional<String> obstacle = missingLots == 0
+                ? Optional.empty()
+                : Optional.of(
+                        "the books lack %d of %d lots; ask providers for a price".formatted(missingLots, allLots));
+        return ofOrders(HedgeKind.FUTURES, cash, orders, costTicks * tickMicros / allLots, obstacle);
+    }
+
+    /** Limit orders that the house fills when the next prices arrive, unless those have moved against the customer. */
+    private HedgeWay byWaiting(HedgeCash cash, HouseBook book) {
+        long tickMicros = futures.getFirst().product.spec.tickMicros();
+        List<HypotheticalOrder> orders = new ArrayList<>();
+        for (InstrumentView future : futures) {
+            long micros = book.waitedMicros(future, side, lots);
+            long signedMicros = side.sign() * micros + Figures.times(micros, HouseBook.WAITING_ALLOWANCE_BPS);
+            orders.add(new HypotheticalOrder(future, side, side.sign() * Math.ceilDiv(signedMicros, tickMicros), lots));
+        }
+        long sumTicks = orders.stream().mapToLong(HypotheticalOrder::priceTicks).sum();
+        return ofOrders(
+                HedgeKind.WAITING_FUTURES, cash, orders, sumTicks * tickMicros / orders.size(), Optional.empty());
+    }
+
+    private HedgeWay ofOrders(
+            HedgeKind kind,
+            HedgeCash cash,
+            List<HypotheticalOrder> orders,
+            long priceMicros,
+            Optional<String> obstacle) {
         Shapes.HedgeCashNeeds needs = cash.of(account, orders);
+        boolean waits = kind == HedgeKind.WAITING_FUTURES;
         return new HedgeWay(
-                HedgeKind.FUTURES,
-                CappedHedges.price(costTicks * tickMicros / allLots),
+                kind,
+                CappedHedges.price(priceMicros),
                 needs.cashNow()
                         .subtract(Figures.money(cash.reliefMicros(account, orders)))
                         .setScale(2, RoundingMode.CEILING),
                 needs.cashAfterMove(),
                 Optional.empty(),
                 Optional.empty(),
-                missingLots == 0
-                        ? Optional.empty()
-                        : Optional.of("the books lack %d of %d lots; ask providers for a price"
-                                .formatted(missingLots, allLots)));
+                obstacle,
+                waits,
+                waits ? orders.stream().map(HedgeWays::describe).toList() : List.of());
+    }
+
+    private static WaitingOrder describe(HypotheticalOrder order) {
+        InstrumentView future = order.instrument();
+        return new WaitingOrder(
+                future.spec.symbol(),
+                order.lots(),
+                new Money(order.priceTicks() * future.product.spec.tickMicros()).shortest());
     }
 
     /** The buyer pays the first month at signing, and secures only the others. */
@@ -102,7 +148,9 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
                 Figures.moneyUp(nowMicros + Figures.times(securedMicros, MovedMonth.MOVE_BPS)),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of("priced at the curve; a tender gives the real price"));
+                Optional.of("priced at the curve; a tender gives the real price"),
+                false,
+                List.of());
     }
 
     private long rentMicros(InstrumentView month) {

@@ -6,69 +6,17 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import org.calx.acceptance.simulator.venue.Client;
-import org.calx.acceptance.simulator.venue.SimulatedVenue;
-import org.calx.report.Seeds;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The unedited venue with a house maker of a million, and an index of 2.50. */
-class HouseHedgesTest {
-    private static final String EXECUTE = "private/execute_block_trade";
-    private static final String PREPARE = "private/risk.prepare_capped_hedge";
-    private static final int FUTURES = 0;
-    private static final int CAPPED = 1;
-    private static final int CONTRACT = 2;
-
-    @TempDir
-    Path temp;
-
-    private SimulatedVenue venue;
-    private int accounts;
-
-    /** Starts on 28 September. From each following day, seven simulated sources ask the next of these prices. */
-    private void open(double... later) throws IOException {
-        StringBuilder csv = new StringBuilder("date,model,provider,price,unit\n");
-        for (int day = -35; day < 10; day++) {
-            double price = day < 1 ? 2.5 : later[Math.min(day, later.length) - 1];
-            for (int source = 0; source < 7; source++) {
-                csv.append(String.format(
-                        Locale.ROOT,
-                        "%s,H100,cloud%d,%.3f,USD/GPU-hour\n",
-                        LocalDate.of(2026, 9, 28).plusDays(day),
-                        source,
-                        price + (source - 3) / 100.0));
-            }
-        }
-        venue = SimulatedVenue.create(
-                Seeds.get(),
-                temp.resolve("v"),
-                Instant.parse("2026-09-28T12:00:00Z"),
-                "--time-zone",
-                "UTC",
-                "--maker",
-                1_000_000,
-                "--prices",
-                Files.writeString(temp.resolve("prices.csv"), csv));
-        venue.settle();
-    }
-
-    @AfterEach
-    void close() {
-        venue.close();
-    }
-
+/** Hedges with the house maker, while list prices arrive each day. */
+class HouseHedgesTest extends HouseStory {
     @Test
     void aReaderOfListPricesGainsLittleAndHedgersStillGetTheirMonths() throws IOException {
         open(2.61, 2.725);
@@ -143,83 +91,40 @@ class HouseHedgesTest {
         assertThat(lab.call("private/get_pending_block_trades", "")).isEmpty();
     }
 
-    /** Opens a capped hedge in a new account with exactly the stated cash. */
-    private Client cap(String side, int lots, int months) {
-        JsonNode shown = compare(customer(1), side, lots, months).get("ways").get(CAPPED);
-        double rent = shown.get("price").asDouble() * 730 * lots * months;
-        assertThat((shown.get("cash_at_worst").asDouble() - 1.90 * lots * months) / rent)
-                .isBetween(0.19, 0.2001);
-        Client hedger = customer(shown.get("cash_at_worst").decimalValue());
-        hedger.call(EXECUTE, hedger.call(PREPARE, need(side, lots, months)).get("trade"));
-        assertThat(heldMonths(hedger)).isEqualTo(months);
-        venue.settle();
-        return hedger;
+    /** The lab's hedge gains about 400,000, which is beyond the house's loss limit. */
+    @Test
+    void aStoppedHouseStillClosesACappedHedge() throws IOException {
+        open(3.2, 4, 5);
+        Client lab = cap("buy", 85, 12);
+        advanceTo("10-02");
+        assertThatThrownBy(() -> lab.call(PREPARE, need("buy", 1, 1))).hasMessageContaining("has stopped");
+        JsonNode exit = lab.call("private/risk.get_capped_exits", "").at("/exits/0");
+        assertThat(exit.path("obstacle").asString()).isEmpty();
+        lab.call(EXECUTE, exit.get("trade"));
+        assertThat(heldMonths(lab)).isZero();
     }
 
-    private void advanceTo(String day) {
-        venue.advanceTo(Instant.parse("2026-" + day + "T12:00:00Z"));
-        venue.settle();
-    }
-
-    private Client customer(Number cash) {
-        int id = ++accounts;
-        venue.operate("account", "open", "--name", "customer" + id).orThrow();
-        venue.operate("deposit", "--account", id, "--amount", cash).orThrow();
-        return venue.newKey(id, "read,trade");
-    }
-
-    private JsonNode buy(Client buyer, String month, int lots, double timesMark) {
-        JsonNode answer = buyer.call(
-                "private/buy",
-                "'instrument_name': '%s', 'amount': %d, 'price': %s, 'time_in_force': 'immediate_or_cancel'"
-                        .formatted(
-                                month,
-                                lots,
-                                BigDecimal.valueOf(timesMark * mark(buyer, month))
-                                        .setScale(2, RoundingMode.DOWN)));
-        venue.settle();
-        return answer.get("order");
-    }
-
-    private static String need(String side, int lots, int months) {
-        return "'product': 'H100', 'direction': '%s', 'amount': %d, 'months': %d".formatted(side, lots, months);
-    }
-
-    private static JsonNode compare(Client client, String side, int lots, int months) {
-        return client.call("private/risk.compare_hedges", need(side, lots, months));
-    }
-
-    /** The months after the running one. */
-    private List<String> months(Client client, int count) {
-        return client.call("public/get_instruments", "'currency': 'H100', 'kind': 'future'")
-                .valueStream()
-                .filter(each ->
-                        each.get("expiration_timestamp").asLong() > venue.now().toEpochMilli())
-                .sorted(Comparator.comparingLong(
-                        each -> each.get("expiration_timestamp").asLong()))
-                .map(each -> each.get("instrument_name").asString())
-                .filter(name -> name.matches("H100-\\d+[A-Z]{3}\\d\\d"))
-                .skip(1)
-                .limit(count)
-                .toList();
-    }
-
-    private static double mark(Client client, String month) {
-        return client.call("public/ticker", "'instrument_name': '" + month + "'")
-                .get("mark_price")
-                .asDouble();
-    }
-
-    private static double money(Client client, String field) {
-        return client.call("private/get_account_summary", "'currency': 'USD'")
-                .get(field)
-                .asDouble();
-    }
-
-    private static long heldMonths(Client client) {
-        return client.call("private/get_positions", "")
-                .valueStream()
-                .filter(each -> each.get("size").asInt() != 0)
-                .count();
+    /** October's mean is 2.70, so each side ends with the difference from its price on 7,300 hours, less 19 in fees. */
+    @Test
+    @Tag("long")
+    void aCappedMonthPaysAtExpiry() throws IOException {
+        open(2.7);
+        Map<Client, Double> expected = new LinkedHashMap<>();
+        for (String side : List.of("buy", "sell")) {
+            Client hedger = customer(10_000);
+            JsonNode offer = hedger.call(PREPARE, need(side, 10, 1));
+            hedger.call(EXECUTE, offer.get("trade"));
+            expected.put(
+                    hedger,
+                    10_000
+                            - 19
+                            + ("buy".equals(side) ? 7_300 : -7_300)
+                                    * (2.7 - offer.get("price").asDouble()));
+        }
+        advanceTo("11-04");
+        expected.forEach((hedger, funds) -> {
+            assertThat(heldMonths(hedger)).isZero();
+            assertThat(money(hedger, "available_funds")).isCloseTo(funds, within(10.0));
+        });
     }
 }

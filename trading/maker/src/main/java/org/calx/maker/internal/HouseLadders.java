@@ -25,6 +25,7 @@ final class HouseLadders {
     private final HouseBook book;
     private final AccountView account;
     private final HousePrices prices;
+    private final WaitingOrders waiting;
     private final Map<Integer, DutyDay> duties;
 
     /** The position, long or short, that each month's quotes may lead to. */
@@ -34,7 +35,13 @@ final class HouseLadders {
     private long usedMicros;
     private long slopeLossMicros;
 
-    HouseLadders(HouseBook book, AccountView account, HousePrices prices, Map<Integer, DutyDay> duties) {
+    HouseLadders(
+            HouseBook book,
+            AccountView account,
+            HousePrices prices,
+            Map<Integer, DutyDay> duties,
+            WaitingOrders waiting) {
+        this.waiting = waiting;
         this.book = book;
         this.account = account;
         this.prices = prices;
@@ -105,13 +112,19 @@ final class HouseLadders {
         }
     }
 
-    /** Lots that close the position join the first rung, so a customer can always trade back. */
+    /** Lots that close the position join the first rung, so a customer can always trade back. While large orders wait, few others do. */
     private List<Step> steps(InstrumentView future, Side side, boolean isReserve) {
         long heldLots = side.sign() * account.position(future).lots();
         boolean onlyCloses = isReserve && heldLots < 0;
-        long leftLots = onlyCloses ? -heldLots : reachLots.get(future) - heldLots;
+        long leftLots = Math.min(
+                onlyCloses ? -heldLots : reachLots.get(future) - heldLots,
+                HouseBook.allowedLots(
+                        future.product, side, account.position(future).lots()));
         long inventoryLots = side.sign() * book.inventoryLots(future);
         long rungLots = book.rungLots(future);
+        long smallLots = book.mustWait(future.product)
+                ? Math.max(0, side.sign() * waiting.baseLots(future)) + refillLots(future) - heldLots
+                : Long.MAX_VALUE;
         List<Step> steps = new ArrayList<>();
         while (steps.size() < HouseBook.RUNGS) {
             long rung = Math.max(0, inventoryLots) / rungLots;
@@ -120,6 +133,14 @@ final class HouseLadders {
                     Math.max(owedLots(future), (rung + 1) * rungLots - inventoryLots));
             long skewBps = isReserve && !onlyCloses ? HouseBook.MAX_SKEW_BPS : HouseBook.skewBps(rung);
             long ticks = priceTicks(future, side, skewBps, steps.isEmpty());
+            if (smallLots > 0) {
+                lots = Math.min(lots, smallLots);
+                smallLots -= lots;
+            } else {
+                long valueTicks = prices.valueTicks(future, side);
+                long distanceTicks = Math.ceilDiv(valueTicks * HouseBook.NO_WAIT_BPS, HouseBook.WHOLE_BPS);
+                ticks = valueTicks - side.sign() * Math.max(Math.abs(ticks - valueTicks), distanceTicks);
+            }
             steps.add(lots > 0 && isAllowed(future, ticks) ? new Step(ticks, lots) : Step.NONE);
             leftLots -= lots;
             inventoryLots += lots;

@@ -32,10 +32,12 @@ final class HousePlan {
     private final HouseTerms terms;
     private final AccountView account;
     private final HousePrices prices;
+    private final WaitingOrders waiting;
     private final Map<Integer, DutyDay> duties = new HashMap<>();
     private final List<Map<Integer, Quote>> levels;
 
-    private HousePlan(VenueMirror venue, HouseTerms terms, int depth) {
+    private HousePlan(VenueMirror venue, HouseTerms terms, WaitingOrders waiting, int depth) {
+        this.waiting = waiting;
         this.venue = venue;
         prices = new HousePrices(venue.listings());
         levels = Stream.<Map<Integer, Quote>>generate(TreeMap::new).limit(depth).toList();
@@ -47,8 +49,8 @@ final class HousePlan {
     }
 
     /** For each of so many price levels, the best first, the quotes by instrument id. */
-    static List<Map<Integer, Quote>> quotes(VenueMirror venue, HouseTerms terms, int depth) {
-        HousePlan plan = new HousePlan(venue, terms, depth);
+    static List<Map<Integer, Quote>> quotes(VenueMirror venue, HouseTerms terms, WaitingOrders waiting, int depth) {
+        HousePlan plan = new HousePlan(venue, terms, waiting, depth);
         venue.listings().live().stream()
                 .filter(plan::isQuoted)
                 .sorted(Comparator.comparing(
@@ -89,7 +91,7 @@ final class HousePlan {
     private void share(Currency currency, List<InstrumentView> instruments) {
         HouseBook book = new HouseBook(venue, terms.limits(), currency);
         if (terms.quotesFutures()) {
-            new HouseLadders(book, account, prices, duties).quote(instruments, levels);
+            new HouseLadders(book, account, prices, duties, waiting).quote(instruments, levels);
             return;
         }
         Map<ProductView, Integer> weights = new LinkedHashMap<>();

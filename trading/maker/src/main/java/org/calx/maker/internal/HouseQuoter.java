@@ -29,7 +29,7 @@ import org.calx.view.OrderView;
 import org.calx.view.VenueMirror;
 
 /**
- * The venue's own market maker. It keeps no state: at its loss limit it engages its account's kill switch, which the log remembers. One thread
+ * The venue's own market maker. It stores nothing: at its loss limit it engages its account's kill switch, which the log remembers. One thread
  * polls the client and calls {@link #doWork}.
  */
 public final class HouseQuoter {
@@ -46,6 +46,7 @@ public final class HouseQuoter {
     private final Notices notices = new Notices();
     private final QuoteBatch batch;
     private final HouseSwaps swaps;
+    private final WaitingOrders waiting;
 
     /** One quote group for each price level. */
     private List<CompletableFuture<CommandOutcome>> groups = List.of();
@@ -73,13 +74,16 @@ public final class HouseQuoter {
         // block it.
         batch = new QuoteBatch(terms.accountId(), false);
         swaps = new HouseSwaps(client, venue, terms.limits());
+        waiting = new WaitingOrders(venue, terms.limits());
         client.addReader((_, _, _, event) -> onEvent(event));
     }
 
     private void onEvent(ExchangeEvent event) {
         switch (event) {
-            case ExchangeEvent.FixingPublished _, ExchangeEvent.MarkSet _, ExchangeEvent.BlockProposed _ ->
-                hasNews = true;
+            case ExchangeEvent.FixingPublished _,
+                    ExchangeEvent.MarkSet _,
+                    ExchangeEvent.IndexStatePublished _,
+                    ExchangeEvent.BlockProposed _ -> hasNews = true;
             case ExchangeEvent.OrderCancelled order ->
                 hasNews |= order.accountId() == terms.accountId() && order.reason() == CancelReason.GOOD_TIL_DATE;
             case ExchangeEvent.Trade trade ->
@@ -124,6 +128,7 @@ public final class HouseQuoter {
         }
         groups = List.of();
         last = CompletableFuture.completedFuture(null);
+        waiting.clear();
         isAtWork = false;
         status = READING;
         return work;
@@ -190,8 +195,13 @@ public final class HouseQuoter {
             last = client.setKillSwitch(terms.accountId(), true);
         }
         String problem = problem(account, lossMicros);
+        waiting.update(swaps::release);
+        if (terms.quotesFutures() && last.isDone() && trade(problem.isEmpty())) {
+            hasNews = true;
+            return;
+        }
         List<Map<Integer, Quote>> levels =
-                problem.isEmpty() ? HousePlan.quotes(venue, terms, groups.size()) : List.of(Map.of());
+                problem.isEmpty() ? HousePlan.quotes(venue, terms, waiting, groups.size()) : List.of(Map.of());
         if (problem.isEmpty()) {
             send(levels, account);
         } else if (last.isDone() && !account.openOrders().isEmpty()) {
@@ -251,14 +261,21 @@ public final class HouseQuoter {
         return new Money(micros).decimal().setScale(2, RoundingMode.HALF_UP) + " " + terms.currency();
     }
 
-    private void send(List<Map<Integer, Quote>> levels, AccountView account) {
-        Optional<CompletableFuture<CommandOutcome>> swap =
-                terms.quotesFutures() ? swaps.confirmNext() : Optional.empty();
-        if (swap.isPresent()) {
-            last = swap.get();
-            hasNews = true;
-            return;
+    /** Takes one capped hedge or waiting order, if any is due. A stopped house only closes capped hedges. */
+    private boolean trade(boolean isQuoting) {
+        Optional<CompletableFuture<CommandOutcome>> sent = swaps.confirmNext(isQuoting);
+        if (sent.isEmpty() && isQuoting) {
+            sent = waiting.nextFill().map(order -> {
+                // Its quotes hold the capital that the order needs.
+                client.massCancel(terms.accountId(), 0);
+                return client.submitOrder(order);
+            });
         }
+        sent.ifPresent(outcome -> last = outcome);
+        return sent.isPresent();
+    }
+
+    private void send(List<Map<Integer, Quote>> levels, AccountView account) {
         // Rungs move up as they fill. Sending the deepest level first never shows one of them twice.
         for (int level = levels.size() - 1; level >= 0; level--) {
             send((int) groups.get(level).join().reference(), levels.get(level), account);

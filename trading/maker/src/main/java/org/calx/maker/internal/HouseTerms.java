@@ -7,6 +7,7 @@ import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
 import org.calx.service.internal.house.HouseLimits;
+import org.calx.service.internal.house.LargeOrders;
 
 /**
  * The terms of a venue's own market maker, from the file that the venue writes for it.
@@ -23,11 +24,12 @@ public record HouseTerms(
         Currency currency,
         long capitalMicros,
         long lossLimitMicros,
-        int months) {
+        int months,
+        LargeOrders largeOrders) {
     private static final int MICRO_DIGITS = 6;
 
     HouseLimits limits() {
-        return new HouseLimits(accountId, products, lossLimitMicros, months);
+        return new HouseLimits(accountId, products, lossLimitMicros, months, largeOrders);
     }
 
     /** Reads a maker's file. The result is empty unless it has the section {@code house}. */
@@ -50,7 +52,7 @@ public record HouseTerms(
                         "recordings",
                         "standby",
                         "house"));
-        config.refuseUnknown("house", Set.of("currency", "capital", "loss-limit", "months"));
+        config.refuseUnknown("house", Set.of("currency", "capital", "loss-limit", "months", LargeOrders.KEY));
         return Optional.of(new HouseTerms(
                 config.whole("account", 1, Integer.MAX_VALUE),
                 config.texts("products"),
@@ -58,6 +60,7 @@ public record HouseTerms(
                 config.oneOf("house.currency", Currency.class, Currency.USD),
                 config.decimal("house.capital", MICRO_DIGITS, 0, Long.MAX_VALUE),
                 config.decimal("house.loss-limit", MICRO_DIGITS, 0, Long.MAX_VALUE),
-                config.has("house.months") ? config.whole("house.months", 1, Integer.MAX_VALUE) : Integer.MAX_VALUE));
+                config.has("house.months") ? config.whole("house.months", 1, Integer.MAX_VALUE) : Integer.MAX_VALUE,
+                config.oneOf("house." + LargeOrders.KEY, LargeOrders.class, LargeOrders.IMMEDIATE)));
     }
 }

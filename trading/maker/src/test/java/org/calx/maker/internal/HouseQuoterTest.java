@@ -17,6 +17,7 @@ import org.calx.model.PriceRule;
 import org.calx.model.PriceStatus;
 import org.calx.model.Side;
 import org.calx.service.Standby;
+import org.calx.service.internal.house.LargeOrders;
 import org.calx.testkit.venue.SmallVenue;
 import org.calx.view.Detail;
 import org.calx.view.OrderView;
@@ -40,6 +41,7 @@ class HouseQuoterTest {
     private HouseQuoter quoter;
     private long nowNs;
     private int months = 6;
+    private LargeOrders largeOrders = LargeOrders.IMMEDIATE;
 
     @BeforeEach
     void emptyTheBooks() {
@@ -90,6 +92,26 @@ class HouseQuoterTest {
         order(JANUARY, Side.BUY, 253, 500);
         assertThat(held(JANUARY)).isEqualTo(-22);
         assertThat(best(JANUARY)).containsExactly(248L, 255L);
+    }
+
+    /** A quarter of a rung of 11 is two lots, and 9 % above 2.50 is 2.725. */
+    @Test
+    void whileLargeOrdersWaitItSellsLittleAndARoundTripRenewsNothing() {
+        largeOrders = LargeOrders.WAITING;
+        start(true);
+        order(JANUARY, Side.BUY, 252, 2);
+        order(JANUARY, Side.SELL, 248, 2);
+        order(JANUARY, Side.BUY, 272, 50);
+        assertThat(held(JANUARY)).isEqualTo(-2);
+        assertThat(best(JANUARY)).containsExactly(248L, 273L);
+    }
+
+    @Test
+    void quotesUpToThePositionLimitThatTheIndexSets() {
+        exchange.done(exchange.operator.publishIndexState(1, 0, 0, 15, 0));
+        start(true);
+        order(JANUARY, Side.BUY, 260, 50);
+        assertThat(held(JANUARY)).isEqualTo(-15);
     }
 
     /** June 2028 is over 18 months away. A slope that is wrong by 20 % a year costs 547.50 a lot, and the limit is 25,000. */
@@ -270,7 +292,8 @@ class HouseQuoterTest {
                 Currency.USD,
                 100_000 * Currency.MICROS,
                 25_000 * Currency.MICROS,
-                months);
+                months,
+                largeOrders);
     }
 
     private void move(long micros) {

@@ -99,6 +99,12 @@ final class Risks {
                     "The curve is flat, so far months and GPUs as collateral are valued as if they did not age.",
                     "curve.ageing { depreciation = 0.20, power-share = 0.125 }");
         }
+        if (file.yes("services.maker.enabled", false) && !file.has("services.maker.large-orders")) {
+            edit(
+                    "large-orders",
+                    "The house maker trades its full size with a customer who knows the next fixing.",
+                    "services.maker.large-orders = indicative");
+        }
         requireOfProducts("price-band", "Price bands do not follow the price.", "limits.price-band-share", "0.25");
         if (Readiness.isEnabled(file, "index") && !file.has("services.index.review")) {
             edit(

@@ -14,8 +14,10 @@ import org.calx.view.margin.Withdrawable;
  *
  * @param side the customer's
  * @param lots in each month
+ * @param waits whether the premium is the limit of an offer that waits for the next prices
  */
-public record CappedQuotes(VenueMirror venue, HouseBook book, AccountView customer, Side side, long lots) {
+public record CappedQuotes(
+        VenueMirror venue, HouseBook book, AccountView customer, Side side, long lots, boolean waits) {
     /** The house prices at whichever of these yearly volatilities is worse for it. */
     private static final double LOW_VOLATILITY = 0.25;
 
@@ -79,15 +81,27 @@ public record CappedQuotes(VenueMirror venue, HouseBook book, AccountView custom
         long midwayLots = Math.max(0, lots / 2 / 2 - side.sign() * book.inventoryLots(future));
         long bps = HouseBook.HALF_SPREAD_BPS
                 + HouseBook.termBps(future)
+                + (waits ? HouseBook.WAITING_ALLOWANCE_BPS : 0)
                 + HouseBook.skewBps(midwayLots / book.rungLots(future));
         return book.values.safeMicros(future, side.opposite())
                 * (HouseBook.WHOLE_BPS + side.sign() * bps)
                 / HouseBook.WHOLE_BPS;
     }
 
+    /** Whether the trade only closes positions of the house, which it does without waiting, and even after its loss limit. */
+    public boolean closesHouse(CappedMonths months) {
+        return months.futures().stream()
+                .allMatch(future -> side.sign() * months.heldLots(venue.listings(), book.account, future) >= lots);
+    }
+
+    /** The terms of the same trade without waiting. */
+    public CappedQuotes atOnce() {
+        return new CappedQuotes(venue, book, customer, side, lots, false);
+    }
+
     /** Why the house does not trade at its premium; empty if it does. A customer who closes meets none of its limits but its cash. */
     public Optional<String> refusal(CappedMonths months) {
-        if (book.account.killSwitch().isPulled()) {
+        if (book.account.killSwitch().byVenue() || book.account.killSwitch().byAccount() && !closesHouse(months)) {
             return Optional.of("the house maker has stopped");
         }
         for (InstrumentView future : months.futures()) {
@@ -100,6 +114,14 @@ public record CappedQuotes(VenueMirror venue, HouseBook book, AccountView custom
         if (!closes && !months.futures().stream().allMatch(book.limits::covers)) {
             return Optional.of("the house maker quotes only " + String.join(", ", book.limits.products()) + ", for "
                     + book.limits.months() + " months including this one");
+        }
+        if (months.futures().stream()
+                .anyMatch(future -> lots
+                        > HouseBook.allowedLots(
+                                future.product,
+                                side.opposite(),
+                                months.heldLots(venue.listings(), book.account, future)))) {
+            return Optional.of("the house maker would exceed the position limit; ask for fewer GPUs");
         }
         long premiumMicros = premiumMicros(months);
         long percent = 100 * premiumMicros / months.terms().capMicros();

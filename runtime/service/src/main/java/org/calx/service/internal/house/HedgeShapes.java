@@ -37,7 +37,8 @@ public final class HedgeShapes {
     public enum HedgeKind {
         FUTURES,
         CAPPED,
-        CONTRACT
+        CONTRACT,
+        WAITING_FUTURES
     }
 
     /** What one way costs. */
@@ -58,7 +59,19 @@ public final class HedgeShapes {
             @Field("The highest.") Optional<BigDecimal> high,
 
             @Field("Why it cannot be traded at once, which makes its figures estimates.")
-            Optional<String> obstacle) {}
+            Optional<String> obstacle,
+
+            @Field("Whether it trades only when the next day's prices arrive, and only if its price still holds then.")
+            boolean waits,
+
+            @Field("For `waiting_futures`, the limit orders to leave in the books.")
+            List<WaitingOrder> orders) {}
+
+    /** The parameters of {@code private/buy} or {@code private/sell}. */
+    public record WaitingOrder(
+            @Field("A month's future.") String instrumentName,
+            @Field(value = "The size.", unit = "lots") long amount,
+            @Field("The limit.") BigDecimal price) {}
 
     /** The ways side by side. */
     public record HedgeComparison(
@@ -78,16 +91,21 @@ public final class HedgeShapes {
             @Field("The premium of a lot.") BigDecimal price,
             @Field(value = "In each month.", unit = "lots") long amount) {}
 
-    /** The parameters of {@code private/execute_block_trade}. */
+    /** The parameters of a block trade. */
     public record CappedTrade(
             @Field("One trade.") List<CappedLeg> trades,
             @Field("Its months.") int swapMonths,
             @Field("Always `maker`.") String role,
-            @Field("Always `house`.") String nonce,
-            @Field("Always `house`.") String counterpartySignature) {
+
+            @Field("`house`, or `house-waiting` for an offer that waits.")
+            String nonce,
+
+            @Field("`house`, unless the offer waits.") Optional<String> counterpartySignature) {
         /** A trade with the house maker. */
-        public static CappedTrade of(CappedLeg leg, int months) {
-            return new CappedTrade(List.of(leg), months, "maker", CappedTerms.HOUSE, CappedTerms.HOUSE);
+        public static CappedTrade of(CappedLeg leg, int months, boolean waits) {
+            return waits
+                    ? new CappedTrade(List.of(leg), months, "maker", CappedTerms.HOUSE_WAITING, Optional.empty())
+                    : new CappedTrade(List.of(leg), months, "maker", CappedTerms.HOUSE, Optional.of(CappedTerms.HOUSE));
         }
     }
 
@@ -106,7 +124,10 @@ public final class HedgeShapes {
             @Field("The free cash that the trade uses, with all fees; negative if it frees cash.")
             BigDecimal cash,
 
-            @Field("The parameters of `private/execute_block_trade`.")
+            @Field("Whether it trades only when the next day's prices arrive, and only if its price still holds then.")
+            boolean waits,
+
+            @Field("The parameters of `private/execute_block_trade`, or of `private/verify_block_trade` if it waits.")
             CappedTrade trade,
 
             @Field("Why the house maker would not take it now.")
@@ -115,5 +136,16 @@ public final class HedgeShapes {
     /** An account's capped hedges. */
     public record CappedExits(
             @Field("For each hedge, the trade that closes it.")
-            List<CappedOffer> exits) {}
+            List<CappedOffer> exits,
+
+            @Field("Its offers that have not traded yet.") List<WaitingHedge> waiting) {}
+
+    /** An offer that waits. */
+    public record WaitingHedge(
+            @Field("Withdraws it in `private/invalidate_block_trade_signature`.")
+            String signature,
+
+            @Field("The first month.") String instrumentName,
+            @Field(value = "In each month.", unit = "lots") long amount,
+            @Field("Its months.") int months) {}
 }

@@ -1,8 +1,10 @@
 package org.calx.service.internal.house;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.calx.model.Currency;
 import org.calx.model.PriceStatus;
 import org.calx.model.ProductClass;
@@ -38,6 +40,12 @@ public final class HouseBook {
 
     /** The highest markup for inventory. */
     public static final long MAX_SKEW_BPS = 1_000;
+
+    /** The distance from its value of a large order that does not wait: two daily moves of 4.4 %. */
+    public static final long NO_WAIT_BPS = 900;
+
+    /** What a waiting order adds to its limit, since far months roll up the slope and rungs change size meanwhile. */
+    public static final long WAITING_ALLOWANCE_BPS = 35;
 
     private static final long RUNG_BPS = 60;
     private static final int NEAR_MONTHS = 6;
@@ -155,6 +163,62 @@ public final class HouseBook {
     /** The signed position that sets a month's prices. A capped lot moves about half as much as a future. */
     public long inventoryLots(InstrumentView future) {
         return account.position(future).lots() + cappedLots.getOrDefault(future, 0L) / 2;
+    }
+
+    /** Whether a large order in the product must now wait for the next prices. */
+    public boolean mustWait(ProductView product) {
+        return limits.largeOrders().mustWait(product);
+    }
+
+    /**
+     * The mean price on the ladder of lots that have waited, in micros per unit. A resting order raises the mark itself, so the ladder starts
+     * from the index, and the mark only bounds the result.
+     *
+     * @param side the customer's
+     * @param lots at least 1
+     */
+    public long waitedMicros(InstrumentView future, Side side, long lots) {
+        long rungLots = rungLots(future);
+        long startLots = -side.sign() * inventoryLots(future);
+        long sumBps = LongStream.range(startLots, startLots + lots)
+                .map(lot -> skewBps(Math.max(0, lot) / rungLots))
+                .sum();
+        int sign = side.sign();
+        long indexMicros = sign * Math.max(sign * values.fixedMicros(future), sign * values.latestMicros(future));
+        long ladderMicros =
+                indexMicros * (WHOLE_BPS + sign * (HALF_SPREAD_BPS + termBps(future) + sumBps / lots)) / WHOLE_BPS;
+        long boundMicros = future.markMicros() * (WHOLE_BPS - sign * HALF_SPREAD_BPS) / WHOLE_BPS;
+        return sign * Math.max(sign * ladderMicros, sign * boundMicros);
+    }
+
+    /** The lots that the position limit leaves it on a side, with this signed position. The index can lower that limit. */
+    public static long allowedLots(ProductView product, Side side, long heldLots) {
+        return Math.max(0, product.indexState().positionLimitLots(product.parameters()) - side.sign() * heldLots);
+    }
+
+    /** The lots that its capital carries in each of these months of one product, for a customer on this side. */
+    public long carriedLots(List<InstrumentView> futures, Side side) {
+        long roomMicros =
+                Math.min(roomMicros(WORKING_PERCENT), roomMicros(WORKING_PERCENT, futures.getFirst().product));
+        long slopeMicros = futures.stream().mapToLong(this::slopeLossMicros).sum();
+        long openingLots = Math.min(
+                roomMicros / futures.stream().mapToLong(this::lotMicros).sum(),
+                slopeMicros == 0 ? Long.MAX_VALUE : slopeRoomMicros / slopeMicros);
+        long closingLots = futures.stream()
+                .mapToLong(future ->
+                        Math.max(0, side.sign() * account.position(future).lots()))
+                .min()
+                .orElseThrow();
+        long allowedLots = futures.stream()
+                .mapToLong(future -> allowedLots(
+                        future.product,
+                        side.opposite(),
+                        account.position(future).lots()))
+                .min()
+                .orElseThrow();
+        return account.killSwitch().isPulled() || !futures.stream().allMatch(limits::covers)
+                ? 0
+                : Math.min(allowedLots, closingLots + Math.max(0, openingLots));
     }
 
     /** The markup of a rung, counted from 0. Beyond a month's own share of the capital it rises twice as fast. */

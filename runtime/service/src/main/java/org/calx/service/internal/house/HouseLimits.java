@@ -15,7 +15,8 @@ import org.calx.view.InstrumentView;
  * @param lossLimitMicros it stops when it is worth this much less than its capital
  * @param months how many calendar months it quotes, counting the present one
  */
-public record HouseLimits(int accountId, List<String> products, long lossLimitMicros, int months) {
+public record HouseLimits(
+        int accountId, List<String> products, long lossLimitMicros, int months, LargeOrders largeOrders) {
     private static final int MICRO_DIGITS = 6;
 
     /** Reads the section that a venue writes for {@code VenueFact.HOUSE_MAKER}; empty without one. */
@@ -23,12 +24,13 @@ public record HouseLimits(int accountId, List<String> products, long lossLimitMi
         if (!config.has(key)) {
             return Optional.empty();
         }
-        config.refuseUnknown(key, Set.of("account", "products", "loss-limit", "months"));
+        config.refuseUnknown(key, Set.of("account", "products", "loss-limit", "months", LargeOrders.KEY));
         return Optional.of(new HouseLimits(
                 config.whole(key + ".account", 1, Integer.MAX_VALUE),
                 config.texts(key + ".products"),
                 config.decimal(key + ".loss-limit", MICRO_DIGITS, 0, Long.MAX_VALUE),
-                config.whole(key + ".months", 1, Integer.MAX_VALUE, Integer.MAX_VALUE)));
+                config.whole(key + ".months", 1, Integer.MAX_VALUE, Integer.MAX_VALUE),
+                config.oneOf(key + "." + LargeOrders.KEY, LargeOrders.class, LargeOrders.IMMEDIATE)));
     }
 
     /** Whether the house opens positions in an instrument's product and month. */

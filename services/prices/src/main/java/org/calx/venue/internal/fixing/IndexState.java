@@ -124,25 +124,32 @@ public record IndexState(
                 : (int) Math.round(Math.min(1, firmWeight(benchmark)) * RiskRules.UNIT_BPS);
         Optional<Fixing> indicative =
                 rows.isEmpty() ? Optional.empty() : indicative(product, rows.getLast(), last.get(), rules);
-        long micros = indicative.map(Fixing::priceMicros).orElse(0L);
+        // The day alone tells makers that its prices are in, and have not changed.
+        int day = indicative.map(Fixing::day).orElse(0);
+        long micros = indicative
+                .map(Fixing::priceMicros)
+                .filter(price -> price != last.get().priceMicros())
+                .orElse(0L);
         long limitLots = rows.reversed().stream()
                 .filter(row -> row.date().toEpochDay() <= last.get().day())
                 .findFirst()
                 .map(row -> limitLots(row, product, listings, rules.minPositionLots(), stakedHours))
                 .orElse(0L);
         return micros == product.indicativeMicros()
+                        && Math.max(day, last.get().day())
+                                == Math.max(
+                                        product.indexState().day(), last.get().day())
                         && limitLots == product.indexState().limitLots()
                         && weightBps == product.indexState().tradeWeightBps()
                 ? Optional.empty()
-                : Optional.of(new PublishIndexState(
-                        product.spec.productId(), indicative.map(Fixing::day).orElse(0), micros, limitLots, weightBps));
+                : Optional.of(new PublishIndexState(product.spec.productId(), day, micros, limitLots, weightBps));
     }
 
     /** Makers trade on it, so a value that would be held or that only stands in is left out. */
     private Optional<Fixing> indicative(
             ProductView product, FixingEvidence newest, Fixing last, FixingRules.Review rules) {
         return values.computed(product, Math.toIntExact(newest.date().toEpochDay()))
-                .filter(value -> value.day() > last.day() && value.priceMicros() != last.priceMicros())
+                .filter(value -> value.day() > last.day())
                 .filter(value -> value.contributors() > 0 && newest.doubt().isEmpty())
                 .filter(value -> Plausibility.ofCompute(value.priceMicros(), last.priceMicros(), rules.computeFactor())
                         .isEmpty());

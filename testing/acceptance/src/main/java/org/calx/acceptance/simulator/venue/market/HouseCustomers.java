@@ -79,17 +79,22 @@ final class HouseCustomers {
         Instant since = world.now();
         world.bank().deposit(hedger, decimal(shown, "cash_at_worst"));
         JsonNode offer = hedger.api().call(PREPARE, need);
-        Call trade = hedger.api().attempt(EXECUTE, offer.get("trade"));
+        Call trade = send(hedger, offer);
         holders.add(new Holder(hedger, since));
         double rent = number(offer, "price") * Math.abs(lots) * months * Board.HOURS_PER_LOT;
         if (!trade.isOk()
-                || Board.positions(hedger).size() != months
+                || !offer.get("waits").asBoolean() && Board.positions(hedger).size() != months
                 || number(offer, "cash") > MAX_LOCKED_SHARE * rent) {
             world.violate(
                     Promise.QUOTE_IS_KEPT,
                     "capped-hedge",
                     "%s was offered %s, and got %s".formatted(hedger, offer, trade));
         }
+    }
+
+    private static Call send(Customer customer, JsonNode offer) {
+        return customer.api()
+                .attempt(offer.get("waits").asBoolean() ? "private/verify_block_trade" : EXECUTE, offer.get("trade"));
     }
 
     /** Closes the customer's capped hedges, as far as the house offers that. */
@@ -99,7 +104,7 @@ final class HouseCustomers {
         }
         for (JsonNode exit : turn.call("private/risk.get_capped_exits", "").get("exits")) {
             if (!exit.has("obstacle")) {
-                Call trade = turn.customer().api().attempt(EXECUTE, exit.get("trade"));
+                Call trade = send(turn.customer(), exit);
                 if (!trade.isOk() && turn.world().incidents().isHealthy()) {
                     turn.world().violate(Promise.WAY_OUT, "capped-exit", "an offered exit fails: " + trade);
                 }

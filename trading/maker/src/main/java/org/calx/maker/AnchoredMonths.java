@@ -1,0 +1,35 @@
+package org.calx.maker;
+
+import java.util.AbstractList;
+import java.util.List;
+import java.util.Map;
+import org.calx.maker.Picture.Month;
+
+/** A picture's months with their anchors. The released records cannot gain a component, so anchors travel in this immutable list. */
+final class AnchoredMonths extends AbstractList<Month> {
+    private final List<Month> months;
+    private final Map<Integer, Anchor> anchorsById;
+
+    AnchoredMonths(List<Month> months, Map<Integer, Anchor> anchorsById) {
+        this.months = List.copyOf(months);
+        this.anchorsById = Map.copyOf(anchorsById);
+    }
+
+    AnchoredMonths with(List<Month> changed) {
+        return new AnchoredMonths(changed, anchorsById);
+    }
+
+    Anchor anchor(Month month) {
+        return anchorsById.getOrDefault(month.instrumentId(), Anchor.NONE);
+    }
+
+    @Override
+    public Month get(int index) {
+        return months.get(index);
+    }
+
+    @Override
+    public int size() {
+        return months.size();
+    }
+}
