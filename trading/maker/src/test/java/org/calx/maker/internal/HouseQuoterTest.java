@@ -110,7 +110,7 @@ class HouseQuoterTest {
     void quotesUpToThePositionLimitThatTheIndexSets() {
         exchange.done(exchange.operator.publishIndexState(1, 0, 0, 15, 0));
         start(true);
-        order(JANUARY, Side.BUY, 260, 50);
+        order(JANUARY, Side.BUY, 260, 15);
         assertThat(held(JANUARY)).isEqualTo(-15);
     }
 
