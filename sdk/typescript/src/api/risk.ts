@@ -1,14 +1,14 @@
 // Generated from the API's declarations by GeneratedSdkTest. Do not edit.
 export type Decimal = string;
-export type CappedExits = { exits: Array<CappedOffer> };
+export type CappedExits = { exits: Array<CappedOffer>; waiting: Array<WaitingHedge> };
 export type CappedLeg = { instrument_name: string; direction: "buy" | "sell"; price: Decimal; amount: number };
-export type CappedOffer = { currency: string; price: Decimal; low: Decimal; high: Decimal; cash: Decimal; trade: CappedTrade; obstacle?: string };
-export type CappedTrade = { trades: Array<CappedLeg>; swap_months: number; role: string; nonce: string; counterparty_signature: string };
+export type CappedOffer = { currency: string; price: Decimal; low: Decimal; high: Decimal; cash: Decimal; waits: boolean; trade: CappedTrade; obstacle?: string };
+export type CappedTrade = { trades: Array<CappedLeg>; swap_months: number; role: string; nonce: string; counterparty_signature?: string };
 export type HedgeCashNeeds = { currency: string; move: Decimal; cash_now: Decimal; cash_after_move: Decimal; deposit_now: Decimal; deposit_after_move: Decimal; now: HedgeCashParts; after_move: HedgeCashParts };
 export type HedgeCashOrder = { instrument_name: string; direction: "buy" | "sell"; amount: number; price?: Decimal };
 export type HedgeCashParts = { margin: Decimal; variation: Decimal; premium: Decimal; fees: Decimal; default_fund: Decimal };
 export type HedgeComparison = { currency: string; curve_price: Decimal; rent: Decimal; move: Decimal; ways: Array<HedgeWay> };
-export type HedgeWay = { kind: "futures" | "capped" | "contract"; price: Decimal; cash_now: Decimal; cash_at_worst: Decimal; low?: Decimal; high?: Decimal; obstacle?: string };
+export type HedgeWay = { kind: "futures" | "capped" | "contract" | "waiting_futures"; price: Decimal; cash_now: Decimal; cash_at_worst: Decimal; low?: Decimal; high?: Decimal; obstacle?: string; waits: boolean; orders: Array<WaitingOrder> };
 export type RiskAlert = { alert_id: number; date: string; operator: string; rule: "unusual_hours" | "self_dealing" | "many_overrides"; text: string; reviewed_by?: string };
 export type RiskChange = { change_id: number; kind: "scan_range" | "close_out_days" | "volume_threshold" | "open_interest_threshold" | "fund_contribution" | "rating" | "stress_call"; subject: string; account_id?: number; before: string; after: string; reason: string; state: "proposed" | "announced" | "in_force" | "rejected" | "ended"; due?: number; decided_by?: string; extra_margin?: Decimal; accounts_short?: number };
 export type RiskContribution = { account_id: number; currency: string; required: Decimal; paid: Decimal };
@@ -20,6 +20,8 @@ export type RiskRating = { account_id: number; in_force: "a" | "b" | "c" | "d"; 
 export type RiskReport = { proposals: Array<RiskChange>; changes: Array<RiskChange>; products: Array<RiskProduct>; funds: Array<RiskFund>; ratings: Array<RiskRating>; alerts: Array<RiskAlert> };
 export type RiskResources = { currencies: Array<RiskCover> };
 export type RiskScenario = { name: string; uncovered: Decimal; account_ids: Array<number> };
+export type WaitingHedge = { signature: string; instrument_name: string; amount: number; months: number };
+export type WaitingOrder = { instrument_name: string; amount: number; price: Decimal };
 export type Methods = {
   /** Returns all the cash that a hedge needs now, and could need after a move of 30 % either way. */ 'private/risk.get_hedge_cash': { params: { orders: Array<HedgeCashOrder> }; result: HedgeCashNeeds };
   /** Returns the house's capital and the default fund, and what the stated stress would leave unpaid. */ 'private/risk.get_resources': { params: Record<string, never>; result: RiskResources };

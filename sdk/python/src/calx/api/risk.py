@@ -10,15 +10,15 @@ from typing_extensions import NotRequired, TypedDict
 
 from calx.request import Price, Request
 
-CappedExits = TypedDict("CappedExits", {"exits": "list[CappedOffer]"})
+CappedExits = TypedDict("CappedExits", {"exits": "list[CappedOffer]", "waiting": "list[WaitingHedge]"})
 CappedLeg = TypedDict("CappedLeg", {"instrument_name": "str", "direction": "str", "price": "Decimal", "amount": "int"})
-CappedOffer = TypedDict("CappedOffer", {"currency": "str", "price": "Decimal", "low": "Decimal", "high": "Decimal", "cash": "Decimal", "trade": "CappedTrade", "obstacle": NotRequired["str"]})
-CappedTrade = TypedDict("CappedTrade", {"trades": "list[CappedLeg]", "swap_months": "int", "role": "str", "nonce": "str", "counterparty_signature": "str"})
+CappedOffer = TypedDict("CappedOffer", {"currency": "str", "price": "Decimal", "low": "Decimal", "high": "Decimal", "cash": "Decimal", "waits": "bool", "trade": "CappedTrade", "obstacle": NotRequired["str"]})
+CappedTrade = TypedDict("CappedTrade", {"trades": "list[CappedLeg]", "swap_months": "int", "role": "str", "nonce": "str", "counterparty_signature": NotRequired["str"]})
 HedgeCashNeeds = TypedDict("HedgeCashNeeds", {"currency": "str", "move": "Decimal", "cash_now": "Decimal", "cash_after_move": "Decimal", "deposit_now": "Decimal", "deposit_after_move": "Decimal", "now": "HedgeCashParts", "after_move": "HedgeCashParts"})
 HedgeCashOrder = TypedDict("HedgeCashOrder", {"instrument_name": "str", "direction": "str", "amount": "int", "price": NotRequired["Decimal"]})
 HedgeCashParts = TypedDict("HedgeCashParts", {"margin": "Decimal", "variation": "Decimal", "premium": "Decimal", "fees": "Decimal", "default_fund": "Decimal"})
 HedgeComparison = TypedDict("HedgeComparison", {"currency": "str", "curve_price": "Decimal", "rent": "Decimal", "move": "Decimal", "ways": "list[HedgeWay]"})
-HedgeWay = TypedDict("HedgeWay", {"kind": "str", "price": "Decimal", "cash_now": "Decimal", "cash_at_worst": "Decimal", "low": NotRequired["Decimal"], "high": NotRequired["Decimal"], "obstacle": NotRequired["str"]})
+HedgeWay = TypedDict("HedgeWay", {"kind": "str", "price": "Decimal", "cash_now": "Decimal", "cash_at_worst": "Decimal", "low": NotRequired["Decimal"], "high": NotRequired["Decimal"], "obstacle": NotRequired["str"], "waits": "bool", "orders": "list[WaitingOrder]"})
 RiskAlert = TypedDict("RiskAlert", {"alert_id": "int", "date": "str", "operator": "str", "rule": "str", "text": "str", "reviewed_by": NotRequired["str"]})
 RiskChange = TypedDict("RiskChange", {"change_id": "int", "kind": "str", "subject": "str", "account_id": NotRequired["int"], "before": "str", "after": "str", "reason": "str", "state": "str", "due": NotRequired["int"], "decided_by": NotRequired["str"], "extra_margin": NotRequired["Decimal"], "accounts_short": NotRequired["int"]})
 RiskContribution = TypedDict("RiskContribution", {"account_id": "int", "currency": "str", "required": "Decimal", "paid": "Decimal"})
@@ -30,6 +30,8 @@ RiskRating = TypedDict("RiskRating", {"account_id": "int", "in_force": "str", "m
 RiskReport = TypedDict("RiskReport", {"proposals": "list[RiskChange]", "changes": "list[RiskChange]", "products": "list[RiskProduct]", "funds": "list[RiskFund]", "ratings": "list[RiskRating]", "alerts": "list[RiskAlert]"})
 RiskResources = TypedDict("RiskResources", {"currencies": "list[RiskCover]"})
 RiskScenario = TypedDict("RiskScenario", {"name": "str", "uncovered": "Decimal", "account_ids": "list[int]"})
+WaitingHedge = TypedDict("WaitingHedge", {"signature": "str", "instrument_name": "str", "amount": "int", "months": "int"})
+WaitingOrder = TypedDict("WaitingOrder", {"instrument_name": "str", "amount": "int", "price": "Decimal"})
 
 def get_hedge_cash(*, orders: Sequence[Mapping[str, Any]]) -> Request[HedgeCashNeeds]: "Returns all the cash that a hedge needs now, and could need after a move of 30 % either way."; return Request("private/risk.get_hedge_cash", locals())
 def get_parameters() -> Request[RiskNotices]: "Returns the scan ranges, and the announced changes of margin."; return Request("public/risk.get_parameters", locals())
