@@ -271,7 +271,14 @@ public final class HouseQuoter {
                 return client.submitOrder(order);
             });
         }
-        sent.ifPresent(outcome -> last = outcome);
+        sent.ifPresent(answer -> {
+last = answer;
+answer.thenAccept(outcome -> {
+if (!outcome.accepted()) {
+notices.add("trade", "a waiting order or capped hedge was not traded: " + outcome.reason().text());
+}
+});
+});
         return sent.isPresent();
     }
 
