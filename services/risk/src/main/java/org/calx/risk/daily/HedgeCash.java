@@ -78,10 +78,7 @@ final class HedgeCash {
                 paid.plus(afterMove(account, alone, months(orders, List.of()))).atLeast(now.totalMicros());
 
         AccountMargin onTop = margin(account, true, orders);
-        List<PositionView> held = account.positions().stream()
-                .filter(position -> position.lots() != 0
-                        && position.instrument().product.spec.currency() == currency)
-                .toList();
+        List<PositionView> held = held(account, currency);
         Collection<MovedMonth> months = months(orders, held);
         CashNeed whole = paid.plus(afterMove(account, onTop, months))
                 .plus(unmoved(account, currency, held))
@@ -109,6 +106,23 @@ final class HedgeCash {
                 .values());
         return CashNeed.margin(
                 backing.givenMicros(currency) - Math.min(backing.receivedMicros(currency), guaranteeableMicros));
+    }
+
+    /** The cash that the orders save after the move, by guarantees that the account's positions do not use. */
+    static long guaranteedMicros(AccountView account, List<HypotheticalOrder> orders) {
+        Currency currency = orders.getFirst().instrument().product.spec.currency();
+        List<PositionView> held = held(account, currency);
+        return Math.max(
+                0,
+                guarantees(account, currency, months(List.of(), held)).totalMicros()
+                        - guarantees(account, currency, months(orders, held)).totalMicros());
+    }
+
+    private static List<PositionView> held(AccountView account, Currency currency) {
+        return account.positions().stream()
+                .filter(position -> position.lots() != 0
+                        && position.instrument().product.spec.currency() == currency)
+                .toList();
     }
 
     /** How much less the orders add to this account's requirement than they need alone, by its guarantees, lines and offsets. */

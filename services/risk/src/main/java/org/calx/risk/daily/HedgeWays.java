@@ -120,7 +120,9 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
                 needs.cashNow()
                         .subtract(Figures.money(cash.reliefMicros(account, orders)))
                         .setScale(2, RoundingMode.CEILING),
-                needs.cashAfterMove(),
+                needs.cashAfterMove()
+                        .subtract(Figures.money(HedgeCash.guaranteedMicros(account, orders)))
+                        .setScale(2, RoundingMode.CEILING),
                 Optional.empty(),
                 Optional.empty(),
                 obstacle,

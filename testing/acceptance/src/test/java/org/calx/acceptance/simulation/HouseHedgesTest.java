@@ -42,6 +42,11 @@ class HouseHedgesTest extends HouseStory {
         Client visitor = customer(1);
         JsonNode all = compare(visitor, "buy", 64, 12);
         JsonNode shown = all.get("ways").get(FUTURES);
+        customer(50_000);
+        venue.newKey(2, "read,trade,withdraw")
+                .call("private/calx.set_guarantee", "'beneficiary': 1, 'currency': 'USD', 'amount': 50000");
+        assertThat(compare(visitor, "buy", 64, 12).at("/ways/0/cash_at_worst").asDouble())
+                .isCloseTo(shown.get("cash_at_worst").asDouble() - 50_000, within(0.01));
         Client lab = customer(shown.get("cash_now").decimalValue());
         double sum = 0;
         for (String month : months(lab, 12)) {

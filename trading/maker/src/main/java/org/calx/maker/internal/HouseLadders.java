@@ -137,6 +137,7 @@ final class HouseLadders {
                 lots = Math.min(lots, smallLots);
                 smallLots -= lots;
             } else {
+                lots = Math.min(leftLots, future.product.parameters().maxOrderLots());
                 long valueTicks = prices.valueTicks(future, side);
                 long distanceTicks = Math.ceilDiv(valueTicks * HouseBook.NO_WAIT_BPS, HouseBook.WHOLE_BPS);
                 ticks = valueTicks - side.sign() * Math.max(Math.abs(ticks - valueTicks), distanceTicks);

@@ -272,13 +272,16 @@ public final class HouseQuoter {
             });
         }
         sent.ifPresent(answer -> {
-last = answer;
-answer.thenAccept(outcome -> {
-if (!outcome.accepted()) {
-notices.add("trade", "a waiting order or capped hedge was not traded: " + outcome.reason().text());
-}
-});
-});
+            last = answer;
+            answer.thenAccept(outcome -> {
+                if (!outcome.accepted()) {
+                    notices.add(
+                            "trade",
+                            "a waiting order or capped hedge was not traded: "
+                                    + outcome.reason().text());
+                }
+            });
+        });
         return sent.isPresent();
     }
 
