@@ -186,7 +186,7 @@ public final class Blocks {
                 && legs.isCapped()
                 && !killSwitches.isPulledBy(true, accountId)
                 && capped.closes(accountId, terms)) {
-            reason = RejectReason.NONE;
+            return clearing.transfers().standing().isInDefault(accountId) ? RejectReason.IN_DEFAULT : RejectReason.NONE;
         }
         return reason == RejectReason.NONE ? clearing.transfers().standing().check(accountId) : reason;
     }
