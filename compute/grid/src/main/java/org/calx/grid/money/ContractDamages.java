@@ -244,7 +244,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             int payeeId = micros > 0 ? contract.provider.accountId : contract.accountId;
             PaymentCause cause = PaymentCause.ofContract(contract.id, Purpose.CREDIT);
             long heldMicros = Math.min(Math.abs(micros), payer.heldMicros);
-            payer.heldMicros -= heldMicros;
+            payer.takeHeld(heldMicros);
             escrow.pay(payer.accountId, payeeId, heldMicros, cause);
             if (heldMicros < Math.abs(micros)) {
                 grid.changed(grid.account(payer.accountId)).hasContractClaims = true;
