@@ -211,9 +211,10 @@ class LeasesTest extends VenueTestBase {
         venue.act(INVESTOR, "buy_lease_receivable", "'id': 1");
     }
 
+    /** Eight days end the contract, and its deposit then waits three more for a replacement tender. */
     private void stopDelivering() {
         venue.cluster.set("n1", NodeState.FAILED);
-        for (int halfDay = 0; halfDay < 16; halfDay++) {
+        for (int halfDay = 0; halfDay < 22; halfDay++) {
             venue.cluster.tick();
             venue.pass(Duration.ofHours(12));
         }
