@@ -109,7 +109,7 @@ final class StressMargins {
     long releasedMicros(
             int accountId, Instrument instrument, Side side, long priceTicks, long lots, long equityMicros) {
         books.order.set(instrument, side, priceTicks, lots, false);
-        return books.isStressed(first.productId)
+        return (books.isStressed(first.productId) || books.isStressed(second.productId))
                         && costMicros(accountId) <= equityMicros
                         && lowersRisk(accountId, instrument, awayMicros(instrument, side, priceTicks))
                 ? change.releasedMicros()
