@@ -60,7 +60,8 @@ def add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     instances = add("instances", "list your instances with their cost so far, or show one")
     instances("name", nargs="?")
     renew = add("renew", "let a lease renew by the hour while it has a job, or change its budget", "lease")
-    renew("--budget", type=amount, required=True, help="the most that the whole lease costs; 0 ends its renewal")
+    renew("--max-price", type=amount, help="accept rises up to this price of a GPU-hour or core-hour")
+    renew("--budget", type=amount, help="the most that the whole lease costs; 0 ends its renewal")
     for command in (start, stop):
         command("--keep-days", type=int, help="how long the disk is kept after a stop")
     for command in (start, stop, delete):
@@ -112,7 +113,7 @@ def _result(
             rows = [[each["name"], each["image"], each["description"]] for each in templates]
             return {"templates": templates}, _table("TEMPLATE,IMAGE,DESCRIPTION", rows)
         case "renew":
-            return _renew(client, lease_of(client, options.lease), options.budget)
+            return _renew(client, lease_of(client, options.lease), options.budget, options.max_price)
         case _ if options.name:
             view = instances.get(options.name)
         case _:
@@ -136,7 +137,12 @@ def _currency(client: Client) -> str:
     return client.send(grid.get_info())["currency"]
 
 
-def _renew(client: Client, lease_id: int, budget: Decimal) -> tuple[object, str]:
+def _renew(client: Client, lease_id: int, budget: Decimal | None, max_price: Decimal | None) -> tuple[object, str]:
+    if budget is None and max_price is not None:
+        cost = client.send(grid.accept_price(lease_id=lease_id, max_price=max_price))
+        return cost, cost.get("warning", f"lease {lease_id} accepts a price of up to {_money(max_price)}")
+    if budget is None or max_price is not None:
+        raise CalxError("pass either --budget or --max-price")
     cost = client.send(grid.set_renewal(lease_id=lease_id, budget=budget))
     allow(client, Decimal(0))
     if "renewal" not in cost:

@@ -35,6 +35,7 @@ _ID_PARAMS = {
     "private/grid.stop_instance": "name",
     "private/grid.set_instance_autostop": "name",
     "private/grid.set_renewal": "lease_id",
+    "private/grid.accept_price": "lease_id",
 }
 _SHAPES = json.loads((files("calx.api") / "shapes.json").read_text())
 

@@ -269,6 +269,7 @@ export type Methods = {
   /** Returns a ticket for a disk's copy, and takes the result of a save. */ 'public/grid.agent_move_disk': { params: { secret: string; disk_id: number; version: number; archive?: string; image_digest?: string; problem?: string }; result: Ticket };
   /** Returns the terms on which a job file's lease can renew. */ 'private/grid.plan_renewal': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; budget?: Decimal | number }; result: RenewalPlan };
   /** Lets a lease renew by the hour while it has a job, within a budget. */ 'private/grid.set_renewal': { params: { lease_id: number; budget: Decimal | number }; result: LeaseCost };
+  /** Sets the price up to which a lease renews once its own is no longer fixed. */ 'private/grid.accept_price': { params: { lease_id: number; max_price: Decimal | number }; result: LeaseCost };
   /** Returns the allowance that the account's renewals, contracts and waiting jobs need. */ 'private/grid.get_renewal_allowance': { params: Record<string, never>; result: RenewalAllowance };
   /** Returns what the account's open leases have cost so far, billed or not. */ 'private/grid.get_costs': { params: Record<string, never>; result: Costs };
   /** Lists the account's volumes. */ 'private/grid.get_volumes': { params: Record<string, never>; result: Array<VolumeView> };

@@ -120,6 +120,14 @@ function Actions({ instance, currency }: Props) {
           onSubmit={({ budget }) => call('set_renewal', { lease_id, budget: Number(budget) }).then(() => allow(0))}
         />
       )}
+      {lease_id !== undefined && !instance.files_only && (
+        <Ask
+          label={i.acceptPrice}
+          description={i.askPrice}
+          fields={[{ name: 'price', label: i.maxPrice, number: 'decimal' }]}
+          onSubmit={({ price }) => call('accept_price', { lease_id, max_price: Number(price) })}
+        />
+      )}
       <Share kind="instance" id={name} />
       <Ask label={i.delete} description={i.askDelete(name) + fee} onSubmit={remove} />
     </>

@@ -202,21 +202,34 @@ final class StartCommands {
         }
     }
 
-    @Command(name = "renew", description = "Let a lease renew by the hour while it has a job, or change its budget.")
+    @Command(
+            name = "renew",
+            description = "Let a lease renew by the hour while it has a job, or change its budget or highest price.")
     static final class RenewCommand extends GridCall {
         @Parameters(paramLabel = "LEASE", description = "The lease's number, or a running instance's name.")
         private String target;
 
         @Option(
                 names = "--budget",
-                required = true,
                 paramLabel = "AMOUNT",
                 description = "The most that the whole lease costs; 0 ends its renewal.")
         private BigDecimal budget;
 
+        @Option(
+                names = "--max-price",
+                paramLabel = "PRICE",
+                description = "Or accept rises up to this price of a GPU-hour or core-hour.")
+        private BigDecimal maxPrice;
+
         @Override
         void run() {
-            instances().renew(leaseOf(target), budget);
+            if (budget != null && maxPrice == null) {
+                instances().renew(leaseOf(target), budget);
+            } else if (budget == null && maxPrice != null) {
+                instances().acceptPrice(leaseOf(target), maxPrice);
+            } else {
+                throw new UserError(ExitCode.USAGE, "pass either --budget or --max-price");
+            }
         }
     }
 

@@ -26,6 +26,7 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
+import org.calx.grid.api.internal.AcceptPrice;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.ContractValue;
 import org.calx.grid.job.JobQueue;
@@ -78,6 +79,7 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                     service.renewals.enable(lease, Optional.of(Amounts.micros("budget", request.budget())));
                     return cost(lease);
                 });
+        declareAcceptPrice();
         methods.stored(
                 query(
                         "get_renewal_allowance",
@@ -99,6 +101,22 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                         new NoParams(),
                         new Costs(COST.accrued(), List.of(COST))),
                 (caller, _) -> costs(service.grid.accounts.get(caller.accountId())));
+    }
+
+    private void declareAcceptPrice() {
+        methods.stored(
+                command(
+                                "accept_price",
+                                RENT,
+                                "Sets the price up to which a lease renews once its own is no longer fixed.",
+                                new AcceptPrice(17, PRICE),
+                                COST)
+                        .errors(NOT_FOUND, WRONG_STATE, OVER_BUDGET),
+                (caller, request) -> {
+                    Lease lease = service.grid.leases.owned(caller.accountId(), request.leaseId());
+                    service.renewals.acceptPrice(lease, Amounts.micros("max_price", request.maxPrice()));
+                    return cost(lease);
+                });
     }
 
     private Optional<RenewalTerms> plan(int accountId, PlanRenewal request) {

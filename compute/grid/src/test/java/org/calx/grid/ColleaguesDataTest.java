@@ -113,7 +113,7 @@ class ColleaguesDataTest extends RelayTestBase {
             }
             ObjectNode params = (ObjectNode) method.exampleParams().deepCopy();
             fields.forEach(field -> params.set(field, names.get(field)));
-            if (params.has("lease_id")) {
+            if (params.has("lease_id") && !method.name().endsWith("accept_price")) {
                 // These are the alternatives to a lease.
                 params.remove(List.of("resources", "cluster_id", "model", "max_price", "max_total"));
             }

@@ -9,34 +9,21 @@ import static org.calx.grid.Market.h100;
 import static org.calx.grid.Market.terms;
 
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Instancing.InstanceView;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
-import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.JobState;
-import org.calx.grid.protocol.internal.Drawing;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** Workloads on hours that their account has bought in other ways. The node has 8 GPUs at 2.00, and a box's disk costs 0.01 an hour. */
-class OwnHoursTest extends InstanceTestBase {
-    private static final String FILE = "resources: {model: H100, gpus: %d}\ncommand: train";
-
-    @BeforeEach
-    void upgradeTheAgent() {
-        host.features.addAll(List.of(Drawing.FEATURE, Drawing.RESIZE, Syncing.PARTS));
-        host.tick();
-    }
-
+class OwnHoursTest extends OwnHoursTestBase {
     @Test
     void anInstanceStartsOnIdleHoursAndThenPaysOnDemand() {
         LeaseView hours = rent(8, 0, 3);
@@ -110,6 +97,19 @@ class OwnHoursTest extends InstanceTestBase {
         passSeconds();
 
         assertThat(host.plan.jobs()).extracting(JobOrder::jobId).containsExactlyInAnyOrder(boxJob, named);
+        passUndisturbed(boxJob, 2 * HOUR);
+    }
+
+    @Test
+    void itDoesNotStartBeforeThatRentIsHeld() {
+        LeaseView hours = rent(4, 0, 10);
+        long boxJob = create("gpus", 4).jobId().orElseThrow();
+        market.allow(ALICE, 0);
+
+        run(4, "lease_id", hours.leaseId());
+        passSeconds();
+
+        assertThat(host.plan.jobs()).extracting(JobOrder::jobId).containsExactly(boxJob);
         passUndisturbed(boxJob, 2 * HOUR);
     }
 
@@ -223,68 +223,5 @@ class OwnHoursTest extends InstanceTestBase {
         assertThat(market.lease(ALICE, job.leaseId()).usedS())
                 .as("no hours on demand")
                 .isZero();
-    }
-
-    private LeaseView rent(int gpus, int inHours, int hours) {
-        long id = call(
-                        "rent",
-                        "request_id",
-                        UUID.randomUUID().toString(),
-                        "model",
-                        "H100",
-                        "gpus",
-                        gpus,
-                        "hours",
-                        hours,
-                        "start_s",
-                        market.nowS + inHours * HOUR)
-                .get("lease_id")
-                .asLong();
-        host.tick();
-        return market.lease(ALICE, id);
-    }
-
-    private long run(int gpus, String option, Object value) {
-        return call(
-                        "run_batch",
-                        "request_id",
-                        UUID.randomUUID().toString(),
-                        "file",
-                        FILE.formatted(gpus),
-                        option,
-                        value)
-                .get("job_id")
-                .asLong();
-    }
-
-    private JsonNode call(String method, Object... params) {
-        return market.call(ALICE, method, pairs(params), JsonNode.class);
-    }
-
-    private void passSeconds() {
-        for (int second = 0; second < 4; second++) {
-            host.jump(1);
-        }
-    }
-
-    /** The agent sees the same order throughout, on a lease that never ends before its next look. */
-    private void passUndisturbed(long jobId, long seconds) {
-        host.tick();
-        JobOrder order = host.plan.jobs().stream()
-                .filter(job -> job.jobId() == jobId)
-                .findFirst()
-                .orElseThrow();
-        for (long leftS = seconds; leftS > 0; leftS -= InstanceHost.STEP_S) {
-            host.jump(InstanceHost.STEP_S);
-            assertThat(host.plan.jobs()).contains(order);
-            assertThat(host.plan.leases())
-                    .anyMatch(lease ->
-                            lease.leaseId() == order.leaseId() && lease.endS() > market.nowS + InstanceHost.STEP_S);
-        }
-    }
-
-    private void assertDeletedAt(String total) {
-        call("delete_instance", "name", "box");
-        assertSettledAt(total);
     }
 }

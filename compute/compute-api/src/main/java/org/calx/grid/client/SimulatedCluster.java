@@ -29,19 +29,20 @@ import org.calx.grid.protocol.Health.Heartbeat;
 import org.calx.grid.protocol.Health.NodeHealth;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.protocol.Signatures;
+import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Usage;
 import org.calx.grid.protocol.Usage.Complete;
 import org.calx.grid.protocol.Usage.Interval;
 import org.calx.grid.protocol.Usage.Report;
 import org.calx.grid.protocol.Usage.ReportUsage;
 import org.calx.grid.protocol.Work.Assignment;
-import org.calx.grid.protocol.Work.GetWork;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.Plan;
 import org.calx.grid.protocol.Work.ReportJob;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.grid.protocol.Work.Update;
+import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.state.Digests;
 
 /** A cluster without machines, for demos, benchmarks and tests. It reports what it was assigned as used, and never runs a command. */
@@ -107,7 +108,7 @@ public final class SimulatedCluster {
     }
 
     private Grade grade(GradeClass gradeClass, BigDecimal standardUnits) {
-        long nowS = api.getWork(new GetWork(secret, 0)).nowS();
+        long nowS = sync(0).nowS();
         return new Grade(
                 gradeClass,
                 1,
@@ -137,7 +138,7 @@ public final class SimulatedCluster {
 
     /** The same, but leaves the jobs to the caller. */
     public void meter() {
-        Update update = api.getWork(new GetWork(secret, revision));
+        Update update = sync(revision);
         reportUsage(update.nowS());
         long elapsedS = reportedS == 0 ? 0 : update.nowS() - reportedS;
         nodes.keySet().forEach(node -> energyJ.merge(node, elapsedS * powerW(node), Long::sum));
@@ -157,7 +158,7 @@ public final class SimulatedCluster {
 
     /** Asks for the plan, and ignores the answer. */
     public void poll() {
-        api.getWork(new GetWork(secret, revision));
+        sync(revision);
     }
 
     /** Signs and sends any usage. */
@@ -165,6 +166,11 @@ public final class SimulatedCluster {
         sequence = Math.max(sequence + 1, reportedS * 1000);
         Report report = new Report(sequence, intervals, complete);
         return api.reportUsage(new ReportUsage(secret, report, Signatures.sign(key, clusterId, report)));
+    }
+
+    private Update sync(long knownRevision) {
+        return api.sync(new Syncing.Sync(secret, knownRevision, List.of(), List.of(Drawing.FEATURE)))
+                .update();
     }
 
     private void reportUsage(long nowS) {

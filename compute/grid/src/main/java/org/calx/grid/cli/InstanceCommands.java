@@ -31,6 +31,7 @@ import org.calx.grid.api.Renewing.RenewalTerms;
 import org.calx.grid.api.Renewing.SetRenewal;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.internal.AcceptPrice;
 import org.calx.grid.api.internal.Disks;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.client.BuyerClient;
@@ -254,6 +255,13 @@ public final class InstanceCommands {
                 () -> minutes == 0
                         ? name + " keeps running when idle"
                         : name + " stops after " + minutes + " idle minutes, and keeps its disk");
+    }
+
+    /** Sets the price of a unit-hour up to which a lease renews once its own is no longer fixed. */
+    public void acceptPrice(long leaseId, BigDecimal maxPrice) {
+        LeaseCost cost = client.call("accept_price", new AcceptPrice(leaseId, maxPrice), LeaseCost.class);
+        terminal.result(
+                cost, () -> cost.warning().orElse("lease " + leaseId + " accepts a price of up to " + text(maxPrice)));
     }
 
     /** Sets the budget within which a lease renews. */

@@ -47,7 +47,10 @@ public record InstanceViews(Grid grid) {
                 lease.map(found -> found.id),
                 Optional.of(instance.jobId).filter(id -> id != 0),
                 instance.ports,
-                Amounts.decimal(instance.priceMicros),
+                Amounts.decimal(lease.map(machines -> machines.renewal)
+                        .filter(renewal -> renewal.fixedS != 0)
+                        .map(renewal -> renewal.priceMicros)
+                        .orElse(instance.priceMicros)),
                 Amounts.decimal(lease.map(found -> found.renewal)
                         .map(renewal -> renewal.budgetMicros)
                         .orElseGet(() -> budgetMicros(instance))),

@@ -86,6 +86,15 @@ public final class LeaseUse {
 
     /** Whether a job that names a lease cannot start because other workloads have its GPUs. */
     public static boolean isCrowdedOut(Job job, Lease lease, long nowS) {
+        // A workload that has just given way takes its hours back if it cannot pay for others.
+        if (job.state != JobState.RUNNING
+                && lease.origin != Lease.Origin.JOB
+                && neighbours(lease)
+                        .map(booking -> booking.lease)
+                        .anyMatch(other ->
+                                other.use.unpaidS != 0 && other.isLive() && other.accountId == lease.holder())) {
+            return true;
+        }
         long drawn = job.state == JobState.RUNNING ? 0 : drawnUnitS(lease, nowS, nowS + 1);
         return drawn > 0
                 && (job.units == 0

@@ -69,8 +69,7 @@ public record Batches(TaskRunner runner) {
             }
             notes.add("it waits, at no cost: " + e.reason());
         }
-        picked.flatMap(_ -> runner.rentals().ownHours(accountId, request.wish(), needs, nodes))
-                .ifPresent(own -> notes.add(own.describe()));
+        picked.ifPresent(_ -> notes.addAll(runner.rentals().notes(accountId, request.wish(), needs, nodes)));
         boolean hasPrice = request.wish().maxPrice().isPresent();
         BigDecimal maxTotal = picked.filter(_ -> !isQueued || !hasPrice)
                 .map(found -> found.quote().total())

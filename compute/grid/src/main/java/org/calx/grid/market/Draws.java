@@ -40,7 +40,7 @@ record Draws(Grid grid, Leases leases) {
     }
 
     private void update(Lease lease) {
-        OwnHours hours = new OwnHours(grid, lease.accountId, lease.userId);
+        OwnHours hours = new OwnHours(grid, lease.accountId, lease.userId, lease.tier);
         if (lease.use.unpaidS == 0
                 && !LeaseUse.hasDrawsAfter(lease, 0)
                 && LeaseUse.neighbours(lease).noneMatch(booking -> hours.mayUse(booking.lease))) {
@@ -49,7 +49,6 @@ record Draws(Grid grid, Leases leases) {
         count(lease);
         if (!lease.isLive()
                 || lease.units == 0
-                || lease.tier == Tier.GUARANTEED
                 || lease.preemptedS > 0
                 || lease.pendingMicros > 0
                 || lease.pendingEndS > 0) {
@@ -87,7 +86,8 @@ record Draws(Grid grid, Leases leases) {
     /** @return the first second for which it has fewer units than before; {@link Long#MAX_VALUE} if there is none */
     private long redraw(Placement placement, OwnHours hours) {
         Lease lease = placement.lease;
-        long fromS = Math.max(grid.nowS(), placement.fromS);
+        long openS = lease.use.unpaidS == 0 ? grid.nowS() : Math.min(grid.nowS(), lease.use.unpaidS);
+        long fromS = Math.max(openS, placement.fromS);
         List<Draw> draws = before(placement, fromS);
         // Hours that its buyer has committed to are not given back for free.
         boolean isFreed = lease.committedToS <= fromS || placement.drawnUnitS(fromS, lease.committedToS) > 0;
@@ -137,8 +137,9 @@ record Draws(Grid grid, Leases leases) {
         long atS = Math.max(grid.nowS(), source.fromS);
         int booked = placement.covers(atS) ? placement.boughtUnits(atS) : 0;
         int free = placement.node.spec.units() - placement.node.bookedUnits(atS, placement.lease.tier != Tier.SPOT);
-        return booked == placement.units
+        return booked == placement.units && placement.lease.use.unpaidS == 0
                 || free + booked >= placement.units
+                        && (placement.lease.renewal == null || Renewals.leftS(placement.lease) > 0)
                         && new Fallbacks(grid, leases).obstacle(placement.lease).isEmpty();
     }
 

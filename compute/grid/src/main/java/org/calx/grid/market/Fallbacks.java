@@ -69,6 +69,11 @@ record Fallbacks(Grid grid, Leases leases) {
         if (toS == fromS) {
             return Optional.of("its budget of " + Amounts.decimal(renewal.budgetMicros) + " is used up");
         }
+        long priceMicros = renewal == null ? lease.priceMicros() : renewal.priceMicros;
+        if (!leases.matcher.canGuarantee(
+                lease.seller, lease.tier, Amounts.valueMicros(priceMicros, lease.units, toS - fromS))) {
+            return Optional.of("the seller's bond does not cover the added time");
+        }
         leases.prolong(lease, toS);
         if (renewal != null && renewal.priceMicros != lease.priceMicros()) {
             lease.pricesMicros.put(fromS, renewal.priceMicros);

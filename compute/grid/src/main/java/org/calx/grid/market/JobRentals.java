@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Quote;
@@ -44,6 +45,36 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 .describe(new JobChoices(this, buyer, needs, nodes, among(wish, List.of()))
                         .pick(wish)
                         .match());
+    }
+
+    /**
+     * What a quote says of the best match: the idle hours that it would use, and a sale that would interrupt it.
+     *
+     * @throws ApiException saying why none of the choices is free
+     */
+    public List<String> notes(int buyer, Wish wish, Set<String> needs, int nodes) {
+        Match match = new JobChoices(this, buyer, needs, nodes, among(wish, List.of()))
+                .pick(wish)
+                .match();
+        Want want = match.want();
+        Purpose purpose = new Purpose(buyer, grid.actor.userOf(buyer), true);
+        Optional<String> sale = match.placements().stream()
+                .map(each -> new Tenancy(grid, each.node, grid.nowS())
+                        .soldS(new Want(
+                                        want.model(),
+                                        each.units,
+                                        want.fromS(),
+                                        want.toS(),
+                                        want.tier(),
+                                        want.grade(),
+                                        null,
+                                        0)
+                                .with(purpose)))
+                .min(Long::compare)
+                .filter(atS -> atS != Tenancy.NEVER && want.tier() != Tier.SPOT)
+                .map(atS -> Places.describe(atS) + "; if it renews until then, it starts again on other machines");
+        return Stream.concat(own(buyer).describe(match).map(Quoted.OwnHours::describe).stream(), sale.stream())
+                .toList();
     }
 
     /** @throws ApiException saying why none of the choices is free */

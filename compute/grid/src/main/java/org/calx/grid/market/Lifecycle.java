@@ -141,6 +141,10 @@ public final class Lifecycle {
      * @return false if it must wait
      */
     private boolean expire(Lease lease) {
+        if (lease.origin == Lease.Origin.DISK && lease.pendingEndS > 0) {
+            // Its end has passed during an outage, and the exchange has yet to answer its extension.
+            return false;
+        }
         Draws draws = new Draws(grid, leases);
         if (Fallbacks.isResumable(lease, grid.nowS())) {
             // A contract's month may have become due meanwhile, and be about to pay for it.

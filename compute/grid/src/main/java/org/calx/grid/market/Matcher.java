@@ -292,6 +292,11 @@ public final class Matcher {
         return cluster.prices.containsKey(model) && grid.maySell(cluster.accountId);
     }
 
+    /** Whether a seller's bond covers hours of this value, if their tier needs that. */
+    boolean canGuarantee(int seller, Tier tier, long valueMicros) {
+        return tier != Tier.GUARANTEED || hasBond(seller, coverMicros(valueMicros));
+    }
+
     boolean hasBond(int accountId, long micros) {
         Account seller = grid.accounts.get(accountId);
         return seller.bondMicros - seller.bondCommittedMicros >= Math.max(1, micros);

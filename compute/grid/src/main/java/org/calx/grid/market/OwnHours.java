@@ -31,13 +31,27 @@ import org.calx.grid.state.Placement;
  *
  * @param userId 0 for the whole account
  */
-record OwnHours(Grid grid, int accountId, int userId) {
+record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
 
     private static final Set<Lease.Origin> COMMITTED = EnumSet.of(
             Lease.Origin.RENT, Lease.Origin.BID, Lease.Origin.RESALE, Lease.Origin.HEDGE, Lease.Origin.DELIVERY);
 
     /** What a workload may have of a booking, before other workloads' draws. */
     private record Source(Placement booking, int units, long toS, long budgetPriceMicros) {}
+
+    OwnHours(Grid grid, int accountId, int userId) {
+        this(grid, accountId, userId, Tier.STANDARD);
+    }
+
+    /** The same for a workload of another tier. */
+    OwnHours in(Tier workload) {
+        return new OwnHours(grid, accountId, userId, workload);
+    }
+
+    /** A guaranteed workload uses only hours for which a bond answers. */
+    static boolean suits(Tier hours, Tier workload) {
+        return workload != Tier.GUARANTEED || hours == Tier.GUARANTEED;
+    }
 
     /** Whether a lease is paid whether or not anything runs on it, and nobody can preempt it. */
     static boolean isCommitted(Lease lease) {
@@ -48,6 +62,7 @@ record OwnHours(Grid grid, int accountId, int userId) {
         return lease.holder() == accountId
                 && lease.isLive()
                 && isCommitted(lease)
+                && suits(lease.tier, tier)
                 && (lease.accountId != accountId || grid.ownership.mayEnter(lease, userId));
     }
 

@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.calx.grid.api.Renting.Demand;
-import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.Draw;
 import org.calx.grid.internal.Shape;
@@ -64,20 +63,20 @@ record OwnMatcher(Grid grid, Matcher matcher, OwnHours hours) {
                                 match -> -match.placements().getFirst().drawnUntilS(want.fromS())));
     }
 
-    /** The same among some nodes of one cluster. A guaranteed workload always buys, since its seller's bond answers for its hours. */
+    /** The same among some nodes of one cluster.  */
     Optional<Match> on(List<Node> own, Want want, int nodes) {
         Cluster cluster = own.getFirst().cluster;
         int size = own.stream().mapToInt(node -> node.spec.units()).max().orElseThrow();
         int count = nodes > 0 ? nodes : Math.max(1, Math.ceilDiv(want.units(), size));
-        if (want.tier() == Tier.GUARANTEED
-                || want.units() % count != 0
+        if (want.units() % count != 0
                 || count > 1 && !cluster.hasInterconnect()
                 || !cluster.prices.containsKey(want.model())
                 || !grid.bars.admits(cluster, hours.accountId())) {
             return Optional.empty();
         }
         List<Placement> placements = own.stream()
-                .flatMap(node -> hours.place(node, want.units() / count, want.fromS(), want.toS()).stream())
+                .flatMap(node ->
+                        hours.in(want.tier()).place(node, want.units() / count, want.fromS(), want.toS()).stream())
                 .filter(placement -> placement.drawnUntilS(want.fromS()) >= want.toS() || canBuyRest(placement, want))
                 .sorted(Comparator.comparingLong(
                                 (Placement placement) -> -placement.drawnUnitS(want.fromS(), want.toS()))
@@ -96,6 +95,10 @@ record OwnMatcher(Grid grid, Matcher matcher, OwnHours hours) {
                 && matcher.sells(node.cluster, want.model())
                 && node.isSellable(want.grade(), grid)
                 && node.isOffered(want.fromS(), want.toS())
+                && matcher.canGuarantee(
+                        node.cluster.accountId,
+                        want.tier(),
+                        Amounts.valueMicros(priceMicros(node.cluster, want), want.units(), want.toS() - want.fromS()))
                 && roomUntilS(placement, want) == want.toS();
     }
 

@@ -38,7 +38,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
     /** A lease renews this long before its end, which is the time that a warned buyer has. */
     private static final long LEAD_S = STEP_S / 2;
 
-    /** A provider is bound to the price this long. After that it is renewed only while new buyers pay no more. */
+    /** A provider is bound to the price this long. After that, see {@link PriceRises}. */
     static final long FIXED_PRICE_S = Duration.ofDays(30).toSeconds();
 
     /** A lease this young renews at its own price, which its own demand may since have raised. */
@@ -149,6 +149,9 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         Renewal renewal = new Renewal();
         if (lease.renewal != null) {
             renewal.priceMicros = lease.renewal.priceMicros;
+            renewal.fixedS = lease.renewal.fixedS;
+            renewal.acceptedMicros = lease.renewal.acceptedMicros;
+            renewal.rise = lease.renewal.rise;
         } else if (lease.origin == Lease.Origin.JOB && grid.nowS() - lease.startS <= FRESH_S) {
             renewal.priceMicros = priceMicros(lease);
         } else {
@@ -164,9 +167,33 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         lease.renewal = renewal;
     }
 
+    /**
+     * Sets the price of a unit-hour up to which a lease goes on once its own is no longer fixed.
+     *
+     * @throws ApiException if the lease does not renew
+     */
+    public void acceptPrice(Lease lease, long maxPriceMicros) {
+        new PriceRises(grid, pricing).accept(lease, maxPriceMicros);
+    }
+
+    private void followPrices(long nowS) {
+        PriceRises rises = new PriceRises(grid, pricing);
+        List<Runnable> due = grid.leases.open().stream()
+                .filter(lease -> lease.renewal != null && lease.isLive() && !lease.jobs.isEmpty())
+                .flatMap(lease -> rises.step(lease, nowS).stream())
+                .toList();
+        if (!due.isEmpty()) {
+            grid.transact(() -> {
+                due.forEach(Runnable::run);
+                return null;
+            });
+        }
+    }
+
     /** Call it every second. */
     public void doWork() {
         long nowS = grid.nowS();
+        followPrices(nowS);
         List<Lease> due = grid.leases.open().stream()
                 .filter(lease -> lease.renewal != null
                         && lease.isLive()
@@ -190,6 +217,9 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
     }
 
     private void renew(Lease lease) {
+        if (awaitsDisk(lease)) {
+            return;
+        }
         lease.renewal.retryS = grid.nowS() + RETRY_S;
         long endS = lease.endS + Math.min(STEP_S, leftS(lease));
         long coveredS = coveredS(lease);
@@ -206,6 +236,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
             grid.actor.set(lease.accountId, lease.userId);
             Optional<BigDecimal> maxPrice = Optional.ofNullable(lease.maxPriceMicros)
                     .filter(_ -> lease.hasOfferPrice)
+                    .map(micros -> Math.max(micros, lease.renewal.acceptedMicros))
                     .map(Amounts::decimal);
             new Extensions(grid, leases).add(lease, new Extend(lease.id, endS, maxPrice), true);
         } catch (ApiException e) {
@@ -230,12 +261,25 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         refusal(lease).ifPresent(reason -> {
             throw GridErrors.WRONG_STATE.because(reason);
         });
-        Instance instance = grid.instances.get(lease.instanceId);
-        Lease disk = instance == null ? null : grid.leases.get(instance.diskLeaseId);
-        if (disk != null
-                && disk.endS < Math.min(endS + instance.keepS(), InstanceRentals.maxDiskEndS(grid, instance))) {
+        if (isDiskShort(lease, endS)) {
             throw GridErrors.OVER_BUDGET.because("the rent of its disk for the days after a stop cannot be held");
         }
+    }
+
+    private boolean isDiskShort(Lease lease, long endS) {
+        Instance instance = grid.instances.get(lease.instanceId);
+        Lease disk = instance == null ? null : grid.leases.get(instance.diskLeaseId);
+        return disk != null
+                && disk.endS < Math.min(endS + instance.keepS(), InstanceRentals.maxDiskEndS(grid, instance));
+    }
+
+    /** After an outage, an instance's disk is extended first. Only a failure of that is a reason to warn. */
+    private boolean awaitsDisk(Lease lease) {
+        if (!isDiskShort(lease, lease.endS + STEP_S) || refusal(lease).isPresent()) {
+            return false;
+        }
+        Instance instance = grid.instances.get(lease.instanceId);
+        return instance.diskRetryS == 0 || grid.leases.get(instance.diskLeaseId).pendingEndS > 0;
     }
 
     /** Why a lease buys no more hours, whatever its budget and its nodes allow. */
@@ -250,12 +294,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         if (grid.ownership.isOverdue(lease)) {
             return Optional.of(Ownership.ORPHANED);
         }
-        Cluster cluster = grid.cluster(lease.clusterId);
-        long priceMicros = lease.renewal == null ? lease.priceMicros() : lease.renewal.priceMicros;
-        return Optional.of("its price was fixed for 30 days, and the provider now asks more")
-                .filter(_ -> grid.nowS() - lease.startS > FIXED_PRICE_S
-                        && cluster.prices.containsKey(lease.model)
-                        && pricing.priceMicros(cluster, lease.model, lease.tier) > priceMicros);
+        return new PriceRises(grid, pricing).refusal(lease);
     }
 
     /** Takes the exchange's answer to a hold, after the lease has. */
@@ -297,6 +336,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
                         .map(job -> job.displacedS)
                         .filter(atS -> atS != 0)
                         .min(Comparator.naturalOrder())
-                        .map(atS -> "lease " + lease.id + " will be interrupted, since " + Places.describe(atS)));
+                        .map(atS -> "lease " + lease.id + " will be interrupted, since " + Places.describe(atS)))
+                .or(() -> PriceRises.warning(lease).map(rise -> "lease " + lease.id + " will end, since " + rise));
     }
 }

@@ -16,6 +16,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
@@ -58,7 +59,36 @@ public final class Repairs {
         boolean isBrief = lease.fault != null
                 && grid.nowS() - lease.faultS < FAULT_BEFORE_BUY_IN_S
                 && lease.current(grid.nowS()).stream().noneMatch(placement -> placement.node.isDown());
-        return whole || !isBrief && lease.tier == Tier.GUARANTEED && lease.pendingEndS == 0 && buyIn(lease);
+        if (whole || isBrief || lease.pendingEndS > 0) {
+            return whole;
+        }
+        return lease.current(grid.nowS()).stream().anyMatch(each -> each.boughtUnits(grid.nowS()) < each.units)
+                ? followHours(lease)
+                : lease.tier == Tier.GUARANTEED && buyIn(lease);
+    }
+
+    /** Moves a job to its account's idle hours at another cluster, as when those that it used were bought in. It buys none there. */
+    private boolean followHours(Lease lease) {
+        Want rest = Want.rest(lease, grid.nowS());
+        Optional<Match> found = new OwnMatcher(grid, matcher, lease.accountId, lease.userId)
+                .best(rest, lease.current(grid.nowS()).size(), node -> canMove(lease, node.cluster))
+                .filter(match -> lease.instanceId == 0
+                        && match.placements().stream().allMatch(each -> each.drawnUntilS(rest.fromS()) >= rest.toS()));
+        found.ifPresent(match -> {
+            grid.note(lease, "follows its account's hours to " + match.cluster().name);
+            match.placements().forEach(placement -> placement.costMicros = lease.priceMicros());
+            move(lease, lease.current(grid.nowS()), match.placements());
+            lease.clusterId = match.cluster().id;
+            lease.use.isOwnHoursOnly = true;
+        });
+        return found.isPresent();
+    }
+
+    private boolean canMove(Lease lease, Cluster cluster) {
+        return cluster.id != lease.clusterId
+                && cluster.simulated == grid.clusters.get(lease.clusterId).simulated
+                && lease.jobs.stream()
+                        .allMatch(job -> cluster.features.containsAll(job.needs) && job.allows(grid, cluster));
     }
 
     /** Looks for machines for a preempted lease. */
@@ -115,15 +145,13 @@ public final class Repairs {
                 lease.minShare);
         Set<Node> own =
                 lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
-        OwnHours hours = new OwnHours(grid, lease.accountId, lease.userId);
+        OwnHours hours = new OwnHours(grid, lease.accountId, lease.userId, lease.tier);
         boolean isDrawing = old.boughtUnits(want.fromS()) < old.units;
         // A workload follows its account's hours to their spare, and is given them by the next review.
         Stream<Node> idle = lease.origin != Lease.Origin.JOB
                 ? Stream.empty()
                 : hours.nodes(lease.model, want.fromS())
-                        .filter(node -> node.clusterId == old.clusterId
-                                && lease.tier != Tier.GUARANTEED
-                                && lease.committedToS <= nowS)
+                        .filter(node -> node.clusterId == old.clusterId && lease.committedToS <= nowS)
                         .filter(node -> hours.place(node, old.units, want.fromS(), old.toS)
                                 .filter(found ->
                                         found.drawnUntilS(want.fromS()) >= (isDrawing ? want.fromS() + 1 : old.toS))
@@ -154,13 +182,9 @@ public final class Repairs {
                 + Settlement.freeCoverMicros(lease) * Amounts.HOUR_S / (lease.units * (rest.toS() - rest.fromS()));
         Optional<Match> found = matcher.cheapest(
                         rest,
-                        cluster -> cluster.id != lease.clusterId
+                        cluster -> canMove(lease, cluster)
                                 && grid.providers.serves(cluster, lease.holder())
-                                && (grid.providers.isAdmitted(cluster) || !grid.cardCredit.hasPaidFor(lease))
-                                && lease.jobs.stream()
-                                        .allMatch(job ->
-                                                cluster.features.containsAll(job.needs) && job.allows(grid, cluster))
-                                && cluster.simulated == grid.clusters.get(lease.clusterId).simulated)
+                                && (grid.providers.isAdmitted(cluster) || !grid.cardCredit.hasPaidFor(lease)))
                 .filter(match -> match.priceMicros() <= affordableMicros);
         found.ifPresent(match -> {
             grid.note(

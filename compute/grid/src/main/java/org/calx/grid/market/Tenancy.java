@@ -50,12 +50,15 @@ final class Tenancy {
         }
 
         /** How many of some idle units it would use. A workload's own lease draws on any number; jobs on a rented one move only whole. */
-        int takes(Purpose hours, int idleUnits) {
+        int takes(Purpose hours, Tier tier, int idleUnits) {
             if (!hours.admits(job.accountId, job.userId)) {
                 return 0;
             }
             if (booking.lease.origin == Lease.Origin.JOB) {
-                return booking.node.cluster.features.contains(Drawing.FEATURE) ? Math.min(units, idleUnits) : 0;
+                return booking.node.cluster.features.contains(Drawing.FEATURE)
+                                && OwnHours.suits(tier, booking.lease.tier)
+                        ? Math.min(units, idleUnits)
+                        : 0;
             }
             return units <= idleUnits ? units : 0;
         }
@@ -134,7 +137,7 @@ final class Tenancy {
                 int open = tenant.booking.covers(want.fromS()) && isByTheHour(tenant, want.fromS())
                         ? tenant.booking.boughtUnits(want.fromS())
                         : unitsOf(tenant.booking, uncovered(want.fromS()));
-                own.add(tenant.with(tenant.with(open).takes(want.purpose(), want.units() - units(own))));
+                own.add(tenant.with(tenant.with(open).takes(want.purpose(), want.tier(), want.units() - units(own))));
             }
         }
         return own;
@@ -244,7 +247,7 @@ final class Tenancy {
                 Purpose hours = Purpose.of(grid, booking.lease);
                 int idle = booking.units - drawnUnits(booking, atS);
                 for (int at = 0; at < left.size() && idle > 0; at++) {
-                    int taken = left.get(at).takes(hours, idle);
+                    int taken = left.get(at).takes(hours, booking.lease.tier, idle);
                     idle -= taken;
                     left.set(at, left.get(at).with(left.get(at).units - taken));
                 }

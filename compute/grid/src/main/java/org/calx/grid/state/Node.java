@@ -128,8 +128,17 @@ public final class Node extends Document {
                 && !reclaimed
                 && state != NodeState.DRAINING
                 && twin.state(nowS) != NodeTwin.State.DEGRADED
-                && gradeExpiresS() > realS
+                && (gradeExpiresS() > realS || hasWorkload(nowS))
                 && spec.grade().gradeClass().compareTo(minGrade) <= 0;
+    }
+
+    /** Only an idle node can be measured, so a busy one keeps its grade. */
+    private boolean hasWorkload(long nowS) {
+        return bookings.stream()
+                .anyMatch(booking -> booking.units > 0
+                        && booking.fromS <= nowS
+                        && booking.toS >= booking.lease.endS
+                        && !booking.lease.jobs.isEmpty());
     }
 
     /** Whether its provider offers it for a new lease with this end. */

@@ -16,4 +16,25 @@ public final class Renewal {
 
     /** When to try again. */
     public transient long retryS;
+
+    /** When its price was last raised; 0 if never. */
+    public long fixedS;
+
+    /** The price up to which its buyer accepts rises. */
+    public long acceptedMicros;
+
+    /** The rise of which its buyer has had notice; null if there is none. */
+    public Rise rise;
+
+    /** A higher price of a unit-hour, for renewals from a time on. */
+    public record Rise(long priceMicros, long fromS) {}
+
+    /** Sets a new price, and lets the next renewal be tried at once. */
+    public void reprice(long newMicros, long nowS) {
+        priceMicros = newMicros;
+        fixedS = nowS;
+        rise = null;
+        problem = null;
+        retryS = 0;
+    }
 }

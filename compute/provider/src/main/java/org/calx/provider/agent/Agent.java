@@ -145,7 +145,7 @@ final class Agent implements AutoCloseable {
         steps.attempt("save the journal", this::save);
     }
 
-    /** Meters the time since the last cycle as the cycles that a simulation has skipped would have. */
+    /** Meters the time since the last cycle as the cycles that a simulation or a rehearsal has skipped would have. */
     void meterSkippedTime() {
         Meter.stepsS(nowS, venueS()).forEach(atS -> deliveries.meter(List.of(), nodes, atS));
         Meter.stepsS(nowS, venueS()).filter(_ -> !isOutOfSync).forEach(disks::meter);
@@ -175,7 +175,11 @@ final class Agent implements AutoCloseable {
         Syncing.Synced synced =
                 link.api().sync(new Syncing.Sync(link.secret(), revision, deliveries.faults(), features));
         Work.Update update = synced.update();
+        boolean maySkip = journal.clock().isRehearsal() && venueS() - nowS <= Meter.MAX_UNWATCHED_S;
         journal.clock().observe(before, update.nowS(), clock.instant());
+        if (maySkip) {
+            meterSkippedTime();
+        }
         if (features.contains(Syncing.DISKS)) {
             steps.attempt("sync disks", () -> disks.sync(update.plan().isPresent(), update.nowS()));
         }

@@ -15,6 +15,9 @@ final class VenueClock {
     /** A rehearsal's fast clock differs anew at every poll. */
     private static final long WARNING_INTERVAL_S = 3_600;
 
+    /** No machine's clock is this far from that of a venue on real time. */
+    private static final long REHEARSAL_OFFSET_S = 3_600;
+
     /** The venue's time less the machine's. */
     public long offsetS;
 
@@ -41,6 +44,11 @@ final class VenueClock {
                     "this machine's clock is " + Math.abs(offsetS) + " s " + (offsetS < 0 ? "ahead of" : "behind")
                             + " the venue's; leases and usage follow the venue's");
         }
+    }
+
+    /** Whether a jump of the venue's time is a skip of its clock. On real time it means that this machine was suspended. */
+    boolean isRehearsal() {
+        return Math.abs(offsetS) > REHEARSAL_OFFSET_S;
     }
 
     long localS(long venueS) {

@@ -3,6 +3,7 @@ package org.calx.grid.internal.serve;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.state.Amounts;
@@ -67,7 +68,8 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
     private boolean isShort(Deployment service, Lease lease) {
         return lease.isLive()
                 && lease.renewal != null
-                && lease.endS - grid.nowS() <= LEAD_S
+                // Its account's own hours can be sold at any moment.
+                && (lease.endS - grid.nowS() <= LEAD_S || LeaseUse.hasDrawsAfter(lease, grid.nowS()))
                 && Renewals.leftS(lease) == 0
                 && freeMicros(service) >= Amounts.valueMicros(lease.renewal.priceMicros, lease.units, MIN_STEP_S);
     }
@@ -87,6 +89,7 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
                         ? renewals.priceMicros(lease)
                         : Math.min(service.maxPriceMicros, renewals.priceMicros(lease));
                 lease.maxPriceMicros = service.maxPriceMicros;
+                lease.renewal.acceptedMicros = service.maxPriceMicros;
                 lease.renewal.priceMicros = Math.max(lease.renewal.priceMicros, lease.priceMicros());
             }
             if (isShort(service, lease)) {

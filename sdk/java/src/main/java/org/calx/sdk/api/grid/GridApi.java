@@ -379,6 +379,11 @@ public final class GridApi {
         return Request.of("private/grid.set_renewal", LeaseCost.class).with("lease_id", leaseId).with("budget", budget);
     }
 
+    /** Sets the price up to which a lease renews once its own is no longer fixed. */
+    public static Request<LeaseCost> acceptPrice(long leaseId, BigDecimal maxPrice) {
+        return Request.of("private/grid.accept_price", LeaseCost.class).with("lease_id", leaseId).with("max_price", maxPrice);
+    }
+
     /** Returns the allowance that the account's renewals, contracts and waiting jobs need. */
     public static Request<RenewalAllowance> getRenewalAllowance() {
         return Request.of("private/grid.get_renewal_allowance", RenewalAllowance.class);

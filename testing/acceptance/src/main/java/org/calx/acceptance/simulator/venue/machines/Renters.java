@@ -38,6 +38,7 @@ final class Renters {
                         "replace",
                         "set_autostop",
                         "set_renewal",
+                        "accept_price",
                         "check_lease",
                         "audit_lease",
                         "transfer_lease",
@@ -140,6 +141,10 @@ final class Renters {
         deal.prices.add(turn.call(GRID + "set_renewal", LEASE + ", 'budget': %s", lease.leaseId(), budget)
                 .at("/renewal/price")
                 .decimalValue());
+        deal.prices.add(
+                turn.call(GRID + "accept_price", LEASE + ", 'max_price': %s", lease.leaseId(), Draws.price(turn, 1, 2))
+                        .at("/renewal/price")
+                        .decimalValue());
     }
 
     /** Limits the account's spending or its providers for two days. */

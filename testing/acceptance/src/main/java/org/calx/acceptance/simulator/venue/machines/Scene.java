@@ -70,6 +70,7 @@ final class Scene {
                 history,
                 deals,
                 new DeliveredHours(this),
+                new IdleHours(this),
                 new Bills(this),
                 new HeldCash(this),
                 new ContractWatch(this),

@@ -110,6 +110,7 @@ final class SimulatedEngine implements Engine {
                 }
             }
         }
+        truth.findWaste(usable.values(), runs.values(), fromS, nowS);
     }
 
     /** GPUs that a held lease has lent count for that lease only. */

@@ -1,12 +1,15 @@
 package org.calx.acceptance.simulator.venue.machines;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Metering;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.engine.Engine;
 
@@ -35,6 +38,11 @@ final class Truth {
     record WipedFolder(long leaseId, List<String> files, long atS) {}
 
     final List<WipedFolder> wipedFolders = new ArrayList<>();
+
+    /** Time in which a workload's own lease paid for GPUs, while another lease of its tenant had idle ones on the same node. */
+    record Waste(long payingId, long idleId, long fromS, long toS) {}
+
+    final List<Waste> wastes = new ArrayList<>();
     final List<Execution> executions = new ArrayList<>();
     final List<Downtime> downtimes = new ArrayList<>();
     final Map<Long, KeptDisk> disks = new TreeMap<>();
@@ -49,6 +57,34 @@ final class Truth {
             deliveries
                     .computeIfAbsent(leaseId, _ -> new ArrayList<>())
                     .add(new Delivery(slot.node(), slot.units(), fromS, toS));
+        }
+    }
+
+    /** Records the waste of an interval whose deliveries are known. The leases are without the GPUs that they have lent. */
+    void findWaste(Collection<Assignment> leases, Collection<Execution> runs, long fromS, long toS) {
+        for (Assignment idle : leases) {
+            long endS = Math.min(toS, idle.endS());
+            if (fromS < endS
+                    && idle.metering() == Metering.RESERVATION
+                    && !idle.preemptible()
+                    && runs.stream()
+                            .noneMatch(run -> run.key.leaseId() == idle.leaseId()
+                                    && !run.program.equals(Program.OTHER)
+                                    && run.endS() > fromS)) {
+                leases.stream()
+                        .filter(paying -> paying.metering() == Metering.JOB
+                                && paying.tenant().equals(idle.tenant()))
+                        .forEach(paying -> addWaste(paying, idle, fromS, endS));
+            }
+        }
+    }
+
+    private void addWaste(Assignment paying, Assignment idle, long fromS, long toS) {
+        boolean isBeside = paying.slots().stream().allMatch(used -> idle.slots().stream()
+                .anyMatch(free -> free.units() > 0 && free.node().equals(used.node())));
+        long paidUnitS = isBeside ? deliveredUnitS(paying.leaseId(), fromS, toS) : 0;
+        if (paidUnitS > 0) {
+            wastes.add(new Waste(paying.leaseId(), idle.leaseId(), fromS, Math.min(toS, fromS + paidUnitS)));
         }
     }
 

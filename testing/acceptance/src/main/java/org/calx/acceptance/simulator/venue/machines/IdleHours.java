@@ -1,0 +1,50 @@
+package org.calx.acceptance.simulator.venue.machines;
+
+import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Tier;
+
+/**
+ * No workload pays on demand while hours of its owner lie idle on its node. {@link DeliveredHours} shows that a GPU which one lease lends
+ * to another is billed once, and {@link JobWatch} that a new workload goes to the node with the idle hours.
+ */
+record IdleHours(Scene scene) implements Check {
+    /** An agent's cycle, a hold, and the start of a job that names the idle lease. */
+    private static final long LAG_S = 600;
+
+    @Override
+    public void daily() {
+        scene.clusters.listed().forEach(cluster -> {
+            Truth truth = cluster.engine.truth();
+            truth.wastes.stream()
+                    .filter(waste -> waste.toS() - waste.fromS() > LAG_S
+                            && isAvoidable(waste)
+                            && !truth.wasDown(waste.fromS(), waste.toS()))
+                    .forEach(waste -> scene.violate(
+                            Promise.HOURS_ARE_PAID_AND_USABLE,
+                            "bought-beside-idle-hours",
+                            scene.deals.of(waste.payingId()),
+                            "paid on demand for %s s while lease %s was idle on its node"
+                                    .formatted(waste.toS() - waste.fromS(), waste.idleId())));
+            truth.wastes.clear();
+        });
+    }
+
+    private boolean isAvoidable(Truth.Waste waste) {
+        LeaseView paying = scene.deals.of(waste.payingId()).view;
+        LeaseView idle = scene.deals.of(waste.idleId()).view;
+        return paying != null
+                && idle != null
+                && (paying.tier() != Tier.GUARANTEED || idle.tier() == Tier.GUARANTEED)
+                && scene.history.wasCalm(waste.fromS(), waste.toS())
+                && scene.history
+                        .callsOn(waste.payingId(), "extend", "transfer_lease")
+                        .findAny()
+                        .isEmpty()
+                && scene.history
+                        .callsOn(waste.idleId(), "transfer_lease")
+                        .findAny()
+                        .isEmpty();
+    }
+}
