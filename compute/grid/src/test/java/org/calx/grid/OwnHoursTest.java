@@ -114,6 +114,23 @@ class OwnHoursTest extends OwnHoursTestBase {
     }
 
     @Test
+    void aJobOnHoursThatAreAllResoldEndsWithThem() {
+        LeaseView hours = rent(8, 1, 1);
+        long jobId = run(8, "lease_id", hours.leaseId());
+        call("resell", "lease_id", hours.leaseId(), "price", 1);
+        market.call(
+                BOB,
+                "rent",
+                pairs("request_id", "b", "model", "H100", "gpus", 8, "hours", 1, "start_s", hours.startS()),
+                JsonNode.class);
+
+        host.pass(2 * HOUR);
+        market.restart();
+
+        assertThat(call("get_job", "job_id", jobId).at("/job/state").asString()).isEqualTo("cancelled");
+    }
+
+    @Test
     void otherwiseItWaitsUntilThatWorkloadEnds() {
         LeaseView hours = rent(8, 0, 10);
         long boxJob = create("gpus", 8).jobId().orElseThrow();

@@ -204,6 +204,7 @@ record Successions(Grid grid, Leases leases) {
     private Optional<Lease> restartElsewhere(Lease lease) {
         Optional<Lease> next = grid.account(lease.accountId).leases.stream()
                 .filter(found -> !lease.jobs.isEmpty()
+                        && found != lease
                         && found.contract() == lease.contract()
                         && found.startS == lease.endS
                         && found.isLive()
