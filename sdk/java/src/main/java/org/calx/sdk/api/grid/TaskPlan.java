@@ -2,4 +2,4 @@ package org.calx.sdk.api.grid;
 
 
 /** Generated; the API reference describes its fields. */
-public record TaskPlan(String folder, boolean isBesideFile, boolean takesTar, Demand demand, Quote2 quote) {}
+public record TaskPlan(String folder, boolean isBesideFile, boolean takesTar, Demand demand, Quote quote) {}

@@ -32,68 +32,6 @@ final class JavaSources {
     private static final Pattern SERVING_METHODS = Pattern.compile(
             "\\w+/grid\\.(get_endpoints|rotate_endpoint_token|open_port|get_relay|agent_open_relay|\\w+_service(s|_budget)?)");
 
-    /** Later fields, which give a record no new name where only some methods have them. */
-    static final Set<String> LATER_FIELDS = Set.of(
-            "ActivityItem.business_date",
-            "ActivityItem.counterparty",
-            "BankAccount.blocked",
-            "Colleague.invited_budget",
-            "Confirmable.has_sign_in",
-            "Destination.chain_id",
-            "PendingDeposit.chain_id",
-            "TransferView.chain_id",
-            "BatchPlan.commission_percent",
-            "BatchPlan.own_hours",
-            "InstanceQuote.own_hours",
-            "ServicePlan.own_hours",
-            "TaskPlan.own_hours",
-            "ConversionSum.commission_percent",
-            "FirmContractView.adjustments",
-            "FirmContractView.replacement",
-            "TenderView.sale",
-            "TenderView.answers_end_s",
-            "Quote.commission_percent",
-            "TaskPlan.commission_percent",
-            "BookSummary.indicative_index_price",
-            "IndexPrice.indicative_index_price",
-            "OrderBook.indicative_index_price",
-            "Ticker.indicative_index_price",
-            "TickerChange.indicative_index_price",
-            "ValuedInstrument.stress",
-            "Offer.cpus",
-            "Offer.memory_gib",
-            "Offer.disk_gib",
-            "Order.position_effect",
-            "ApiKeyInfo.api_version",
-            "SimulatedOrder.reduce_only",
-            "Position.today_size",
-            "Position.sides",
-            "Position.mark_evidence",
-            "Settlement.settlement_evidence",
-            "OrderMargin.buy_stress_margin",
-            "OrderMargin.sell_stress_margin",
-            "BookSummary.mark_evidence",
-            "BookSummary.settlement_evidence",
-            "OrderBook.mark_evidence",
-            "OrderBook.settlement_evidence",
-            "Ticker.mark_evidence",
-            "Ticker.settlement_evidence",
-            "TickerChange.mark_evidence",
-            "TickerChange.settlement_evidence",
-            "AccountRisk.guaranteed",
-            "AccountRisk.secured_gain",
-            "AccountSummary.guaranteed",
-            "AccountSummary.secured_gain",
-            "Balances.guaranteed",
-            "Balances.secured_gain",
-            "ExtendedSummary.guaranteed",
-            "ExtendedSummary.secured_gain",
-            "AccountRisk.stress_margin",
-            "AccountSummary.stress_margin",
-            "Balances.stress_margin",
-            "CurrencyMargin.stress_margin",
-            "ExtendedSummary.stress_margin");
-
     private final Namespace namespace;
     private final String folder;
     private final String packageLine;
@@ -146,11 +84,16 @@ final class JavaSources {
         return text + "\n" + body;
     }
 
+    /** Whether a record has been released without this field. */
+    static boolean isLaterField(Namespace namespace, String name, String field) {
+        String prefix = Namespace.EXCHANGE.equals(namespace.name) ? "" : namespace.name + ".";
+        return ReleasedRecords.lacks(prefix + name, identifier(field));
+    }
+
     private String record(String name, JsonNode schema) {
         List<String> components = new ArrayList<>();
         schema.get("properties").forEachEntry((field, value) -> {
-            if (LATER_FIELDS.contains(name + "." + field)
-                    || ReleasedRecords.lacks(folder.replace('/', '.') + name, identifier(field))) {
+            if (isLaterField(namespace, name, field)) {
                 return;
             }
             boolean irregular =

@@ -103,15 +103,15 @@ final class Namespace {
     }
 
     /** A record keeps its name where only some methods add an optional field to it. */
-    private static boolean isSameRecord(String name, JsonNode one, JsonNode other) {
+    private boolean isSameRecord(String name, JsonNode one, JsonNode other) {
         return one.equals(other) || withoutLaterFields(name, one).equals(withoutLaterFields(name, other));
     }
 
-    private static JsonNode withoutLaterFields(String name, JsonNode type) {
+    private JsonNode withoutLaterFields(String name, JsonNode type) {
         JsonNode copy = type.deepCopy();
         ((ObjectNode) copy.get("properties"))
                 .remove(fields(type, false).keySet().stream()
-                        .filter(field -> JavaSources.LATER_FIELDS.contains(name + "." + field))
+                        .filter(field -> JavaSources.isLaterField(this, name, field))
                         .toList());
         return copy;
     }
