@@ -12,6 +12,10 @@ const resolve = { alias: { 'calx-exchange': `${sdk}index.ts` } };
 
 const output = { target: 'es2022', assetsInlineLimit: 0, chunkSizeWarningLimit: 500 };
 
+/** What every screen loads goes into one file, which compresses better than thirty. The entry keeps its own chunk. */
+const isNoEntry = (id: string): boolean => !/(index\.html|main\.tsx)$/.test(id);
+const codeSplitting = { groups: [{ name: 'shell', test: isNoEntry, tags: ['$initial' as const] }] };
+
 /** A participant's page is a build of its own in `NAME/`: another process serves it, and the exchange's page keeps its chunks. */
 const participantPage = (name: string): Plugin => ({
   name: `${name}-page`,
@@ -35,7 +39,7 @@ export default defineConfig({
   plugins: [react(), participantPage('maker'), participantPage('broker')],
   resolve,
   // The manifest tells scripts/sizes.mjs what each section loads.
-  build: { ...output, manifest: true },
+  build: { ...output, manifest: true, rolldownOptions: { output: { codeSplitting } } },
   server: {
     port: 5173,
     fs: { allow: ['.', sdk] },
