@@ -238,13 +238,16 @@ final class MailTexts {
         };
     }
 
+    private static Text priceRising() {
+        return new Text(
+                "compute/leases/{id}",
+                "The price of lease {id} rises from {due}\nIts page shows the new price. It renews only if you accept that, on the instance's page or with calx compute renew {id} --max-price PRICE.",
+                "租约 {id} 的价格自 {due} 起上调\n新价格见其页面。您接受后才会继续续租：可在实例页面操作，或运行 calx compute renew {id} --max-price PRICE。");
+    }
+
     private static Text rental(String state) {
         return switch (state) {
-            case "price_rising" ->
-                new Text(
-                        "compute/leases/{id}",
-                        "The price of lease {id} rises from {due}\nIts page shows the new price. It renews only if you accept that, on the instance's page or with calx compute renew {id} --max-price PRICE.",
-                        "租约 {id} 的价格自 {due} 起上调\n新价格见其页面。您接受后才会继续续租：可在实例页面操作，或运行 calx compute renew {id} --max-price PRICE。");
+            case "price_rising" -> priceRising();
             case "node_sold" ->
                 new Text(
                         "compute/leases/{id}",
