@@ -84,7 +84,8 @@ await served
 say "the venue was killed, and is back"
 skip "$(date -u -d "$(iso "$between") + 1 month" +%s)"
 skip $((to - hour / 4))
-[ "$(lease "$own" .used_s)" = "$on_demand" ]
+# Only its first hour was bought; the skipped time before the hedge is free.
+holds private/grid.get_costs ".leases[] | select(.lease_id == $own) | .billed + .accrued <= 3.60"
 skip $((to + hour / 2))
 await holds "private/grid.get_lease?lease_id=$own" ".used_s >= $on_demand + $hour / 2"
 holds private/grid.get_leases "[.leases[] | select(.model == \"CPU\" and .lease_id != $own) | .used_s] | add | . <= $to - $from and . > $to - $from - 600"
