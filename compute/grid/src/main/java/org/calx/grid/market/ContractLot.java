@@ -134,7 +134,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
 
     /** Moves what is left of a month's nodes, and its rent from the buyer's held cash, into leases. */
     void roll(Month month) {
-        // Time that passed while the rent was late is neither delivered nor billed.
+        // Time that passed while the rent was late is not billed.
         long lastS = lot.during(month.startS, month.endS).stream()
                 .mapToLong(placement -> Math.min(placement.toS, month.endS) - 1)
                 .max()
@@ -159,6 +159,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
             leases.open(lease);
             grid.note(lease, "month " + (contract.months.indexOf(month) + 1) + " of contract " + contract.id);
         }
+        new Successions(grid, leases).onPaid(parts.getFirst(), new LateMonths(grid).keptIn(contract, month));
         markPaid(month, parts.getFirst());
         if (lot.isOpen()) {
             for (Placement past : lot.during(0, month.endS)) {

@@ -89,6 +89,10 @@ public final class FirmContracts {
         } else if (!isAccepted) {
             securities.onRejectedCall(contract, side, hold.micros());
         }
+        // Leases that have waited for this answer must not wait for a rehearsal's clock too.
+        grid.account(contract.accountId).leases.stream()
+                .filter(lease -> lease.isLive() && lease.endS <= grid.nowS())
+                .forEach(lease -> lease.wakeS = 0);
         advance(contract);
     }
 

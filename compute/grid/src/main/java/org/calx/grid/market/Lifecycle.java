@@ -161,7 +161,7 @@ public final class Lifecycle {
                 return true;
             }
         }
-        if (new Requeues(grid, leases).holdsBack(lease)) {
+        if (new LateMonths(grid).isWaiting(lease) || new Requeues(grid, leases).holdsBack(lease)) {
             return false;
         }
         Optional<Lease> next = new Successions(grid, leases).handOver(lease);

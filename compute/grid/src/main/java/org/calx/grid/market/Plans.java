@@ -135,7 +135,7 @@ public final class Plans {
         return Successions.idleHours(grid, lease).stream()
                 .mapToLong(placement -> placement.toS)
                 .findFirst()
-                .orElse(lease.endS);
+                .orElseGet(() -> new LateMonths(grid).keptUntilS(lease));
     }
 
     /** Takes the places in which logins have left processes, and returns the units that workloads take from other leases. */

@@ -22,6 +22,8 @@ import org.calx.grid.state.Placement;
  * place, which their agent knows as one long lease, so nothing happens on the node when one takes over from another.
  */
 record Successions(Grid grid, Leases leases) {
+    private static final Comparator<Lease> WITH_JOBS_FIRST = Comparator.comparing((Lease lease) -> lease.jobs.isEmpty()).thenComparingLong(lease -> lease.id);
+
     /** Links the leases that have not begun to those that they continue. Call it whenever a lease has changed. */
     void review(Lease changed) {
         if (!OwnHours.isCommitted(changed)) {
@@ -39,6 +41,19 @@ record Successions(Grid grid, Leases leases) {
         near.forEach(next -> link(next, predecessor(next).orElse(null)));
     }
 
+    /**
+     * Links the first lease of a contract month as it is paid, so that no plan gives it a place of its own.
+     *
+     * @param kept the leases whose places have waited for it, if the month has begun
+     */
+    void onPaid(Lease next, List<Lease> kept) {
+        kept.stream()
+                .filter(lease -> continues(next, lease) && LeaseUse.successor(lease).isEmpty())
+                .min(WITH_JOBS_FIRST)
+                .ifPresent(lease -> link(next, lease));
+        review(next);
+    }
+
     /** Of several, one with jobs. */
     private Optional<Lease> predecessor(Lease next) {
         return LeaseUse.neighbours(next)
@@ -47,7 +62,7 @@ record Successions(Grid grid, Leases leases) {
                 .filter(lease -> LeaseUse.successor(lease)
                         .filter(other -> other != next && other.startS == next.startS)
                         .isEmpty())
-                .min(Comparator.comparing((Lease lease) -> lease.jobs.isEmpty()).thenComparingLong(lease -> lease.id));
+                .min(WITH_JOBS_FIRST);
     }
 
     private boolean continues(Lease next, Lease lease) {

@@ -150,6 +150,37 @@ class OneProcessTest extends AgentTestBase {
     }
 
     @Test
+    void aJobOutlastsAnOutageOverAnInstalmentAndItsMonthsStart() throws IOException {
+        call(BUYER, "release", "'lease_id': %s", lease.leaseId());
+        fund();
+        long startS = Instant.parse("2027-02-01T00:00:00Z").getEpochSecond();
+        signContract(startS);
+        passUntil(startS + HOUR_S, HOUR_S);
+        lease = buyer.lease(engine.held().iterator().next());
+        JobView job = submit("echo weights > model.pt; exec sleep 987651", Optional.empty());
+        await(() -> process("987651").isPresent() && view(job).state() == JobState.RUNNING);
+        ProcessHandle process = process("987651").orElseThrow();
+        passUntil(startS + 20 * DAY_S, DAY_S / 2);
+
+        venueAnswers = false;
+        store.close();
+        for (int days = 0; days < 9; days++) {
+            advance(DAY_S);
+            agent.cycle();
+        }
+        venueAnswers = true;
+        startGrid();
+        passUntil(startS + 30 * DAY_S, DAY_S / 4);
+
+        assertThat(process.isAlive()).isTrue();
+        lease = buyer.lease(view(job).leaseId());
+        call(BUYER, "cancel_job", "'job_id': %s", job.jobId());
+        JobView reader = submit("cat model.pt", Optional.empty());
+        await(() -> view(reader).state().isFinal());
+        assertThat(log(reader)).asString().isEqualTo("weights\n");
+    }
+
+    @Test
     void aJobStartsAgainAfterAReboot() {
         JobView job =
                 submit("if [ -f step ]; then cat step; else echo 7 > step; exec sleep 987652; fi", Optional.empty());
