@@ -156,7 +156,7 @@ class FirmContractTest extends ContractTestBase {
         cluster.set("n1", NodeState.FAILED);
         market.pass(20 * HOUR);
         assertThatThrownBy(() -> market.call(ALICE, "release", new LeaseId(leaseId), LeaseView.class))
-                .hasMessageContaining("cannot be released");
+                .hasMessageContainingAll("cannot be released", "sell --lease " + leaseId, "resell " + contractId);
         cluster.set("n1", NodeState.HEALTHY);
         passUntil(START_S + 8 * DAY);
 

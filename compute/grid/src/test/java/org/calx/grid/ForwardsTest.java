@@ -1,6 +1,7 @@
 package org.calx.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.HOUR;
 import static org.calx.grid.Market.SELLER;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
@@ -100,6 +102,15 @@ class ForwardsTest extends MarketTestBase {
                 .as("184 GPU-hours at 2.50, less 0.50 for each of the 8 lost")
                 .isEqualByComparingTo("-456");
         assertThat(market.billed(ALICE)).isZero();
+    }
+
+    @Test
+    void aReleaseIsRejectedWithTheWaysOut() {
+        market.cluster(SELLER, 1, "9.00", 0);
+        market.pass(10);
+
+        assertThatThrownBy(() -> market.call(ALICE, "release", Map.of("lease_id", 1), LeaseView.class))
+                .hasMessageContainingAll("transfer_lease", "end delivery 1", "penalty");
     }
 
     @Test
