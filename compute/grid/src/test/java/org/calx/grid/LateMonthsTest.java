@@ -44,7 +44,11 @@ class LateMonthsTest extends OwnHoursTestBase {
             market.grid.restart();
         }
         for (int cycle = 0; cycle < 10; cycle++) {
-            Plan plan = market.agents.sync(new Syncing.Sync(host.secret, 0, List.of(), host.features)).update().plan().orElseThrow();
+            Plan plan = market.agents
+                    .sync(new Syncing.Sync(host.secret, 0, List.of(), host.features))
+                    .update()
+                    .plan()
+                    .orElseThrow();
             assertThat(plan.jobs()).containsExactly(order);
             assertThat(plan.leases()).singleElement().matches(place -> place.endS() > market.nowS);
             market.grid.cycle();
@@ -53,7 +57,10 @@ class LateMonthsTest extends OwnHoursTestBase {
 
         assertThat(market.liveLeases(ALICE)).singleElement().satisfies(month -> {
             assertThat(month.usedS()).as("only the hour since the instalment").isEqualTo(8 * HOUR);
-            assertThat(call("get_job", "job_id", order.jobId()).at("/job/lease_id").asLong()).isEqualTo(month.leaseId());
+            assertThat(call("get_job", "job_id", order.jobId())
+                            .at("/job/lease_id")
+                            .asLong())
+                    .isEqualTo(month.leaseId());
         });
     }
 
@@ -66,6 +73,20 @@ class LateMonthsTest extends OwnHoursTestBase {
         host.tick();
 
         assertThat(host.plan.leases()).extracting(Assignment::endS).containsExactly(START_S + 40 * DAY);
+    }
+
+    @Test
+    void anInstanceGoesOnInTheLateMonthsHours() {
+        call("cancel_job", "job_id", order.jobId());
+        long jobId = create("gpus", 8, "keep_days", 30).jobId().orElseThrow();
+        passUntil(START_S + 20 * DAY);
+        host.jump(13 * DAY);
+        passUndisturbed(jobId, 2 * HOUR);
+
+        assertThat(host.plan.jobs()).extracting(JobOrder::attempt).containsExactly(1);
+        assertThat(market.lease(ALICE, box().leaseId().orElseThrow()).held())
+                .as("nothing on demand")
+                .isZero();
     }
 
     @Test
@@ -83,6 +104,7 @@ class LateMonthsTest extends OwnHoursTestBase {
         passSeconds();
 
         assertThat(host.plan.leases()).isEmpty();
-        assertThat(call("get_job", "job_id", order.jobId()).at("/job/state").asString()).isEqualTo("cancelled");
+        assertThat(call("get_job", "job_id", order.jobId()).at("/job/state").asString())
+                .isEqualTo("cancelled");
     }
 }

@@ -44,8 +44,26 @@ abstract class OwnHoursTestBase extends InstanceTestBase {
 
     /** At 2.00, from {@link ContractTestBase#START_S}. */
     JsonNode signContract(int gpus, int months) {
-        JsonNode tender = call("post_tender", "request_id", "tender", "terms", pairs("model", "H100", "gpus", gpus, "start_s", ContractTestBase.START_S, "months", months, "pricing", "fixed")).get("tender_id");
-        JsonNode answer = market.call(Market.SELLER, "answer_tender", pairs("tender_id", tender, "price", 2), JsonNode.class).at("/answers/0/answer_id");
+        JsonNode tender = call(
+                        "post_tender",
+                        "request_id",
+                        "tender",
+                        "terms",
+                        pairs(
+                                "model",
+                                "H100",
+                                "gpus",
+                                gpus,
+                                "start_s",
+                                ContractTestBase.START_S,
+                                "months",
+                                months,
+                                "pricing",
+                                "fixed"))
+                .get("tender_id");
+        JsonNode answer = market.call(
+                        Market.SELLER, "answer_tender", pairs("tender_id", tender, "price", 2), JsonNode.class)
+                .at("/answers/0/answer_id");
         return call("accept_answer", "tender_id", tender, "answer_id", answer);
     }
 

@@ -82,7 +82,9 @@ class UpgradedLeasesTest extends OwnHoursTestBase {
         try (InputStream fields = getClass().getResourceAsStream("fields-75f6a60d.properties")) {
             releasedFields.load(fields);
         }
-        releasedFields.stringPropertyNames().stream().filter(name -> !name.contains(".")).forEach(this::storeAsReleased);
+        releasedFields.stringPropertyNames().stream()
+                .filter(name -> !name.contains("."))
+                .forEach(this::storeAsReleased);
         market.restart();
         host.tick();
         assertThat(host.plan.jobs()).isNotEmpty().isEqualTo(before);
@@ -90,7 +92,8 @@ class UpgradedLeasesTest extends OwnHoursTestBase {
 
     private void storeAsReleased(String table) {
         market.grid.store.transact(sql -> {
-            for (var stored : sql.query("SELECT id, body FROM " + table, row -> Map.entry(row.getLong(1), row.getString(2)))) {
+            for (var stored :
+                    sql.query("SELECT id, body FROM " + table, row -> Map.entry(row.getLong(1), row.getString(2)))) {
                 JsonNode body = JsonMapper.shared().readTree(stored.getValue());
                 dropNewFields(table, body);
                 sql.update("UPDATE " + table + " SET body = ? WHERE id = ?", body.toString(), stored.getKey());

@@ -264,8 +264,9 @@ public final class Leases implements Hours {
         }
         requireLive(requireUntransferred(lease));
         if (lease.origin == Lease.Origin.DELIVERY) {
-            throw GridErrors.WRONG_STATE.because("the hours of a forward cannot be released; give them to another account with transfer_lease, or ask the operator to end delivery "
- + lease.sourceId + ", which costs you its penalty and any fall of the index");
+            throw GridErrors.WRONG_STATE.because(
+                    "the hours of a forward cannot be released; give them to another account with transfer_lease, or ask the operator to end delivery "
+                            + lease.sourceId + ", which costs you its penalty and any fall of the index");
         }
         new ContractRules(grid).requireReleasable(lease);
 

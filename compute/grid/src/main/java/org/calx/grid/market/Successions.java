@@ -22,7 +22,8 @@ import org.calx.grid.state.Placement;
  * place, which their agent knows as one long lease, so nothing happens on the node when one takes over from another.
  */
 record Successions(Grid grid, Leases leases) {
-    private static final Comparator<Lease> WITH_JOBS_FIRST = Comparator.comparing((Lease lease) -> lease.jobs.isEmpty()).thenComparingLong(lease -> lease.id);
+    private static final Comparator<Lease> WITH_JOBS_FIRST =
+            Comparator.comparing((Lease lease) -> lease.jobs.isEmpty()).thenComparingLong(lease -> lease.id);
 
     /** Links the leases that have not begun to those that they continue. Call it whenever a lease has changed. */
     void review(Lease changed) {
@@ -48,7 +49,8 @@ record Successions(Grid grid, Leases leases) {
      */
     void onPaid(Lease next, List<Lease> kept) {
         kept.stream()
-                .filter(lease -> continues(next, lease) && LeaseUse.successor(lease).isEmpty())
+                .filter(lease ->
+                        continues(next, lease) && LeaseUse.successor(lease).isEmpty())
                 .min(WITH_JOBS_FIRST)
                 .ifPresent(lease -> link(next, lease));
         review(next);
