@@ -15,8 +15,12 @@ public final class ClearingApi {
     }
 
     /** Transfers cash between accounts of one clearing member. Optional: source, purpose. */
-    public static Request<TransferReceipt> submitTransferBetweenSubaccounts(String currency, BigDecimal amount, long destination) {
-        return Request.of("private/submit_transfer_between_subaccounts", TransferReceipt.class).with("currency", currency).with("amount", amount).with("destination", destination);
+    public static Request<TransferReceipt> submitTransferBetweenSubaccounts(
+            String currency, BigDecimal amount, long destination) {
+        return Request.of("private/submit_transfer_between_subaccounts", TransferReceipt.class)
+                .with("currency", currency)
+                .with("amount", amount)
+                .with("destination", destination);
     }
 
     /** Lists cash transfers between the account and others of its clearing member. Optional: count, offset. */
@@ -26,7 +30,9 @@ public final class ClearingApi {
 
     /** Offers part of a position to another account. Optional: amount, contracts. */
     public static Request<GiveUpId> giveUp(String instrumentName, long destination) {
-        return Request.of("private/calx.give_up", GiveUpId.class).with("instrument_name", instrumentName).with("destination", destination);
+        return Request.of("private/calx.give_up", GiveUpId.class)
+                .with("instrument_name", instrumentName)
+                .with("destination", destination);
     }
 
     /** Accepts, declines or withdraws a give-up. Optional: accepted. */
@@ -56,7 +62,10 @@ public final class ClearingApi {
 
     /** Commits the account to take over positions from liquidated accounts. */
     public static Request<String> setBackstop(String product, long amount, BigDecimal discount) {
-        return Request.of("private/calx.set_backstop", String.class).with("product", product).with("amount", amount).with("discount", discount);
+        return Request.of("private/calx.set_backstop", String.class)
+                .with("product", product)
+                .with("amount", amount)
+                .with("discount", discount);
     }
 
     /** Lists what remains of the account's backstop commitments. */
@@ -66,7 +75,10 @@ public final class ClearingApi {
 
     /** Sets how much more of the account's cash a service of the venue may hold. */
     public static Request<String> setAllowance(long agentId, String currency, BigDecimal amount) {
-        return Request.of("private/calx.set_allowance", String.class).with("agent_id", agentId).with("currency", currency).with("amount", amount);
+        return Request.of("private/calx.set_allowance", String.class)
+                .with("agent_id", agentId)
+                .with("currency", currency)
+                .with("amount", amount);
     }
 
     /** Lists what the venue's services hold of the account's cash, and may still hold. */
@@ -76,7 +88,10 @@ public final class ClearingApi {
 
     /** Guarantees another account's stress margin. */
     public static Request<String> setGuarantee(long beneficiary, String currency, BigDecimal amount) {
-        return Request.of("private/calx.set_guarantee", String.class).with("beneficiary", beneficiary).with("currency", currency).with("amount", amount);
+        return Request.of("private/calx.set_guarantee", String.class)
+                .with("beneficiary", beneficiary)
+                .with("currency", currency)
+                .with("amount", amount);
     }
 
     /** Lists the guarantees and lines that the account has received or given. */
@@ -91,7 +106,9 @@ public final class ClearingApi {
 
     /** Bids for a defaulter's portfolio, replacing the account's earlier bid. */
     public static Request<PortfolioBid> bidForPortfolio(long auctionId, BigDecimal amount) {
-        return Request.of("private/calx.bid_for_portfolio", PortfolioBid.class).with("auction_id", auctionId).with("amount", amount);
+        return Request.of("private/calx.bid_for_portfolio", PortfolioBid.class)
+                .with("auction_id", auctionId)
+                .with("amount", amount);
     }
 
     /** Lists the account's physical deliveries. */

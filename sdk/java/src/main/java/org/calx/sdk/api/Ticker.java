@@ -4,4 +4,37 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.math.BigDecimal;
 
 /** Generated; the API reference describes its fields. */
-public record Ticker(String instrumentName, long timestamp, BigDecimal bestBidPrice, long bestBidAmount, BigDecimal bestAskPrice, long bestAskAmount, String state, BigDecimal lastPrice, BigDecimal markPrice, BigDecimal indexPrice, BigDecimal estimatedDeliveryPrice, BigDecimal settlementPrice, long openInterest, BigDecimal markIv, BigDecimal underlyingPrice, BigDecimal currentFunding, @JsonProperty("funding_8h") BigDecimal funding8h, BusinessDayStats businessDay, BigDecimal minPrice, BigDecimal maxPrice, BigDecimal impliedBidPrice, Long impliedBidAmount, BigDecimal impliedAskPrice, Long impliedAskAmount, DailyLimits dailyLimits, VolatilityAuction volatilityAuction, BigDecimal indicativePrice, Long indicativeAmount, Long indicativeSurplus, BigDecimal bidIv, BigDecimal askIv, Greeks greeks, Stats stats) {}
+public record Ticker(
+        String instrumentName,
+        long timestamp,
+        BigDecimal bestBidPrice,
+        long bestBidAmount,
+        BigDecimal bestAskPrice,
+        long bestAskAmount,
+        String state,
+        BigDecimal lastPrice,
+        BigDecimal markPrice,
+        BigDecimal indexPrice,
+        BigDecimal estimatedDeliveryPrice,
+        BigDecimal settlementPrice,
+        long openInterest,
+        BigDecimal markIv,
+        BigDecimal underlyingPrice,
+        BigDecimal currentFunding,
+        @JsonProperty("funding_8h") BigDecimal funding8h,
+        BusinessDayStats businessDay,
+        BigDecimal minPrice,
+        BigDecimal maxPrice,
+        BigDecimal impliedBidPrice,
+        Long impliedBidAmount,
+        BigDecimal impliedAskPrice,
+        Long impliedAskAmount,
+        DailyLimits dailyLimits,
+        VolatilityAuction volatilityAuction,
+        BigDecimal indicativePrice,
+        Long indicativeAmount,
+        Long indicativeSurplus,
+        BigDecimal bidIv,
+        BigDecimal askIv,
+        Greeks greeks,
+        Stats stats) {}
