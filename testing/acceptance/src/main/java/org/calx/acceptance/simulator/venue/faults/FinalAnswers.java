@@ -23,6 +23,7 @@ final class FinalAnswers implements Check {
     private static final Duration IN_FLIGHT = Duration.ofSeconds(10);
 
     private static final String WITHDRAW = "private/withdraw";
+    private static final String START_INSTANCE = "private/grid.start_instance";
     private static final List<String> COMMANDS = List.of("private/buy", "private/sell", WITHDRAW);
     private static final List<String> IDS =
             List.of("id", "job_id", "order_id", "payment_id", "contract_id", "lease_id");
@@ -100,16 +101,35 @@ final class FinalAnswers implements Check {
                         .limit(RECENT_REQUESTS)
                         .filter(call -> !call.customer().hasLeft())
                         .toList())
-                .ifPresent(first -> {
-                    JsonNode again = first.customer().api().probe(first.method(), first.params());
-                    world.note("repeated: " + first.method() + " " + first.params());
-                    IDS.stream()
-                            .filter(first.result()::has)
-                            .findFirst()
-                            .filter(id -> !first.result().get(id).equals(again.get(id)))
-                            .ifPresent(_ -> world.violate(
-                                    Promise.ANSWER_IS_FINAL, "done-twice", "a repeat of " + first + " gives " + again));
-                });
+                .ifPresent(this::repeat);
+    }
+
+    private void repeat(Call first) {
+        // A start is answered with the instance as it is now, and each later start has given that another job.
+        boolean isStart = START_INSTANCE.equals(first.method());
+        List<String> before = isStart ? instanceJobs(first) : List.of();
+        JsonNode again = first.customer().api().probe(first.method(), first.params());
+        world.note("repeated: " + first.method() + " " + first.params());
+        boolean isNew = isStart
+                ? !before.containsAll(instanceJobs(first))
+                : IDS.stream()
+                        .filter(first.result()::has)
+                        .limit(1)
+                        .anyMatch(id -> !first.result().get(id).equals(again.get(id)));
+        if (isNew) {
+            world.violate(Promise.ANSWER_IS_FINAL, "done-twice", "a repeat of " + first + " gives " + again);
+        }
+    }
+
+    /** The latest job of each instance that has a start's name, and whether it waits for another. */
+    private static List<String> instanceJobs(Call start) {
+        return start.customer()
+                .api()
+                .read("private/grid.get_instances", "")
+                .valueStream()
+                .filter(where("name", start.params().get("name")))
+                .map(instance -> instance.path("job_id") + " " + "waiting".equals(instance.get("state").asString()))
+                .toList();
     }
 
     @Override

@@ -96,6 +96,9 @@ final class Scene {
     void violate(Promise promise, String check, Object subject, String text, String... circumstances) {
         if (reported.add(check + " " + subject + List.of(circumstances))) {
             world.violate(promise, check, subject + " " + text, circumstances);
+            if (subject instanceof Deal deal) {
+                world.note(deal + " has the notes " + deal.notes);
+            }
         }
     }
 

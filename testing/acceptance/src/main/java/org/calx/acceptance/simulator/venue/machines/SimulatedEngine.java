@@ -231,6 +231,7 @@ final class SimulatedEngine implements Engine {
         Assignment before = usable.put(lease.leaseId(), part);
         if (before == null || !before.slots().equals(slots)) {
             change();
+            world.note(name + " holds " + slots + " for lease " + lease.leaseId());
         }
         workingFolders.putIfAbsent(lease.leaseId(), new LinkedHashSet<>());
         if (lease.metering() == Metering.JOB) {
@@ -247,6 +248,7 @@ final class SimulatedEngine implements Engine {
     public void release(long leaseId) {
         change();
         runs.keySet().removeIf(key -> key.leaseId() == leaseId);
+        world.note(name + " releases lease " + leaseId);
         held.remove(leaseId);
         usable.remove(leaseId);
         Optional.ofNullable(workingFolders.remove(leaseId))
