@@ -239,6 +239,27 @@ class KeptPlacesTest extends InstanceTestBase {
     }
 
     @Test
+    void whoSellsSomeIdleGpusFromNowKeepsItsPlaceAndFolder() {
+        host = new InstanceHost(market, 1);
+        host.features.addAll(List.of(Drawing.FEATURE, Drawing.RESIZE));
+        long hoursId = market.rent(ALICE, h100(8, 100, Tier.STANDARD)).leaseId();
+        call(ALICE, "set_idle_floor", "lease_id", hoursId, "price", 1.2);
+        host.pass(HOUR / 2);
+        long soldId = market.rent(BOB, h100(3, 1, Tier.STANDARD)).leaseId();
+        host.tick();
+        assertThat(plannedGpus()).containsExactly(hoursId + ": 5", soldId + ": 3");
+
+        host.pass(2 * HOUR);
+        assertThat(plannedGpus()).containsExactly(hoursId + ": 8");
+    }
+
+    private List<String> plannedGpus() {
+        return host.plan.leases().stream()
+                .map(lease -> lease.leaseId() + ": " + lease.slots().getFirst().units())
+                .toList();
+    }
+
+    @Test
     void idleHoursAreSoldAtTheFloorAndOwnWorkloadsComeFirst() {
         runBox(1, 2);
         long boxLeaseId = boxLease().leaseId();

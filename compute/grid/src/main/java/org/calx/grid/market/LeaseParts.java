@@ -104,22 +104,29 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
                 sold,
                 "resold " + bought.units + " from " + Instant.ofEpochSecond(fromS) + " to " + Instant.ofEpochSecond(toS)
                         + " at " + Amounts.decimal(bought.priceMicros()));
+        Successions successions = new Successions(grid, leases);
+        boolean isImmediate = fromS <= grid.nowS();
         if (fromS > sold.startS) {
-            if (!rest.isEmpty()) {
-                keep(sold, rest);
-            }
+            Lease kept = rest.isEmpty() ? null : keep(sold, rest);
             leases.cut(sold, fromS);
+            if (isImmediate && kept != null) {
+                successions.linkAtOnce(kept, sold);
+            }
         } else if (rest.isEmpty()) {
             leases.end(sold, "resold");
         } else {
             leases.cut(sold, toS);
             Slices.replace(grid, sold, rest);
         }
+        if (isImmediate) {
+            // In this transaction, or a plan would hold the sold GPUs for the seller's later hours.
+            successions.review(sold);
+        }
         settlement.releaseSurplus(sold);
     }
 
     /** Makes placements of a lease a lease of their own, on the same terms, with the offers of their hours. */
-    private void keep(Lease whole, List<Placement> placements) {
+    private Lease keep(Lease whole, List<Placement> placements) {
         long fromS = placements.getFirst().fromS;
         Lease part =
                 Slices.match(whole.model, placements, priceAt(whole, fromS)).lease(whole.accountId, whole.origin, null);
@@ -149,5 +156,6 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
                 grid.changed(offer).leaseId = part.id;
             }
         }
+        return part;
     }
 }

@@ -56,6 +56,13 @@ record Successions(Grid grid, Leases leases) {
         review(next);
     }
 
+    /** Links a new lease, which begins now and which no agent has seen yet, to the one that it was cut from. */
+    void linkAtOnce(Lease part, Lease whole) {
+        if (continues(part, whole)) {
+            link(part, whole);
+        }
+    }
+
     /** Of several, one with jobs. */
     private Optional<Lease> predecessor(Lease next) {
         return LeaseUse.neighbours(next)
