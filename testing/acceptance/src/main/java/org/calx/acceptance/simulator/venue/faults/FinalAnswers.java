@@ -112,10 +112,9 @@ final class FinalAnswers implements Check {
         world.note("repeated: " + first.method() + " " + first.params());
         boolean isNew = isStart
                 ? !before.containsAll(instanceJobs(first))
-                : IDS.stream()
-                        .filter(first.result()::has)
-                        .limit(1)
-                        .anyMatch(id -> !first.result().get(id).equals(again.get(id)));
+                : IDS.stream().filter(first.result()::has).limit(1).anyMatch(id -> !first.result()
+                        .get(id)
+                        .equals(again.get(id)));
         if (isNew) {
             world.violate(Promise.ANSWER_IS_FINAL, "done-twice", "a repeat of " + first + " gives " + again);
         }
@@ -128,7 +127,8 @@ final class FinalAnswers implements Check {
                 .read("private/grid.get_instances", "")
                 .valueStream()
                 .filter(where("name", start.params().get("name")))
-                .map(instance -> instance.path("job_id") + " " + "waiting".equals(instance.get("state").asString()))
+                .map(instance -> instance.path("job_id") + " "
+                        + "waiting".equals(instance.get("state").asString()))
                 .toList();
     }
 

@@ -260,11 +260,17 @@ record Bills(Scene scene) implements Check {
 
     /** The provider gets the price at which it sold the hours, whatever they were resold for. */
     private void checkResale(Deal deal, Charges bill, BigDecimal received, List<Deal> sources, BigDecimal percent) {
-        NavigableSet<BigDecimal> netPrices = Stream.concat(sources.stream(), Stream.of(deal))
+        List<BigDecimal> prices = Stream.concat(sources.stream(), Stream.of(deal))
                 .flatMap(each -> each.prices.stream())
+                .toList();
+        NavigableSet<BigDecimal> netPrices = prices.stream()
                 .map(price -> price.subtract(Money.percent(price, percent)))
                 .collect(Collectors.toCollection(TreeSet::new));
-        if (!isPricedWithin(received.subtract(bill.fees), netPrices, bill.unitS)) {
+        // Of hours that are released for a fee, the resellers keep their gain or loss.
+        long releasedUnitS = bill.fees.signum() > 0 ? deal.releasedUnitS : 0;
+        if (prices.stream()
+                .map(first -> Money.value(deal.view.price().subtract(first), releasedUnitS))
+                .noneMatch(gain -> isPricedWithin(received.add(gain).subtract(bill.fees), netPrices, bill.unitS))) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "wrong-payout",

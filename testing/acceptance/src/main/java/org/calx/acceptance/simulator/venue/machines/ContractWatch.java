@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.grid.api.Renting.LeaseView;
 import tools.jackson.databind.JsonNode;
@@ -23,6 +26,8 @@ record ContractWatch(Scene scene) implements Check {
 
     /** Lost hours are settled well within this time. */
     private static final long SETTLING_S = 2 * Draws.DAY_S;
+
+    private static final Pattern CLOSE_OUT = Pattern.compile("closed out in the provider's default, for ([\\d.]+) ");
 
     @Override
     public void daily() {
@@ -93,7 +98,7 @@ record ContractWatch(Scene scene) implements Check {
                                         .equals(contract.get("provider").asString()));
         if (hasDelivered
                 && !contract.hasNonNull("defaulter")
-                && (damages.signum() > 0 || contract.hasNonNull("cure_due_s"))) {
+                && (damages.compareTo(closeOutValue(contract)) > 0 || contract.hasNonNull("cure_due_s"))) {
             scene.violate(
                     Promise.NOBODY_PAYS_FOR_ANOTHER,
                     BLAMELESS,
@@ -115,6 +120,23 @@ record ContractWatch(Scene scene) implements Check {
                 && scene.history.wasCalm(scene.nowS(), scene.nowS())) {
             checkDamages(name, contract, damages);
         }
+    }
+
+    /** What the contract was settled for, if its provider has really been in default; otherwise 0. */
+    private BigDecimal closeOutValue(JsonNode contract) {
+        Matcher stated = CLOSE_OUT.matcher(contract.path("reason").asString(""));
+        Customer provider =
+                scene.clusters.named(contract.get("provider").asString()).orElseThrow().owner;
+        return stated.find() && (provider.hasLeft() || hasDefaulted(provider))
+                ? new BigDecimal(stated.group(1))
+                : BigDecimal.ZERO;
+    }
+
+    private static boolean hasDefaulted(Customer customer) {
+        return customer.api()
+                .read("private/finance.get_defaults", "")
+                .valueStream()
+                .anyMatch(each -> each.get("account_id").asInt() == customer.accountId());
     }
 
     /** A real agent learns of a lease an hour ahead, and then starts it without the venue. */

@@ -33,6 +33,9 @@ final class Deal {
 
     boolean isOfContract;
 
+    /** The GPU-seconds that its buyer has given up. */
+    long releasedUnitS;
+
     /** The earlier lease that it continues; 0 for none. */
     long continuedId;
 

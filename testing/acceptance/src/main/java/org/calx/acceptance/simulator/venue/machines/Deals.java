@@ -49,6 +49,9 @@ final class Deals implements Check {
     LeaseView see(JsonNode json) {
         LeaseView view = ApiJson.MAPPER.treeToValue(json, LeaseView.class);
         Deal deal = of(view.leaseId());
+        if (deal.view != null && view.notes().stream().anyMatch(note -> "released".equals(note.text()))) {
+            deal.releasedUnitS += view.gpus() * (deal.view.endS() - view.endS());
+        }
         deal.view = view;
         deal.prices.add(view.price());
         view.notes().forEach(note -> {

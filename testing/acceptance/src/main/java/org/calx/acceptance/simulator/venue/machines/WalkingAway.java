@@ -32,6 +32,9 @@ final class WalkingAway implements Check {
     /** The time that was added to each lease. A workload commits to no other. */
     private final Map<Deal, Long> addedS = new HashMap<>();
 
+    /** Where that time ends. Its owner's other hours can carry a workload's lease further. */
+    private final Map<Deal, Long> addedUntilS = new HashMap<>();
+
     WalkingAway(Scene scene) {
         this.scene = scene;
     }
@@ -39,11 +42,10 @@ final class WalkingAway implements Check {
     @Override
     public void onCall(Call call) {
         if (call.did(GRID + "extend")) {
-            addedS.merge(
-                    scene.deals.of(call.params().get("lease_id").asLong()),
-                    call.params().get("end_s").asLong()
-                            - call.result().get("end_s").asLong(),
-                    Long::sum);
+            Deal deal = scene.deals.of(call.params().get("lease_id").asLong());
+            long endS = call.params().get("end_s").asLong();
+            addedS.merge(deal, endS - call.result().get("end_s").asLong(), Long::sum);
+            addedUntilS.merge(deal, endS, Math::max);
         }
         if (call.did(GRID + "rent")
                 && call.result().get("end_s").asLong() > scene.nowS() + Draws.DAY_S + Draws.HOUR_S
@@ -92,8 +94,8 @@ final class WalkingAway implements Check {
         if (before.tier() == Tier.SPOT || givenUpS < MIN_COMMITTED_S || !isExtended && !isRented) {
             return;
         }
-        long unitS =
-                before.gpus() * (scene.isOfJob(before) ? Math.min(givenUpS, addedS.getOrDefault(deal, 0L)) : givenUpS);
+        long unitS = before.gpus()
+                * (scene.isOfJob(before) ? Math.min(givenUpS, addedAfterS(deal, after.endS())) : givenUpS);
         BigDecimal rise = isExtended ? BigDecimal.ZERO : Money.value(rise(deal, before), unitS);
         if (!hasExcuse(before)) {
             BigDecimal percent = turn.read("public/grid.get_info", "")
@@ -119,6 +121,10 @@ final class WalkingAway implements Check {
                     "was not delivered; its hours have risen by %s, and its provider pays %s"
                             .formatted(rise, fee.negate()));
         }
+    }
+
+    private long addedAfterS(Deal deal, long fromS) {
+        return Math.max(0, Math.min(addedS.getOrDefault(deal, 0L), addedUntilS.getOrDefault(deal, 0L) - fromS));
     }
 
     private boolean isFromProvider(Turn turn, LeaseView lease) {
