@@ -130,8 +130,8 @@ def _fetch_folder(client: Client, url: str, folder: grid.SavedFolder, file: Path
         part = arrived()
         if part["offset_bytes"] != offset:
             raise CalxError("another command is fetching this folder; repeat this one after it")
-        Store(url, lambda: _ticket(arrived()["copy"])).complete(part["copy"]["archive"], draft, offset)
-        offset += part["copy"]["bytes"]
+        Store(url, lambda: _ticket(_copy(arrived()))).complete(_copy(part)["archive"], draft, offset)
+        offset += _copy(part)["bytes"]
         has_more = part["has_more"]
     _publish(draft, file)
 
@@ -149,6 +149,12 @@ def _publish(draft: Path, file: Path) -> None:
     draft.rename(file)
 
 
+def _copy(folder: grid.SavedFolder) -> grid.SavedCopy:
+    if "copy" not in folder:
+        raise CalxError("the venue has no copy of this folder; repeat the command")
+    return folder["copy"]
+
+
 def _ticket(copy: grid.SavedCopy) -> str:
     if "ticket" not in copy:
         raise CalxError("these are a colleague's files, and are not shared")
@@ -158,7 +164,7 @@ def _ticket(copy: grid.SavedCopy) -> str:
 def _place(folder: grid.SavedFolder) -> str:
     if folder["is_at_provider"]:
         return f"at its provider, kept until {minute(folder['kept_until_s'])}"
-    return _describe(folder["copy"])
+    return _describe(_copy(folder))
 
 
 def _describe(copy: grid.SavedCopy) -> str:

@@ -193,8 +193,8 @@ record SavedFolders(Grid grid) {
         Account account = grid.account(lease.holder());
         KeptFolder folder = find(account, lease, request.folderId())
                 .filter(found -> !found.isDeleted && grid.ownership.mayEnter(lease))
-                .orElseThrow(() -> GridErrors.NOT_FOUND.because(
-                        "lease " + lease.id + " has no such folder, or its owner does not share it"));
+                .orElseThrow(() ->
+                        GridErrors.NOT_FOUND.because("lease " + lease.id + " has no such folder, or it is not shared"));
         boolean isRepeat =
                 request.offsetBytes() == folder.offsetBytes && (folder.archive != null || folder.requestedBytes > 0);
         if (isRepeat || !folder.needsProvider()) {
