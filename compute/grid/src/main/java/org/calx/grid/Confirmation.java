@@ -27,7 +27,7 @@ record Confirmation(Grid grid, FirmContract contract, ContractValue value, Confi
                 + security()
                 + outages()
                 + defaults()
-                + (contract.isTendered() && value.isPriced() ? words.test() : "");
+                + (contract.isTendered() && contract.isTwoWay && value.isPriced() ? words.test() : "");
     }
 
     private String machines() {

@@ -84,7 +84,7 @@ public final class FirmContract extends Document {
     /** The rent of the hours that the provider has failed to deliver, which it still owes to a lender. */
     public long recourseMicros;
 
-    /** Whether any default of a party ends it, and its value is paid to either side. Contracts of earlier releases have no such term. */
+    /** Whether any default of a party ends it, its value is paid to either side, and damages can be tested. Older contracts lack these terms. */
     public boolean isTwoWay;
 
     /** The start of the months that run on at the index after the provider's close-out; 0 without one. */

@@ -241,7 +241,7 @@ public final class FirmContracts {
         long lossMicros = value.isPriced() ? (isBuyer ? -riseMicros : riseMicros) : value.depositMicros(defaulter);
         // The values in a declared default are final, since other creditors are paid by them.
         boolean isFinal = contract.runOnS != 0 || grid.account(contract.party(defaulter).accountId).closeOut != null;
-        if (value.isPriced() && contract.defaulter == null && !isFinal) {
+        if (contract.isTwoWay && value.isPriced() && contract.defaulter == null && !isFinal) {
             contract.damagesTest = DamagesTest.of(grid.nowS(), lossMicros, value.depositMicros(defaulter));
         }
 

@@ -63,6 +63,9 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
 
     /** Why no tender can be asked for now; empty if one can. */
     Optional<String> obstacle(FirmContract contract) {
+        if (!contract.isTwoWay) {
+            return Optional.of("this contract's confirmation provides for no replacement tender");
+        }
         if (contract.damagesTest == null
                 || !contract.isTendered()
                 || monthsLeft(contract).isEmpty()) {
