@@ -126,7 +126,9 @@ final class Rehearsal {
         LocalDate date = dates.get(day);
         sources.setSouthDead(isSourceDead);
         operate("clock", "--set", date + "T20:30:00Z", "--hold", "--wait");
-        assertThat(fixings()).as("the mark follows the fixing").containsEntry(date, heldReferencePrice());
+        assertThat(heldReferencePrice())
+                .as("the mark follows the fixing")
+                .isCloseTo(fixings().get(date) * heldShare(date), within(3e-6));
         assertThat(status("index").contains("collector south has no prices"))
                 .as("whether a dead source is reported on %s", date)
                 .isEqualTo(isSourceDead);
@@ -148,6 +150,12 @@ final class Rehearsal {
                     operate("risk", "approve", proposal.path("change_id").asLong()));
             approvals++;
         }
+    }
+
+    /** The rulebook's slope: 17.5 % a year, from 62 days after a fixing to the middle of the month. */
+    private static double heldShare(LocalDate date) {
+        long days = LocalDate.of(2027, 2, 15).toEpochDay() - date.plusDays(62).toEpochDay();
+        return Math.exp(-0.175 * Math.max(0, days) / 365);
     }
 
     private double heldReferencePrice() {
