@@ -34,6 +34,11 @@ public final class AccountCover {
                 .toList();
     }
 
+    /** The sum of the guarantees that it has given. */
+    public long givenMicros(Currency currency) {
+        return backing().givenMicros(currency);
+    }
+
     /** An empty position in a product at the view's prices, with the contracts of a backing. */
     public NetPosition emptyPosition(ProductView product, Backing backing) {
         NetPosition position = new NetPosition(new ListedPrices(accounts.listings));

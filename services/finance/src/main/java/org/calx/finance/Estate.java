@@ -125,8 +125,7 @@ final class Estate {
 
     private boolean isTrading() {
         return account.positions().stream().anyMatch(position -> position.lots() != 0)
-                || account.requirementMicros(currency)
-                        > account.cover().backing().givenMicros(currency)
+                || account.requirementMicros(currency) > account.cover().givenMicros(currency)
                 || books.venue.obligations().deliveries().values().stream()
                         .anyMatch(delivery -> delivery.escrowMicros() > 0
                                 && (delivery.sellerAccountId() == open.accountId

@@ -33,7 +33,9 @@ record PriceRises(Grid grid, Pricing pricing) {
         if (priceMicros <= renewal.priceMicros) {
             return Optional.of(() -> grid.changed(lease).renewal.rise = null);
         }
-        return priceMicros <= renewal.acceptedMicros ? Optional.of(() -> fix(lease, priceMicros)) : Optional.empty();
+        return priceMicros <= renewal.acceptedPriceMicros
+                ? Optional.of(() -> fix(lease, priceMicros))
+                : Optional.empty();
     }
 
     /** Sets how far a lease's price may rise. That also lets one that was limited to its account's own hours buy others. */
@@ -44,7 +46,7 @@ record PriceRises(Grid grid, Pricing pricing) {
                     "lease " + lease.id + " does not renew; while it runs, give it a budget first");
         }
         new UserBudgets(grid).requireOwn(lease);
-        lease.renewal.acceptedMicros = maxPriceMicros;
+        lease.renewal.acceptedPriceMicros = maxPriceMicros;
         grid.note(lease, "its buyer accepts a price of up to " + Amounts.decimal(maxPriceMicros));
         if (lease.use.isOwnHoursOnly
                 && askedMicros(lease) <= maxPriceMicros
@@ -68,7 +70,7 @@ record PriceRises(Grid grid, Pricing pricing) {
     static Optional<String> warning(Lease lease) {
         return Optional.ofNullable(lease.renewal)
                 .map(renewal -> renewal.rise)
-                .filter(rise -> rise.priceMicros() > lease.renewal.acceptedMicros && !lease.jobs.isEmpty())
+                .filter(rise -> rise.priceMicros() > lease.renewal.acceptedPriceMicros && !lease.jobs.isEmpty())
                 .map(rise ->
                         "its price was fixed for 30 days, and the provider asks %1$s from %2$s; accept that with calx compute renew %3$d --max-price %1$s"
                                 .formatted(

@@ -150,7 +150,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         if (lease.renewal != null) {
             renewal.priceMicros = lease.renewal.priceMicros;
             renewal.fixedS = lease.renewal.fixedS;
-            renewal.acceptedMicros = lease.renewal.acceptedMicros;
+            renewal.acceptedPriceMicros = lease.renewal.acceptedPriceMicros;
             renewal.rise = lease.renewal.rise;
         } else if (lease.origin == Lease.Origin.JOB && grid.nowS() - lease.startS <= FRESH_S) {
             renewal.priceMicros = priceMicros(lease);
@@ -236,7 +236,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
             grid.actor.set(lease.accountId, lease.userId);
             Optional<BigDecimal> maxPrice = Optional.ofNullable(lease.maxPriceMicros)
                     .filter(_ -> lease.hasOfferPrice)
-                    .map(micros -> Math.max(micros, lease.renewal.acceptedMicros))
+                    .map(micros -> Math.max(micros, lease.renewal.acceptedPriceMicros))
                     .map(Amounts::decimal);
             new Extensions(grid, leases).add(lease, new Extend(lease.id, endS, maxPrice), true);
         } catch (ApiException e) {

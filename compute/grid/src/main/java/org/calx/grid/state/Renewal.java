@@ -21,7 +21,7 @@ public final class Renewal {
     public long fixedS;
 
     /** The price up to which its buyer accepts rises. */
-    public long acceptedMicros;
+    public long acceptedPriceMicros;
 
     /** The rise of which its buyer has had notice; null if there is none. */
     public Rise rise;

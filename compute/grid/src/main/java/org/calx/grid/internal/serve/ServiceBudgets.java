@@ -89,7 +89,7 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
                         ? renewals.priceMicros(lease)
                         : Math.min(service.maxPriceMicros, renewals.priceMicros(lease));
                 lease.maxPriceMicros = service.maxPriceMicros;
-                lease.renewal.acceptedMicros = service.maxPriceMicros;
+                lease.renewal.acceptedPriceMicros = service.maxPriceMicros;
                 lease.renewal.priceMicros = Math.max(lease.renewal.priceMicros, lease.priceMicros());
             }
             if (isShort(service, lease)) {
