@@ -26,7 +26,7 @@ class OneProcessStoryTest {
                         && Stream.of("docker-registry", "podman", "busybox", "jq")
                                 .allMatch(program -> tools.find(program).isPresent()),
                 "needs root, and the packages that testing/compute/rig.sh names");
-        assumeTrue(Machine.detect(2).withWholeCores(2).cores().size() == 2, "needs two cores");
+        assumeTrue(Machine.detect(2).withWholeCores(2).cores().size() == 2, "needs a processor with two cores");
 
         Tools.Result result = tools.attempt(
                 List.of(Launcher.root()

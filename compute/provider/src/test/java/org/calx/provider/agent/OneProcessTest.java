@@ -62,7 +62,7 @@ class OneProcessTest extends AgentTestBase {
 
     @Override
     Engine engine(Tools tools) {
-        assumeTrue(Machine.detect(2).cores().size() == 2, "needs two cores");
+        assumeTrue(Machine.detect(2).cores().size() == 2, "needs a processor with two cores");
         return new LocalEngine(
                 tools, folder.resolve("leases"), new Machine(Machine.detect(2).cores(), List.of(), 512, 100), 2L << 30);
     }

@@ -29,7 +29,7 @@ class TradedPricesTest {
     @Test
     void breachesAgreeWithAnIndependentCount() throws IOException {
         Path file = Path.of(System.getProperty("calx.traded-prices", "ornn_gpu_index.csv"));
-        assumeTrue(Files.isRegularFile(file), "needs " + file);
+        assumeTrue(Files.isRegularFile(file), "the unlicensed " + file + " is not beside the checkout");
         Map<String, TreeMap<String, Double>> series = new TreeMap<>();
         Files.readAllLines(file).stream().skip(1).map(line -> line.split(",")).forEach(cells -> series.computeIfAbsent(
                         cells[0], _ -> new TreeMap<>())
