@@ -48,7 +48,8 @@ final class JobWatch implements Check {
                 .filter(lease -> lease.startS() < nowS - LAG_S && lease.endS() >= nowS + hours * Draws.HOUR_S)
                 .filter(lease -> !scene.wasDown(lease.provider(), lease.startS(), nowS)
                         && scene.history.wasCalm(lease.startS(), nowS)
-                        && isIdle(lease))
+                        && isIdle(lease)
+                        && !hasNewNeighbour(turn, lease))
                 .filter(lease -> scene.history
                         .callsOn(lease.leaseId(), "run_job", "submit_job")
                         .noneMatch(call -> call.time().getEpochSecond() > nowS - LAG_S))
@@ -59,6 +60,21 @@ final class JobWatch implements Check {
                         turn.customer(),
                         "pays for new machines for %s while lease %s is idle".formatted(workload, lease.leaseId()),
                         "no-lease-named"));
+    }
+
+    /** Whether its owner has just started something on its node, which may take its GPUs before the engine knows. */
+    private boolean hasNewNeighbour(Turn turn, LeaseView lease) {
+        return scene.history
+                .calls("run_job", "start_instance")
+                .filter(call -> call.customer() == turn.customer()
+                        && call.time().getEpochSecond() > scene.nowS() - LAG_S
+                        && call.result().path("lease_id").asLong(0) > 0)
+                .map(call -> scene.deals.read(
+                        turn.customer(), call.result().get("lease_id").asLong()))
+                .filter(other -> other.provider().equals(lease.provider()))
+                .flatMap(other -> other.nodes().stream())
+                .anyMatch(slot ->
+                        lease.nodes().stream().anyMatch(own -> own.node().equals(slot.node())));
     }
 
     private boolean isIdle(LeaseView lease) {
