@@ -114,6 +114,19 @@ class OwnHoursTest extends OwnHoursTestBase {
     }
 
     @Test
+    void aRejectedHoldLeavesAJobTheHoursThatAreAlreadyHeld() {
+        LeaseView hours = rent(4, 0, 2);
+        long jobId = run(4, "hours", 6);
+        passSeconds();
+        market.allow(ALICE, 0);
+
+        run(4, "lease_id", hours.leaseId());
+        passSeconds();
+
+        passUndisturbed(jobId, 5 * HOUR);
+    }
+
+    @Test
     void aJobOnHoursThatAreAllResoldEndsWithThem() {
         LeaseView hours = rent(8, 1, 1);
         long jobId = run(8, "lease_id", hours.leaseId());

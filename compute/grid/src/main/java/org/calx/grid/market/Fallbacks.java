@@ -22,10 +22,13 @@ record Fallbacks(Grid grid, Leases leases) {
 
     /** Why a workload cannot buy hours on its nodes, even if they are free. */
     Optional<String> obstacle(Lease lease) {
+        return grid.nowS() - lease.use.failedPurchaseS < RETRY_S
+                ? Optional.of("its rent cannot be held")
+                : saleObstacle(lease);
+    }
+
+    private Optional<String> saleObstacle(Lease lease) {
         Cluster cluster = grid.cluster(lease.clusterId);
-        if (grid.nowS() - lease.use.failedPurchaseS < RETRY_S) {
-            return Optional.of("its rent cannot be held");
-        }
         if (!leases.matcher.sells(cluster, lease.model) || !grid.bars.admits(cluster, lease.accountId)) {
             return Optional.of("its provider cannot sell at present");
         }
@@ -46,7 +49,9 @@ record Fallbacks(Grid grid, Leases leases) {
         for (Placement placement : lease.current(fromS)) {
             toS = placement.fitsUntilS(fromS, toS, lease.tier != Tier.SPOT);
         }
-        Optional<String> obstacle = obstacle(lease);
+        // A rejected hold for other hours does not cost it those whose rent is already held.
+        boolean isHeld = lease.renewal == null && lease.valueMicros(lease.settledS, toS) <= lease.heldMicros;
+        Optional<String> obstacle = isHeld ? saleObstacle(lease) : obstacle(lease);
         long committedToS = lease.committedToS;
         leases.cut(lease, fromS);
         if (lease.renewal == null || fromS - grid.nowS() < RENEWAL_S) {
