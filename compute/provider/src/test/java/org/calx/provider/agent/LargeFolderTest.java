@@ -108,7 +108,7 @@ class LargeFolderTest extends AgentTestBase {
     }
 
     private void leave(String script) {
-        assumeTrue(engine.features().contains(Syncing.DISKS), "needs root and loop devices");
+        assumeTrue(engine.features().contains(Syncing.DISKS), "cannot mount a disk image: needs root and loop devices");
         JobView job = submit(script, Optional.empty());
         await(() -> view(job).state().isFinal());
         buyer.call("release", Map.of("lease_id", lease.leaseId()), JsonNode.class);

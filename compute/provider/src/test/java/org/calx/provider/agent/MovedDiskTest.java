@@ -105,7 +105,7 @@ class MovedDiskTest extends AgentTestBase {
         assumeTrue(
                 engine.features().containsAll(Set.of(Syncing.DISKS, Syncing.IMAGE))
                         && Files.exists(Path.of("/usr/share/doc/busybox-static")),
-                "needs root, loop devices, Podman and busybox-static");
+                "cannot mount a disk image: needs root, loop devices, Podman and busybox-static");
         joinOther();
         leaveAWorkingFolder();
         String image = registry.publish(

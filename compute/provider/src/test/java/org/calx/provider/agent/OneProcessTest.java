@@ -71,7 +71,7 @@ class OneProcessTest extends AgentTestBase {
     void anInstanceGoesFromOnDemandThroughAHedgeAndTwoContractMonthsAndBack() throws IOException {
         assumeTrue(
                 engine.features().containsAll(Set.of(Syncing.DISKS, Syncing.IMAGE)),
-                "needs root, loop devices and Podman");
+                "cannot mount a disk image: needs root, loop devices and Podman");
         call(BUYER, "release", "'lease_id': %s", lease.leaseId());
         fund();
         long own = call(
