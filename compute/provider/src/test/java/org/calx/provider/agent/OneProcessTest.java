@@ -155,7 +155,9 @@ class OneProcessTest extends AgentTestBase {
         fund();
         long startS = Instant.parse("2027-02-01T00:00:00Z").getEpochSecond();
         signContract(startS);
-        passUntil(startS + HOUR_S, HOUR_S);
+        // The trial job runs in real time, so the clock must not jump past its timeout.
+        passUntil(startS, HOUR_S);
+        await(() -> !engine.held().isEmpty());
         lease = buyer.lease(engine.held().iterator().next());
         JobView job = submit("echo weights > model.pt; exec sleep 987651", Optional.empty());
         await(() -> process("987651").isPresent() && view(job).state() == JobState.RUNNING);
