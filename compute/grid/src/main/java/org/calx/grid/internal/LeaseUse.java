@@ -45,7 +45,7 @@ public final class LeaseUse {
     /** Whether its agent says that logins have left processes in it. */
     public boolean hasLoginProcesses;
 
-    /** When somebody was last logged in to it, in real time and as far as this process knows. */
+    /** The last real time at which this process saw a login on it. */
     public transient long loginS;
 
     /** The live lease in which a lease's processes and working folder go on after its end. */

@@ -22,6 +22,6 @@ public final class SoldRent {
     /** Whether the seller's other rent pays arrears. */
     public boolean hasRecourse;
 
-    /** The nodes that pay it whoever owns them. */
+    /** The nodes that pay it, also after a change of owner. */
     public Set<Long> nodeIds = new TreeSet<>();
 }

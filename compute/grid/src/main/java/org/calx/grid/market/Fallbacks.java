@@ -17,7 +17,7 @@ record Fallbacks(Grid grid, Leases leases) {
     /** With this much time left, an ordinary renewal does it. */
     private static final long RENEWAL_S = 300;
 
-    /** After a rejected hold, a workload keeps its own hours for this long, whoever else wants them. */
+    /** After a rejected hold, a workload keeps its own hours for this long, even if another job waits. */
     private static final long RETRY_S = Amounts.HOUR_S;
 
     /** Why a workload cannot buy hours on its nodes, even if they are free. */

@@ -107,7 +107,7 @@ record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
         return draws;
     }
 
-    /** Hours that somebody else has bought last as long as the user's budget would pay for them. */
+    /** Hours that a colleague has bought last as long as the user's budget would pay for them. */
     private Source source(Placement booking, int units, Placement drawing) {
         Lease lease = booking.lease;
         long toS = Math.min(booking.toS, lease.endS);
