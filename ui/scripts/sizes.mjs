@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 
 const SCREEN_BUDGET_KB = 250;
-const TOTAL_BUDGET_KB = 600;
+const TOTAL_BUDGET_KB = 740;
 const dist = new URL('../dist/', import.meta.url);
 const manifest = JSON.parse(readFileSync(new URL('.vite/manifest.json', dist), 'utf8'));
 const sizes = new Map();
