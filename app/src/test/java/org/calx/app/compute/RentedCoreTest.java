@@ -230,12 +230,19 @@ class RentedCoreTest {
         Poll.slowlyUntil("it trains", () -> log(job).contains("training"));
 
         Demand firm = Demand.of(Enrolment.CPU, 1, BigDecimal.ONE, Tier.STANDARD);
-        LeaseView lease = buyer.rent(firm, buyer.quote(firm));
-        Poll.slowlyUntil(
-                "the checkpoint is at the venue",
-                () -> buyer.status(job).outputs().isPresent());
-        assertThat(buyer.status(job).job().message().orElseThrow()).startsWith("preempted");
-        buyer.call("release", new LeaseId(lease.leaseId()), LeaseView.class);
+        // The buyer's own lease would pay for the job, and so preempt nothing.
+        try (HttpRpc rivalRpc = account("rival")) {
+            BuyerClient rival = new BuyerClient(rivalRpc, Poll::idleSlowly);
+            LeaseView lease = rival.rent(firm, rival.quote(firm));
+            try {
+                Poll.slowlyUntil(
+                        "the checkpoint is at the venue",
+                        () -> buyer.status(job).outputs().isPresent());
+                assertThat(buyer.status(job).job().message().orElseThrow()).startsWith("preempted");
+            } finally {
+                rival.call("release", new LeaseId(lease.leaseId()), LeaseView.class);
+            }
+        }
 
         assertThat(buyer.logs(job, true, _ -> {}))
                 .returns(JobState.SUCCEEDED, JobView::state)
