@@ -43,6 +43,18 @@ public final class Syncing {
     /** The feature of connecting to a port of a running job. */
     public static final String PORTS = "ports";
 
+    /** The feature of running each job and login on a kernel of its own. */
+    public static final String OWN_KERNEL = "own-kernel";
+
+    /** The feature of having {@link #ENTRY_POINT_PROGRAM} in a job's image. */
+    public static final String ENTRY_POINT = "entry-point";
+
+    /** Runs the image's entry point in its {@code WORKDIR}. Arguments replace the image's {@code CMD}. */
+    public static final String ENTRY_POINT_PROGRAM = "/.calx/entrypoint";
+
+    /** Begins the message of a job that failed before any of its code ran, and that another host may be able to run. */
+    public static final String HOST_FAULT = "the host could not start it: ";
+
     /** Begins the note of a {@link ReportOutputs} if something that the job wrote will never arrive. */
     public static final String LOST = "not saved: ";
 
