@@ -803,6 +803,13 @@
             <type name="followedInstrumentId" primitiveType="int32" description="The instrument whose price it follows; 0 for none."/>
             <type name="proposedMicros" primitiveType="int64" description="The price that waits for review; read only with that status."/>
         </composite>
+        <enum name="GapKind" encodingType="uint8" description="Why the venue's history has a gap.">
+            <validValue name="OUTAGE" description="Customers could not reach the venue or one service. Nothing was lost.">0</validValue>
+            <validValue name="RESTORE" description="The venue went on from a backup or a copy.">1</validValue>
+            <validValue name="TAKEOVER" description="A second site took over without the last commands of the first.">2</validValue>
+            <validValue name="LOST_EVENTS" description="The log lost its end, as in a power cut.">3</validValue>
+            <validValue name="LOST_COMMITS" description="One service's store lost its last commits.">4</validValue>
+        </enum>
     </types>
     <!-- Commands -->
     <sbe:message name="OpenVenue" id="1" description="Opens the venue with its capacities; the sender becomes its first operator.">
@@ -2883,6 +2890,25 @@
         <field name="indicativeMicros" id="4" type="int64" description="What they give so far, per unit; 0 for none."/>
         <field name="limitLots" id="5" type="int64" description="Lowers the product's position limit; 0 leaves it."/>
         <field name="tradeWeightBps" id="6" type="int32" description="The weight of trades and firm offers in the index; -1 for another administrator's benchmark."/>
+    </sbe:message>
+    <sbe:message name="ReportPresence" id="460" sinceVersion="15" description="States that a gateway or a service serves customers. Over a minute without it is an outage. The result's reference is the log time of the gateways' last report." calx:protocol="KEPT_PROMISES" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="servedNs" id="2" type="int64" description="How long the sender served without a break after its previous report; 0 in a new process."/>
+    </sbe:message>
+    <sbe:message name="RecordLoss" id="461" sinceVersion="15" description="Records that history was lost, unless that is recorded already. If the log lost it, all numbers skip ahead." calx:protocol="KEPT_PROMISES" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="kind" id="2" type="GapKind"/>
+        <field name="fromNs" id="3" type="int64" description="Log time of the last thing that survived."/>
+    </sbe:message>
+    <sbe:message name="GapRecorded" id="462" sinceVersion="15" description="The venue's history has a gap. State images repeat the last 64.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="gapId" id="2" type="int64" description="Above that of every earlier gap, including lost ones."/>
+        <field name="kind" id="3" type="GapKind"/>
+        <field name="senderId" id="4" type="int32" description="The service that it concerns; 0 for the whole venue."/>
+        <field name="fromNs" id="5" type="int64" description="Log time of its start."/>
+        <field name="toNs" id="6" type="int64" description="Log time of its end."/>
+        <field name="lastAccountId" id="7" type="int32" description="New customers get account numbers above this one."/>
+        <field name="skippedAccounts" id="8" type="int32" description="The unused numbers up to that one, by which the capacity has grown."/>
     </sbe:message>
     <sbe:message name="DeclareDefault" id="440" sinceVersion="15" description="Puts an account in default towards all its creditors, until SettleDefault ends that." calx:operator="true" calx:home="DefaultOrder" calx:protocol="KEPT_PROMISES">
         <field name="envelope" id="1" type="commandEnvelope"/>

@@ -32,6 +32,7 @@ import org.calx.gateway.auth.KeyStore;
 import org.calx.gateway.auth.MasterKey;
 import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.internal.DemoControls;
+import org.calx.gateway.internal.GatewayPresence;
 import org.calx.gateway.internal.MarketCloses;
 import org.calx.gateway.internal.SilenceLimit;
 import org.calx.gateway.internal.TrustLimits;
@@ -175,6 +176,7 @@ final class GatewayCommand implements Callable<Integer> {
                                     checkpoint,
                                     Optional.of(limits),
                                     Optional.of(closes),
+                                    Optional.of(new GatewayPresence()),
                                     silence,
                                     GatewayReadiness.of(file))
                             .<GatewayExtension>flatMap(Optional::stream)

@@ -25,7 +25,7 @@ final class CapacityChange {
     static Optional<VenueChange> between(VenueFolder folder, VenueLimits file, VenueMirror venue) {
         VenueLimits current = venue.venue().limits();
         RaiseLimits raise = new RaiseLimits(
-                file.maxAccounts(),
+                Math.min(file.maxAccounts() + venue.venue().skippedAccounts(), VenueLimits.MAX_ACCOUNTS),
                 file.maxInstruments(),
                 file.maxOrders(),
                 current.maxOrdersPerAccount(),
@@ -38,7 +38,10 @@ final class CapacityChange {
             throw conflict(
                     folder,
                     "capacity cannot be lowered; set at least accounts = %d, instruments = %d and orders = %d"
-                            .formatted(current.maxAccounts(), current.maxInstruments(), current.maxOrders()));
+                            .formatted(
+                                    current.maxAccounts() - venue.venue().skippedAccounts(),
+                                    current.maxInstruments(),
+                                    current.maxOrders()));
         }
         // A venue without markets is still being founded, which takes it to the newest version.
         if (venue.venue().protocolVersion() < ProtocolVersion.OPEN_VENUE.number()

@@ -17,6 +17,7 @@ import org.calx.operations.OperatorError;
 import org.calx.operations.calendar.MarketSessions;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.venue.internal.FoundingOperator;
+import org.calx.venue.internal.LossMark;
 import org.calx.venue.internal.Roster;
 import org.calx.venue.internal.SessionKeys;
 import org.calx.venue.internal.upgrade.Handover;
@@ -169,6 +170,9 @@ public final class LocalVenue implements AutoCloseable {
             Handover.abandon(folder);
         }
         return (isUpgrade ? new Replacement(folder, definition, processes).run(hasGateways) : processes.startNodes())
+                && (isUpgrade
+                        || processes.superviseDuring(
+                                () -> LossMark.log(folder, definition.deployment(), ended::isDone, notices)))
                 && processes.superviseDuring(opening)
                 && (hasGateways ? processes.startAll() : processes.startWithoutGateways())
                 && processes.superviseDuring(check);

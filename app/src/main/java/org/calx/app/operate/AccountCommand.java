@@ -52,7 +52,7 @@ final class AccountCommand {
                 throw new UserError(
                         ExitCode.CONFLICT, "account " + existing.get().accountId + " is already named " + name);
             }
-            int id = IntStream.iterate(1, next -> next + 1)
+            int id = IntStream.iterate(operator.venue().venue().lastSkippedAccountId() + 1, next -> next + 1)
                     .filter(next -> operator.venue().accounts().find(next).isEmpty())
                     .findFirst()
                     .orElseThrow();

@@ -1,10 +1,12 @@
 package org.calx.model;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /**
  * What is written on a bank transfer so that the venue knows whose it is: creditor references by ISO 11649, whose two check digits find
@@ -12,7 +14,10 @@ import java.util.regex.Pattern;
  */
 public final class PaymentReference {
     private static final int MODULUS = 97;
-    private static final Pattern DEPOSIT = pattern("CALX", 5);
+
+    /** Accounts from 100,000 on have more than five digits. */
+    private static final List<Pattern> DEPOSITS = List.of(pattern("CALX", 5), pattern("CALX", 6), pattern("CALX", 7));
+
     private static final Pattern WITHDRAWAL = pattern("CALXW", 9);
 
     private PaymentReference() {}
@@ -44,13 +49,19 @@ public final class PaymentReference {
 
     /** The account that a text names by its reference, in any case of letters and with blanks anywhere; empty if none or several. */
     public static OptionalInt accountIn(String text) {
-        OptionalLong found = find(DEPOSIT, text);
-        return found.isPresent() ? OptionalInt.of((int) found.getAsLong()) : OptionalInt.empty();
+        long[] found = DEPOSITS.stream()
+                .flatMapToLong(pattern -> find(pattern, text, number -> ofDeposit((int) number)))
+                .distinct()
+                .toArray();
+        return found.length == 1 ? OptionalInt.of((int) found[0]) : OptionalInt.empty();
     }
 
     /** The withdrawal that a text names in the same way. */
     public static OptionalLong withdrawalIn(String text) {
-        return find(WITHDRAWAL, text);
+        long[] found = find(WITHDRAWAL, text, PaymentReference::ofWithdrawal)
+                .distinct()
+                .toArray();
+        return found.length == 1 ? OptionalLong.of(found[0]) : OptionalLong.empty();
     }
 
     /** A blank may stand between any two characters. A digit directly after the last one makes it another number; one after a blank does not. */
@@ -59,19 +70,12 @@ public final class PaymentReference {
                 "R ?F(?: ?\\d){2} ?" + String.join(" ?", name.split("")) + "((?: ?\\d){" + digits + "})(?!\\d)");
     }
 
-    private static OptionalLong find(Pattern pattern, String text) {
-        Matcher matcher = pattern.matcher(text.replaceAll("[^\\p{Alnum}]+", " ").toUpperCase(Locale.ROOT));
-        long found = -1;
-        while (matcher.find()) {
-            long number = Long.parseLong(matcher.group(1).replace(" ", ""));
-            String reference = matcher.group().replace(" ", "");
-            if (reference.equals(withCheckDigits(reference.substring("RF00".length())))) {
-                if (found >= 0 && found != number) {
-                    return OptionalLong.empty();
-                }
-                found = number;
-            }
-        }
-        return found < 0 ? OptionalLong.empty() : OptionalLong.of(found);
+    private static LongStream find(Pattern pattern, String text, LongFunction<String> referenceOf) {
+        return pattern.matcher(text.replaceAll("[^\\p{Alnum}]+", " ").toUpperCase(Locale.ROOT))
+                .results()
+                .flatMapToLong(match -> LongStream.of(
+                                Long.parseLong(match.group(1).replace(" ", "")))
+                        .filter(number ->
+                                referenceOf.apply(number).equals(match.group().replace(" ", ""))));
     }
 }

@@ -14,7 +14,11 @@ public final class PortfolioAuctions {
     boolean apply(ExchangeEvent event, long sequence, long timestampNs) {
         switch (event) {
             case ExchangeEvent.PortfolioAuctionBegun e -> {
-                byId.putIfAbsent(e.auctionId(), new PortfolioAuctionView(e, null, new TreeMap<>()));
+                // An outage moves the end of a running auction.
+                byId.merge(
+                        e.auctionId(),
+                        new PortfolioAuctionView(e, null, new TreeMap<>()),
+                        (known, _) -> new PortfolioAuctionView(e, known.ended(), known.bids()));
                 if (byId.size() > MAX_AUCTIONS) {
                     byId.pollFirstEntry();
                 }

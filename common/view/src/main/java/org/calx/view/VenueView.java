@@ -2,13 +2,18 @@ package org.calx.view;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.api.event.ExchangeEvent.GapRecorded;
 import org.calx.model.ClockRate;
 import org.calx.model.Currency;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.VenueLimits;
+import org.calx.model.internal.GapRules;
 
 /** The venue itself: how its clock runs, what its protocol is, how much it holds. */
 public final class VenueView {
@@ -22,6 +27,7 @@ public final class VenueView {
     private long rateNumerator = 1;
     private long rateDenominator = 1;
     private long marginCallTimeNs;
+    private volatile List<GapRecorded> gaps = List.of();
     private final Map<Currency, InterestView> interest = new TreeMap<>();
 
     VenueView(Changes changes) {
@@ -40,6 +46,7 @@ public final class VenueView {
                 rateDenominator = e.rateDenominator();
                 changes.venue = true;
             }
+            case GapRecorded e -> addGap(e);
             case ExchangeEvent.MarginCallTimeSet e -> marginCallTimeNs = e.durationNs();
             case ExchangeEvent.InterestRateSet e ->
                 interest.put(
@@ -85,5 +92,34 @@ public final class VenueView {
     /** Venue time at a log time, both nanoseconds since 1970-01-01. */
     public long venueTimeNs(long logNs) {
         return ClockRate.scaled(logNs, logBaseNs, rateNumerator, rateDenominator, venueBaseNs, false);
+    }
+
+    private void addGap(GapRecorded gap) {
+        List<GapRecorded> known = new ArrayList<>(gaps);
+        known.removeIf(each -> each.gapId() == gap.gapId());
+        if (known.size() == GapRules.KEPT_GAPS) {
+            known.remove(known.stream()
+                    .filter(each -> !each.kind().losesEvents())
+                    .findFirst()
+                    .orElse(known.getFirst()));
+        }
+        known.add(gap);
+        known.sort(Comparator.comparingLong(GapRecorded::gapId));
+        gaps = List.copyOf(known);
+    }
+
+    /** The latest gaps in its history, oldest first. Any thread may ask. */
+    public List<GapRecorded> gaps() {
+        return gaps;
+    }
+
+    /** New customers get account numbers above this one, since a lost history may have used the others; 0 without a loss. */
+    public int lastSkippedAccountId() {
+        return gaps.isEmpty() ? 0 : gaps.getLast().lastAccountId();
+    }
+
+    /** How much of the capacity for accounts only makes up for skipped numbers. */
+    public int skippedAccounts() {
+        return gaps.isEmpty() ? 0 : gaps.getLast().skippedAccounts();
     }
 }

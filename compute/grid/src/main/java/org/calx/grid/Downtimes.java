@@ -56,7 +56,7 @@ record Downtimes(Grid grid, Settlement settlement) {
                             + "; allow that much as the max credit, or choose another time");
         }
         Maintenance window = new Maintenance(
-                ++grid.changed(cluster).calendar.lastMaintenanceId,
+                nextNumber(cluster),
                 node,
                 request.startS(),
                 request.endS(),
@@ -187,5 +187,10 @@ record Downtimes(Grid grid, Settlement settlement) {
 
     private static String describe(Maintenance window) {
         return "from " + Instant.ofEpochSecond(window.fromS()) + " to " + Instant.ofEpochSecond(window.toS());
+    }
+
+    private long nextNumber(Cluster cluster) {
+        grid.changed(cluster).calendar.lastMaintenanceId = grid.sql().numberAfter(cluster.calendar.lastMaintenanceId);
+        return cluster.calendar.lastMaintenanceId;
     }
 }

@@ -30,7 +30,9 @@ import org.calx.grid.internal.card.CardApi.TopUpRule;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Job;
+import org.calx.model.GapKind;
 import org.calx.service.Problem;
+import org.calx.service.internal.Losses;
 import org.calx.service.method.Caller;
 import org.calx.service.method.DataHandler;
 import org.calx.service.method.NoParams;
@@ -249,7 +251,7 @@ class LostOwnersTest {
 
     private void noteLoss() {
         cards.market.grid.store.transact(sql -> {
-            new GridProvider().afterLoss(sql);
+            Losses.note(new GridProvider(), sql, GapKind.RESTORE);
             return null;
         });
         cards.market.restart();

@@ -14,7 +14,7 @@ public record LoggedCommand(Header header, long timestampNs, long lastEvent, Lis
     /** Who sent which command. @param name as in the catalogue */
     public record Header(String name, int senderId, int epoch, long sequence) {
         private static final Set<String> HOUSEKEEPING =
-                Set.of("Heartbeat", "RetainEvents", "RequestImage", "QueryOutcome", "NoteBatch");
+                Set.of("Heartbeat", "RetainEvents", "RequestImage", "QueryOutcome", "NoteBatch", "ReportPresence");
 
         /** Whether it only keeps a sender connected and informed, so that losing or repeating it does no harm. */
         public boolean isHousekeeping() {

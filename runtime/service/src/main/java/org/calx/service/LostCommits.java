@@ -11,8 +11,10 @@ import org.calx.api.event.ExchangeEvent.HoldChanged;
 import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.model.BlockKind;
 import org.calx.model.Decimals;
+import org.calx.model.GapKind;
 import org.calx.model.JournalKind;
 import org.calx.model.RejectReason;
+import org.calx.service.internal.Losses;
 import org.calx.service.internal.StoreMark;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
@@ -58,7 +60,7 @@ final class LostCommits {
                 .ifPresent(timeline -> store.transact(sql -> {
                     if (sql.number("SELECT COUNT(*) FROM calx_failover WHERE timeline <> ?", timeline) > 0) {
                         LOG.log(System.Logger.Level.WARNING, store + " has failed over to the timeline " + timeline);
-                        provider.afterLoss(sql);
+                        Losses.note(provider, sql, GapKind.LOST_COMMITS);
                     }
                     return sql.update("UPDATE calx_failover SET timeline = ?", timeline);
                 }));

@@ -71,6 +71,14 @@ public interface Service {
         return cursor;
     }
 
+    /**
+     * Postpones the stored deadlines that customers could not meet. Each second of outage is passed once, after {@link #onActive} and before
+     * further work. Credentials and offers must expire as stated.
+     *
+     * @param outage in the venue's time
+     */
+    default void onOutage(Transaction transaction, Outage outage) {}
+
     /** Takes an event that is stored already; see {@link #resume}. */
     default void onReplay(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {}
 

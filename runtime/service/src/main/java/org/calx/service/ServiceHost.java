@@ -106,6 +106,7 @@ public final class ServiceHost {
         } else {
             AccountQuestions.declare(api, runtime, service);
             prepare(provider, store, file);
+            runtime.gaps().setProvider(provider);
             runtime.start(service, store);
             LostCommits.checkTimeline(provider, store);
         }

@@ -2,9 +2,7 @@ package org.calx.service;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
@@ -20,10 +18,12 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.ExchangeCommands;
 import org.calx.api.client.SigningKey;
 import org.calx.api.client.internal.ImageRequests;
+import org.calx.api.client.internal.Presence;
 import org.calx.api.internal.env.Environment;
 import org.calx.app.UserError;
 import org.calx.model.RejectReason;
 import org.calx.service.account.Makers;
+import org.calx.service.internal.Gaps;
 import org.calx.service.internal.proof.Attestation;
 import org.calx.service.internal.shares.FairShares;
 import org.calx.service.method.ServiceApi;
@@ -50,6 +50,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     private final ImageRequests imageRequests;
     private final Standby standby;
     private final Lull lull;
+    private final Gaps gaps;
     private final CallOrder callOrder;
     private final Makers makers = new Makers(this);
     private final FairShares shares = new FairShares();
@@ -83,6 +84,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         imageRequests = new ImageRequests(client);
         standby = new Standby(client, timing, 0, AeronExchangeClient::epochFromClock);
         lull = new Lull(client);
+        gaps = new Gaps(client, venue);
         callOrder = new CallOrder(this, lull, () -> wake.run());
     }
 
@@ -94,8 +96,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     /** Sets the service and its store, which the caller closes. Standbys of one service share one store. */
     public void start(Service started, Store store) {
         service = started;
-        stream = new StoredStream(store, connection, client, standby, started, makers, () -> venue.venue()
-                .protocolVersion());
+        stream = new StoredStream(store, this, standby, started);
     }
 
     @Override
@@ -114,14 +115,9 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     /** Works in a process until it stops, with readiness, status and metrics. */
     public void runIn(ServiceProcess process) {
         wake = process::wake;
+        gaps.watch(Presence.Clocks.SYSTEM);
         process.readyWhen(() -> working || !standby.isActive());
-        process.addStatus(() -> ProblemStatus.ask(this, this::status).join());
-        ProblemStatus.measure(this, process.metrics());
-        process.metrics().counter("calx.service.events", "Number of the last event read", client::lastEventSequence);
-        if (stream != null) {
-            process.metrics().counter("calx.service.cursor", "Number of the last event stored", stream::cursor);
-        }
-        service.addMetrics(process.metrics());
+        RuntimeStatus.addTo(process, this, service, stream, () -> nowNs);
         process.collectOrdersFor(() -> awaitsResult() ? 0 : lull.batchNs());
         process.reportDueWork(client, () -> working ? handledEvent : client.lastEventSequence());
         process.loop(standby, monotonicNs -> doWork(monotonicNs, !DueWork.isAwaited()));
@@ -200,6 +196,9 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
 
     private int serviceWork() {
         try {
+            if (stream != null) {
+                gaps.doWork(this, service);
+            }
             return DueWork.untilIdle((stream == null ? 0 : makers.doWork()) + service.doWork(nowNs));
         } catch (NotActiveException e) {
             // The store has a new owner; the next heartbeat confirms the takeover.
@@ -248,6 +247,11 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     /** Accounts' trust levels and limits, for what the service shares out itself. Any thread may ask. */
     public FairShares shares() {
         return shares;
+    }
+
+    /** The gaps in the service's history. Internal: not a supported API. */
+    public Gaps gaps() {
+        return gaps;
     }
 
     /** What each product is about. */
@@ -367,18 +371,6 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
             throw new RejectedExecutionException(MAX_TASKS + " calls are waiting already; try again later");
         }
         wake.run();
-    }
-
-    private Map<String, Object> status() {
-        Map<String, Object> status = new LinkedHashMap<>(Map.of("lastEventSequence", client.lastEventSequence()));
-        if (stream != null) {
-            status.put("cursor", stream.cursor());
-        }
-        if (working) {
-            status.putAll(service.status(nowNs));
-        }
-        ProblemStatus.add(status, problems());
-        return status;
     }
 
     /** What needs an operator; nothing while this process is not the working one. On the service's thread. */

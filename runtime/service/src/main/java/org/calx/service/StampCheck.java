@@ -101,6 +101,11 @@ final class StampCheck implements AutoCloseable {
         return fits ? OptionalLong.empty() : OptionalLong.of(survived);
     }
 
+    /** The log time of the {@link #lastSurvivor}. */
+    long survivedNs() {
+        return survivedNs;
+    }
+
     /** Whether an operator has allowed the rewind, and so knows of it. */
     boolean hasConsent() {
         return stamp.mayRewind();

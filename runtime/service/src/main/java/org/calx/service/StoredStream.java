@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.EncodedCommand;
@@ -19,6 +18,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.account.Makers;
 import org.calx.service.account.Notices;
+import org.calx.service.internal.Gaps;
 import org.calx.service.internal.PaymentLinks;
 import org.calx.service.internal.StoreMark;
 import org.calx.service.store.Store;
@@ -51,7 +51,8 @@ final class StoredStream implements AutoCloseable {
             StampCheck.MIGRATION,
             PaymentLinks.MIGRATION,
             Makers.MIGRATION,
-            LostCommits.MIGRATION);
+            LostCommits.MIGRATION,
+            Gaps.MIGRATION);
 
     private record Event(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {}
 
@@ -61,6 +62,7 @@ final class StoredStream implements AutoCloseable {
     private final Standby standby;
     private final Service service;
     private final Makers makers;
+    private final Gaps gaps;
     private final Outbox outbox;
     private final LostCommits lostCommits;
     private final List<Event> unstored = new ArrayList<>();
@@ -83,22 +85,16 @@ final class StoredStream implements AutoCloseable {
     private CompletableFuture<CommandOutcome> probe;
     private volatile long cursor;
 
-    StoredStream(
-            Store store,
-            Connection connection,
-            ExchangeClient client,
-            Standby standby,
-            Service service,
-            Makers makers,
-            IntSupplier protocolVersion) {
-        this.makers = makers;
+    StoredStream(Store store, ServiceRuntime runtime, Standby standby, Service service) {
+        makers = runtime.makers();
+        gaps = runtime.gaps();
+        connection = runtime.connection();
+        client = runtime.client();
         this.store = store;
-        this.connection = connection;
-        this.client = client;
         this.standby = standby;
         this.service = service;
         outbox = new Outbox(client);
-        lostCommits = new LostCommits(client.senderId(), outbox, protocolVersion);
+        lostCommits = new LostCommits(client.senderId(), outbox, runtime.venue().venue()::protocolVersion);
         store.migrate("runtime", MIGRATIONS);
     }
 
@@ -150,6 +146,7 @@ final class StoredStream implements AutoCloseable {
                 Outbox.forgetNumbers(sql);
                 PaymentLinks.unlinkAfter(sql, survived);
                 service.onLostEvents(sql, survived);
+                gaps.onLostEvents(sql, stampCheck.survivedNs());
                 if (!stampCheck.hasConsent()) {
                     StoredProblems.raise(
                             sql,
@@ -176,6 +173,7 @@ final class StoredStream implements AutoCloseable {
             if (lastEvent < 0) {
                 LostCommits.onNewStore(transaction, owner);
             }
+            gaps.onTakeover(transaction, owner);
             return lastEvent;
         });
         cursor = stored < 0 ? connection.firstEvent() - 1 : stored;
@@ -289,6 +287,7 @@ final class StoredStream implements AutoCloseable {
         long deadlineNs = Environment.nanoTime() + CommitSize.TARGET_NS;
         for (int count = 1; count <= wholeEvents; count++) {
             Event each = unstored.get(count - 1);
+            gaps.onEvent(transaction, each.sequence(), each.event());
             makers.onEvent(transaction, each.event());
             service.onEvent(transaction, each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event());
             Optional<String> tag = Optional.empty();

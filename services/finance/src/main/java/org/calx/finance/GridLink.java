@@ -55,7 +55,7 @@ final class GridLink {
 
     /** Compares the titles with the machines again. */
     void refresh(Books books) {
-        hasTitles = hasTitles || books.find(Title.class, 1).isPresent();
+        hasTitles = hasTitles || books.hasAny(Title.class);
         titlesMayHaveChanged = true;
         nextCallS = 0;
     }

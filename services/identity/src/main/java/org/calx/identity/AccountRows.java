@@ -4,11 +4,11 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.calx.model.VenueLimits;
 import org.calx.service.Problem;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ServiceErrors;
 import org.calx.service.store.Transaction;
+import org.calx.view.VenueView;
 
 /** Shares out the exchange's table of accounts, whose rows are never freed. Each method runs on the service's thread. */
 record AccountRows(Context context) {
@@ -54,18 +54,19 @@ record AccountRows(Context context) {
 
     /** 0 until the venue is open. */
     private int capacity() {
-        return Optional.ofNullable(context.runtime.venue().venue().limits())
-                .map(VenueLimits::maxAccounts)
+        return Optional.ofNullable(venue().limits())
+                .map(limits -> limits.maxAccounts() - venue().skippedAccounts())
                 .orElse(0);
     }
 
     /** The lowest free number. One that is set aside for a sign-up is taken only if no other is left. */
     int freeNumber(Transaction transaction) {
         Set<Integer> setAside = new HashSet<>(transaction.query("SELECT account FROM opening", row -> row.getInt(1)));
-        return IntStream.rangeClosed(1, capacity())
+        int first = venue().lastSkippedAccountId() + 1;
+        return IntStream.rangeClosed(first, capacity() + venue().skippedAccounts())
                 .filter(number -> !setAside.contains(number) && isFree(number))
                 .findFirst()
-                .orElseGet(() -> IntStream.iterate(1, next -> next + 1)
+                .orElseGet(() -> IntStream.iterate(first, next -> next + 1)
                         .filter(this::isFree)
                         .findFirst()
                         .orElseThrow());
@@ -73,5 +74,9 @@ record AccountRows(Context context) {
 
     boolean isFree(int number) {
         return context.runtime.venue().accounts().find(number).isEmpty();
+    }
+
+    private VenueView venue() {
+        return context.runtime.venue().venue();
     }
 }

@@ -178,7 +178,9 @@ final class Users {
 
     /** An id that nobody has had, so that audit trails never confuse two people. */
     int nextId(Transaction transaction) {
-        return (int) transaction.number("UPDATE vault SET last_user = last_user + 1 RETURNING last_user");
+        int id = Math.toIntExact(transaction.shortNumberAfter(transaction.number("SELECT last_user FROM vault")));
+        transaction.update("UPDATE vault SET last_user = ?", id);
+        return id;
     }
 
     /** Creates a user without credentials, in place of any with this id. @return the invitation's token */

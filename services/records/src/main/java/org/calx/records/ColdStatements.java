@@ -81,7 +81,7 @@ final class ColdStatements {
         // A restored folder is copied again, and gives the same files.
         sql.update(
                 "INSERT INTO statement_files VALUES (?, ?) ON CONFLICT (file) DO NOTHING",
-                sql.number("SELECT MAX(file_id) FROM statement_files") + 1,
+                sql.shortNumberAfter(sql.number("SELECT MAX(file_id) FROM statement_files")),
                 file);
         long fileId = sql.number("SELECT file_id FROM statement_files WHERE file = ?", file);
         long offset = 0;

@@ -18,9 +18,11 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.cluster.DamagedFileException;
 import org.calx.cluster.StoppedNode;
+import org.calx.model.GapKind;
 import org.calx.service.PrivateFiles;
 import org.calx.service.ServiceHost;
 import org.calx.service.ServiceProvider;
+import org.calx.service.internal.Losses;
 import org.calx.service.store.ChangeLog;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
@@ -33,6 +35,7 @@ import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.BackupSource;
 import org.calx.venue.internal.Inventory;
 import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.LossMark;
 import org.calx.venue.internal.ServiceState;
 
 /** Verifies a backup by replaying it, and makes a venue's folder from it. */
@@ -224,6 +227,7 @@ public final class Restore {
         VenueDefinition venue = VenueFile.read(folder);
         installNodes(unpacked.resolve(Manifest.NODE), folder, venue.deployment());
         venue.deployment().save(folder);
+        LossMark.write(folder, GapKind.RESTORE);
         Map<String, String> locations = new TreeMap<>();
         for (String service : manifest.stores().keySet()) {
             String location = venue.services().stream()
@@ -314,7 +318,7 @@ public final class Restore {
             ServiceProvider.named(service)
                     .filter(_ -> mayBeBehind)
                     .ifPresent(provider -> store.transact(sql -> {
-                        provider.afterLoss(sql);
+                        Losses.note(provider, sql, GapKind.RESTORE);
                         return null;
                     }));
         }

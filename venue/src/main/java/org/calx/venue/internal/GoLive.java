@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.model.GapKind;
+import org.calx.service.internal.Losses;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.venue.Deployment;
@@ -49,6 +51,9 @@ public final class GoLive {
         List<RegisteredService> heldBack = Isolation.heldBack(folder, venue.services());
         if (!LiveMark.isRestored(folder) && !SiteState.isStandby(folder)) {
             heldBack.forEach(GoLive::noteLoss);
+            if (!isUp) {
+                LossMark.write(folder, GapKind.RESTORE);
+            }
         }
         List<String> lines = new ArrayList<>(List.of(folder.path() + " is now the live venue"));
         original.ifPresent(other -> {
@@ -75,7 +80,7 @@ public final class GoLive {
                     try (Store store = Store.at(location, service.name())) {
                         if (isUsed(store)) {
                             store.transact(sql -> {
-                                Isolation.provider(service).afterLoss(sql);
+                                Losses.note(Isolation.provider(service), sql, GapKind.RESTORE);
                                 return null;
                             });
                         }

@@ -26,6 +26,7 @@ import org.calx.cluster.Fence;
 import org.calx.cluster.LogPromotion;
 import org.calx.cluster.LoggedCommand;
 import org.calx.cluster.StoppedNode;
+import org.calx.model.GapKind;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.service.supervisor.Supervisor;
 import org.calx.venue.Deployment;
@@ -39,6 +40,7 @@ import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.LossMark;
 import tools.jackson.databind.JsonNode;
 
 /** Makes a standby the primary. If it is interrupted, running it again goes on where it was. */
@@ -129,6 +131,9 @@ public final class Promotion {
                     VenueFile.read(folder),
                     applied.cut(),
                     !isAtEnd || !applied.cut().isFinal());
+            if (!isAtEnd) {
+                LossMark.write(folder, GapKind.TAKEOVER);
+            }
             return finish(state, old, applied, decision, isAtEnd);
         } catch (IOException | IllegalStateException e) {
             throw new UserError(

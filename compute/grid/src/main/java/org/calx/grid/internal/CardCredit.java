@@ -283,7 +283,7 @@ public final class CardCredit {
         grid.sql()
                 .update(
                         "INSERT INTO card_line VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                        grid.sql().number("SELECT MAX(id) FROM card_line") + 1,
+                        grid.sql().nextId("card_line"),
                         accountId,
                         grid.nowS(),
                         kind.name(),

@@ -18,7 +18,7 @@ public final class Owners {
     public static final int LEGACY_STAMP = 1;
 
     private static final String LOSS_TABLE =
-            "CREATE TABLE IF NOT EXISTS lost_history (id INTEGER PRIMARY KEY, is_new BOOLEAN NOT NULL, last_number BIGINT NOT NULL,"
+            "CREATE TABLE IF NOT EXISTS lost_history (id INTEGER PRIMARY KEY, is_new BOOLEAN NOT NULL,"
                     + " lacks_saves BOOLEAN NOT NULL)";
 
     public static final String MIGRATION = LOSS_TABLE
@@ -28,8 +28,6 @@ public final class Owners {
     private static final int COMPLETE = 0;
 
     private static final int ACCOUNT_STAMP_CHARS = 16;
-    private static final long MIN_SKIP = 10_000_000;
-    private static final long MAX_SKIP = 1_000_000_000;
     private static final SecureRandom RANDOM = Environment.secureRandom();
 
     private final Grid grid;
@@ -49,7 +47,7 @@ public final class Owners {
     public static void noteLoss(Transaction sql) {
         sql.update(LOSS_TABLE);
         sql.update(
-                "INSERT INTO lost_history VALUES (1, TRUE, 0, TRUE) ON CONFLICT (id) DO UPDATE SET is_new = TRUE, lacks_saves = TRUE");
+                "INSERT INTO lost_history VALUES (1, TRUE, TRUE) ON CONFLICT (id) DO UPDATE SET is_new = TRUE, lacks_saves = TRUE");
     }
 
     /** Whether a loss was ever recorded. */
@@ -79,24 +77,10 @@ public final class Owners {
                         row -> Map.entry(row.getInt(1), row.getString(2)))
                 .forEach(entry -> fileStamps.put(entry.getKey(), entry.getValue()));
         if (sql.number("SELECT COUNT(*) FROM lost_history WHERE is_new") > 0) {
-            skipLostNumbers(sql);
+            sql.update("UPDATE lost_history SET is_new = FALSE");
+            // A waiting job may have started on a lost lease, and the end of that run must not end it.
+            grid.jobs.open().stream().filter(Job::isWaiting).toList().forEach(job -> grid.changed(job).attempt++);
         }
-    }
-
-    /** Agents of earlier releases know only numbers. The step is random, because one backup may be restored twice. */
-    private void skipLostNumbers(Transaction sql) {
-        long last = Math.max(
-                lastSkippedNumber(),
-                Math.max(sql.number("SELECT MAX(id) FROM lease"), sql.number("SELECT MAX(id) FROM job")));
-        sql.update(
-                "UPDATE lost_history SET is_new = FALSE, last_number = ?", last + RANDOM.nextLong(MIN_SKIP, MAX_SKIP));
-        // A waiting job may have started on a lost lease, and the end of that run must not end it.
-        grid.jobs.open().stream().filter(Job::isWaiting).toList().forEach(job -> grid.changed(job).attempt++);
-    }
-
-    /** New leases and jobs have higher numbers; 0 if nothing was lost. */
-    public long lastSkippedNumber() {
-        return grid.sql().number("SELECT MAX(last_number) FROM lost_history");
     }
 
     /** Stamps each new account. The stamp follows from the event, so a store that reads the event again finds the same. */

@@ -38,7 +38,7 @@ public final class Unclaimed {
                 .find(number)
                 .filter(job -> stampedId == number || stampedId == Stamping.stampedId(number, job.stamp));
         // After a loss any number may be a lost one: an earlier restore of the same backup may have skipped further.
-        if (known.isPresent() || stampedId == number && grid.owners.lastSkippedNumber() == 0) {
+        if (known.isPresent() || stampedId == number && !Owners.hasLoss(grid.sql())) {
             return known;
         }
         UnclaimedItem found = UnclaimedItem.of(

@@ -97,7 +97,8 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                 requireProvider(tender, providerId);
             }
             long clusterId = match(tender, providerId, priceMicros, 0).cluster().id;
-            Tender.Answer made = new Tender.Answer(tender.lastAnswerId + 1, providerId, clusterId, priceMicros);
+            Tender.Answer made =
+                    new Tender.Answer(grid.sql().numberAfter(tender.lastAnswerId), providerId, clusterId, priceMicros);
             // Rejects a contract that is worth more than a lease may be.
             Amounts.valueMicros(
                     Math.abs(priceMicros),

@@ -78,7 +78,8 @@ public final class Bills {
         new UserBudgets(grid).charge(lease, micros);
         grid.sql()
                 .update(
-                        "INSERT INTO charge SELECT COALESCE(MAX(id), 0) + 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? FROM charge",
+                        "INSERT INTO charge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        grid.sql().nextId("charge"),
                         lease.id,
                         lease.accountId,
                         lease.seller,
@@ -99,7 +100,8 @@ public final class Bills {
         if (micros != 0) {
             grid.sql()
                     .update(
-                            "INSERT INTO charge SELECT COALESCE(MAX(id), 0) + 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ? FROM charge",
+                            "INSERT INTO charge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ?)",
+                            grid.sql().nextId("charge"),
                             contract.id,
                             contract.accountId,
                             contract.provider.accountId,

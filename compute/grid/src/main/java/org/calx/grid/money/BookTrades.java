@@ -64,7 +64,7 @@ public final class BookTrades {
 
     /** Records the lease of a fill. */
     public void add(Lease lease) {
-        long id = grid.sql().number("SELECT MAX(id) FROM book_trade") + 1;
+        long id = grid.sql().nextId("book_trade");
         Row row = new Row(
                 id,
                 grid.nowS(),

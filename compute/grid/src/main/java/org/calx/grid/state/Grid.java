@@ -233,8 +233,7 @@ public final class Grid {
             }
             tables.forEach(Table::load);
             owners.load();
-            leases.skipThrough(owners.lastSkippedNumber());
-            jobs.skipThrough(owners.lastSkippedNumber());
+
             resales.clear();
             gpus.clear();
             agents.clear();

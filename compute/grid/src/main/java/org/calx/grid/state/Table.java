@@ -36,10 +36,6 @@ public final class Table<T extends Document> {
         lastId = stored.nextId(grid.sql()) - 1;
     }
 
-    void skipThrough(long id) {
-        lastId = Math.max(lastId, id);
-    }
-
     /** The open documents, oldest first. Documents that close leave it when the transaction ends. */
     public Collection<T> open() {
         return open.values();
@@ -47,7 +43,10 @@ public final class Table<T extends Document> {
 
     /** Stores a new document, and numbers it unless it has a number. */
     public T add(T document) {
-        document.id = document.id == 0 ? ++lastId : document.id;
+        if (document.id == 0) {
+            lastId = grid.sql().numberAfter(lastId);
+            document.id = lastId;
+        }
         document.stamp = Owners.newStamp();
         grid.changed(document);
         if (document.requestId != null) {
@@ -122,7 +121,7 @@ public final class Table<T extends Document> {
 
     /** The latest documents of all accounts. */
     public List<T> latest(int count) {
-        return select("id > ? ORDER BY id DESC", lastId - count);
+        return select("id > 0 ORDER BY id DESC LIMIT ?", count);
     }
 
     private List<T> select(String condition, Object... arguments) {

@@ -29,8 +29,10 @@ import org.calx.grid.internal.UnclaimedApi.UnclaimedView;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.model.ApiKey;
+import org.calx.model.GapKind;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
+import org.calx.service.internal.Losses;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 import org.calx.service.method.NoParams;
@@ -176,7 +178,7 @@ class TurnedBackStoreTest extends AgentTestBase {
             if (isLossNoted) {
                 try (Store restored = Store.sqlite(folder.resolve("grid.db"))) {
                     restored.transact(sql -> {
-                        new GridProvider().afterLoss(sql);
+                        Losses.note(new GridProvider(), sql, GapKind.RESTORE);
                         return null;
                     });
                 }

@@ -89,4 +89,9 @@ public final class Proposals {
             waiting.add(new Proposal(proposalId, ProposedCommands.read(reader), proposerSenderId, expiresNs));
         }
     }
+
+    /** Gives later proposals higher numbers than this one, after a loss of history. */
+    public void skipIdsThrough(long id) {
+        lastId = Math.max(lastId, id);
+    }
 }

@@ -224,4 +224,9 @@ public final class Payments {
         withdrawals.readFrom(reader);
         entries.readFrom(reader);
     }
+
+    /** Gives later withdrawals higher numbers than this one, after a loss of history. */
+    public void skipIdsThrough(long id) {
+        withdrawals.skipIdsThrough(id);
+    }
 }

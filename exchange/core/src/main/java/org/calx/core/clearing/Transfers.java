@@ -247,4 +247,9 @@ public final class Transfers {
             funds.notePaid(toId, currency, amountMicros);
         }
     }
+
+    /** Gives later journal entries higher numbers than this one, after a loss of history. */
+    public void skipJournalIdsThrough(long id) {
+        ledger.skipIdsThrough(id);
+    }
 }

@@ -121,4 +121,9 @@ final class Withdrawals {
             waiting.put(key(withdrawal.accountId(), withdrawal.withdrawalId()), withdrawal);
         }
     }
+
+    /** Gives later withdrawals higher numbers than this one, after a loss of history. */
+    void skipIdsThrough(long id) {
+        lastId = Math.max(lastId, id);
+    }
 }

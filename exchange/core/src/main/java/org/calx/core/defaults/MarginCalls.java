@@ -2,6 +2,7 @@ package org.calx.core.defaults;
 
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -117,9 +118,12 @@ public final class MarginCalls {
                 tell(waiting.pollFirst(), MarginCallStatus.MISSED);
             }
         }
-        if (done != 0) {
-            return done;
-        }
+        return done != 0 ? done : lookAtNext(nowNs);
+    }
+
+    /** Looks at the next accounts without reaching any deadline, and returns how many. */
+    public int lookAtNext(long nowNs) {
+        int done = 0;
         for (; done < STEP && next != NOBODY; done++) {
             if (accounts.exists(next)) {
                 look(next, nowNs);
@@ -127,6 +131,22 @@ public final class MarginCalls {
             next = next < accounts.highestId() ? next + 1 : NOBODY;
         }
         return done;
+    }
+
+    /** Gives each waiting call back the time that it has lost to an outage between two log times. */
+    public void postpone(long fromNs, long toNs) {
+        for (Call call : List.copyOf(waiting)) {
+            long lostNs = venueTimeNs.applyAsLong(toNs) - Math.max(venueTimeNs.applyAsLong(fromNs), call.issuedNs());
+            if (lostNs > 0) {
+                waiting.remove(call);
+                issue(new Call(
+                        call.accountId(),
+                        call.currency(),
+                        call.amountMicros(),
+                        call.issuedNs(),
+                        call.dueNs() + lostNs));
+            }
+        }
     }
 
     /** Calls the account for what it lacks. A call that stands grows with it and keeps its deadline. @return whether it lacks anything */

@@ -9,7 +9,7 @@ import org.calx.model.OperatorCommand.BeginPortfolioAuction;
 public final class PortfolioAuction {
     final long auctionId;
     final BeginPortfolioAuction terms;
-    final long endsNs;
+    long endsNs;
     private final TreeMap<Integer, Bid> bids = new TreeMap<>();
 
     /**

@@ -58,6 +58,15 @@ public final class PortfolioAuctions {
                 .orElseThrow();
     }
 
+    /** Gives bidders back the time that they have lost to an outage between two log times. */
+    public void postpone(long fromNs, long toNs) {
+        for (PortfolioAuction auction : running.values()) {
+            auction.endsNs = toNs + Math.clamp(auction.endsNs - fromNs, 0, auction.terms.durationNs());
+            tell(auction);
+        }
+        updateNext();
+    }
+
     private void updateNext() {
         nextNs = Long.MAX_VALUE;
         for (PortfolioAuction auction : running.values()) {
@@ -210,5 +219,10 @@ public final class PortfolioAuctions {
             bidders.put(accountId, List.of(own));
         }
         updateNext();
+    }
+
+    /** Gives later auctions higher numbers than this one, after a loss of history. */
+    public void skipIdsThrough(long id) {
+        lastAuctionId = Math.max(lastAuctionId, id);
     }
 }

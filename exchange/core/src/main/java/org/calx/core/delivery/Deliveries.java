@@ -279,4 +279,9 @@ public final class Deliveries {
             delivery.assignedMicros = reader.readLong();
         }
     }
+
+    /** Gives later deliveries higher numbers than this one, after a loss of history. */
+    public void skipIdsThrough(long id) {
+        lastId = Math.max(lastId, id);
+    }
 }

@@ -7,6 +7,7 @@ import org.calx.core.trading.Trading;
 import org.calx.model.ApiKey;
 import org.calx.model.BlockTerms;
 import org.calx.model.Currency;
+import org.calx.model.GapKind;
 import org.calx.model.KeyKind;
 import org.calx.model.KeyTerms;
 import org.calx.model.OrderSelection;
@@ -55,6 +56,21 @@ public final class AccountDesk {
     /** Repeats a sender's note on an account's next commands in the event stream. Takes no place in the window of commands. */
     public void noteBatch(CommandHeader header, int subject, long detail, long firstCommand) {
         envelope.repeatNote(header, subject, detail, firstCommand);
+    }
+
+    /** Notes that a gateway or a service serves customers, and records the outage that this ends. */
+    public void reportPresence(CommandHeader header, long servedNs) {
+        if (envelope.beginService(header)) {
+            RejectReason reason = house.gaps.reportPresence(envelope.sender(), servedNs, envelope.nowNs());
+            end.finish(reason, house.gaps.gatewaysPresentNs());
+        }
+    }
+
+    /** Records that the history after a log time was lost. */
+    public void recordLoss(CommandHeader header, GapKind kind, long fromNs) {
+        if (envelope.beginService(header)) {
+            end.finish(house.gaps.recordLoss(envelope.sender(), kind, fromNs, envelope.nowNs()), 0);
+        }
     }
 
     /** Sets, makes or takes away the account's quote group of this name. */

@@ -20,7 +20,10 @@ final class Capacities {
         }
         int instruments = count(venue.instruments.highestId(), venue.instruments::exists);
         return List.of(
-                new CapacityUse(Table.ACCOUNTS, venue.accounts.count(), venue.limits.maxAccounts()),
+                new CapacityUse(
+                        Table.ACCOUNTS,
+                        venue.accounts.count(),
+                        venue.limits.maxAccounts() - venue.house.gaps.skippedAccounts()),
                 new CapacityUse(Table.INSTRUMENTS, instruments, venue.limits.maxInstruments()),
                 new CapacityUse(Table.ORDERS, venue.orders.orders().size(), venue.limits.maxOrders()),
                 new CapacityUse(

@@ -69,6 +69,7 @@ final class ClearingDesk {
     final HolidayDesk holidays;
     final PriceShareDesk priceShares;
     final IndexStates indexStates;
+    final GapDesk gaps;
     private final Venue venue;
     private final Products products;
     private final Hedgers hedgers;
@@ -102,6 +103,7 @@ final class ClearingDesk {
         backing = new BackingDesk(venue);
         priceShares = new PriceShareDesk(venue.products, venue.events);
         indexStates = new IndexStates(venue);
+        gaps = new GapDesk(venue);
         holidays = new HolidayDesk(venue.markets, venue.events);
         closeOuts = new CloseOuts(venue, tables, backstops, hedgers);
         dayEnds = new DayEnds(venue.markets, settlement, venue.events);
@@ -194,6 +196,7 @@ final class ClearingDesk {
         paymentTerms.writeTo(writer);
         hedgers.writeTo(writer);
         if (venue.protocol.has(ProtocolVersion.KEPT_PROMISES)) {
+            gaps.writeTo(writer);
             declared.writeTo(writer);
             deliveries.writeAssignmentsTo(writer);
         }
@@ -210,6 +213,7 @@ final class ClearingDesk {
         paymentTerms.readFrom(reader);
         hedgers.readFrom(reader);
         if (venue.protocol.has(ProtocolVersion.KEPT_PROMISES)) {
+            gaps.readFrom(reader);
             declared.readFrom(reader);
             deliveries.readAssignmentsFrom(reader);
         }

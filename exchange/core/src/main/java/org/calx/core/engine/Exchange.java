@@ -234,6 +234,9 @@ public final class Exchange {
             reason = desk.carryOut(envelope.sender(), command, envelope.nowNs());
         }
         finish(reason, -approvals.waitingId());
+    }
+
+    private void growIfRaised() {
         if (venue.growth.isPending()) {
             int oldMaxInstruments = venue.limits.maxInstruments();
             MemorySnapshot snapshot = new MemorySnapshot();
@@ -304,6 +307,7 @@ public final class Exchange {
         image.advance();
         invariants.checkTouched();
         envelope.finish(reason, reason == RejectReason.NONE ? reference : 0);
+        growIfRaised();
     }
 
     /** Emits a whole state image outside any command: for tools, on an exchange that executes nothing more. */
@@ -314,12 +318,7 @@ public final class Exchange {
         }
     }
 
-    /**
-     * Tells what every account has and must hold, before and after a set of margin parameters is put in force as if two operators
-     * had ordered it for today, outside any command: for tools, on an exchange that carries out nothing more.
-     *
-     * @return why it cannot hold, or {@link RejectReason#NONE}
-     */
+    /** Visits all margins before and after a set of parameters, or returns why it cannot apply. Do not use this exchange afterwards. */
     public RejectReason preview(ParameterSet set, MarginVisitor before, MarginVisitor after) {
         return venue == null
                 ? RejectReason.VENUE_NOT_OPEN

@@ -90,7 +90,12 @@ final class ImageRows {
         events.venueOpened(venue.senders.at(0).senderId(), venue.growth.limits());
         venue.protocol.tell();
         venue.clock.tell();
-        return 3 + venue.calls.tellTime() + venue.interest.tell() + venue.governance.writeImage() + proposals();
+        return 3
+                + venue.calls.tellTime()
+                + venue.interest.tell()
+                + venue.governance.writeImage()
+                + proposals()
+                + venue.house.gaps.writeImage();
     }
 
     /** Tells again what waits for a second operator. */

@@ -6,13 +6,16 @@ final class TimerSteps {
 
     /** @return how many steps were taken; with none, nothing has changed */
     static int run(Venue venue, LivenessDesk liveness, AuctionDesk auctions, long nowNs) {
+        boolean isOutage = venue.house.gaps.isOutage(nowNs);
         int steps = liveness.step(nowNs)
                 + venue.trading.endDated(nowNs)
-                + auctions.step(nowNs)
+                + (isOutage ? 0 : auctions.step(nowNs))
                 + venue.clearing.collateral().step(venue.clock.venueTimeNs(nowNs))
                 + venue.clearing.backlog().step()
                 + venue.trading.goOn();
-        steps += steps == 0 ? venue.calls.step(nowNs) : 0;
+        if (steps == 0) {
+            steps = isOutage ? venue.calls.lookAtNext(nowNs) : venue.calls.step(nowNs);
+        }
         if (steps > 0) {
             venue.trading.haltAtLimits(nowNs);
             venue.endCommand();

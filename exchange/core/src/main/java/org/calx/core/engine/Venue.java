@@ -129,10 +129,11 @@ final class Venue {
     /** Log time at which there is something to do without a command; it is now if it has begun or time has passed. */
     long nextStepNs(long nowNs) {
         boolean hasBegun = clearing.backlog().isAny() || calls.isLooking() || trading.isAnyDue();
-        long dateNs = Math.min(
-                Math.min(trading.nextDateNs(), calls.nextDueNs()),
-                clearing.collateral().nextStaleNs());
-        long dueNs = Math.min(Math.min(liveness.nextNs(), auctions.nextNs()), clock.logTimeNs(dateNs));
+        long dateNs = Math.min(trading.nextDateNs(), clearing.collateral().nextStaleNs());
+        long dueNs = Math.min(liveness.nextNs(), clock.logTimeNs(dateNs));
+        if (!house.gaps.isOutage(nowNs)) {
+            dueNs = Math.min(dueNs, Math.min(auctions.nextNs(), clock.logTimeNs(calls.nextDueNs())));
+        }
         return hasBegun ? nowNs : Math.max(nowNs, dueNs);
     }
 

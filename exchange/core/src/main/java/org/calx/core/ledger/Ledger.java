@@ -146,4 +146,9 @@ public final class Ledger {
     private static boolean hasFund(ProtocolVersion version) {
         return version.compareTo(ProtocolVersion.SPREADS_AND_PROTECTIONS) >= 0;
     }
+
+    /** Gives later entries higher numbers than this one, after a loss of history. */
+    public void skipIdsThrough(long id) {
+        journalId = Math.max(journalId, id);
+    }
 }

@@ -213,4 +213,9 @@ public final class Sessions {
             move(link, reader.readLong());
         }
     }
+
+    /** Gives later sessions higher numbers than this one, after a loss of history. */
+    public void skipIdsThrough(long id) {
+        lastId = Math.max(lastId, id);
+    }
 }

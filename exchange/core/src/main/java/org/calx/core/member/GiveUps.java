@@ -199,4 +199,9 @@ public final class GiveUps {
                     reader.readInt()));
         }
     }
+
+    /** Gives later give-ups higher numbers than this one, after a loss of history. */
+    public void skipIdsThrough(long id) {
+        lastId = Math.max(lastId, id);
+    }
 }

@@ -161,4 +161,9 @@ public final class BlockTable {
             waiting.add(new Block(blockId, accountId, terms, reader.readLong(), reader.readLong(), reader.readLong()));
         }
     }
+
+    /** Gives later blocks higher numbers than this one, after a loss of history. */
+    public void skipIdsThrough(long id) {
+        lastId = Math.max(lastId, id);
+    }
 }

@@ -348,4 +348,9 @@ public final class OrderTable {
         lastSequence = reader.readLong();
         new OrderTableSnapshot(this, version).read(reader);
     }
+
+    /** Leaves out so many order sequences, but at most half of those that remain. */
+    public void skipSequences(long count) {
+        lastSequence += Math.min(count, (Orders.MAX_SEQUENCE - lastSequence) / 2);
+    }
 }

@@ -147,4 +147,9 @@ public final class QuoteRequests {
             standing.add(new Standing(requestId, accountId, request, reader.readLong()));
         }
     }
+
+    /** Gives later requests higher numbers than this one, after a loss of history. */
+    public void skipIdsThrough(long id) {
+        lastId = Math.max(lastId, id);
+    }
 }

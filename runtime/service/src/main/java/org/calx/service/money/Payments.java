@@ -113,7 +113,7 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
             throw new IllegalArgumentException(
                     "a payment cannot be negative, as " + amount + " for " + subject + " is");
         }
-        long id = sql.number("SELECT MAX(id) FROM calx_payment") + 1;
+        long id = sql.nextId("calx_payment");
         Payment payment =
                 new Payment(id, step, subject, accountId, toAccountId, amount, clockS.getAsLong(), State.SENT, null, 0);
         adopt(sql, payment);

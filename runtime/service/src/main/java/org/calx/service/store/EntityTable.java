@@ -54,9 +54,9 @@ public final class EntityTable<T> {
         return new EntityTable<>(name, subtype.getSimpleName(), subtype, id, columns);
     }
 
-    /** One above the highest id. */
+    /** Above the highest id, and above those that a lost history may have used. */
     public long nextId(Transaction sql) {
-        return sql.number("SELECT MAX(id)" + from("id > 0")) + 1;
+        return sql.numberAfter(sql.number("SELECT MAX(id)" + from("id > 0")));
     }
 
     /** Inserts or replaces an entity. @return the entity */

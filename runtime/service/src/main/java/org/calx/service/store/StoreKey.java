@@ -23,6 +23,9 @@ final class StoreKey {
     /** The other thing outside the store that its rows may need; null if none was given. */
     volatile ColdFiles coldFiles;
 
+    /** New numbers are above this one; 0 unless the store has lost history. */
+    volatile long lastSkippedNumber;
+
     /** @param sqliteFile empty for PostgreSQL */
     StoreKey(Optional<Path> sqliteFile) {
         sqliteFolder = sqliteFile.map(file -> file.toAbsolutePath().getParent());

@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import org.agrona.CloseHelper;
 import org.calx.api.internal.env.Environment;
+import org.calx.model.internal.GapRules;
 import org.calx.support.internal.cold.ColdFiles;
 
 /**
@@ -195,6 +196,26 @@ public final class Transaction {
     /** The first column of the first row as a whole number; 0 if there is no row or the value is null. */
     public long number(String sql, Object... arguments) {
         return first(sql, row -> row.getLong(1), arguments).orElse(0L);
+    }
+
+    /** A number for a new row of a table with the column {@code id}. No row of a lost history has had it. */
+    public long nextId(String table) {
+        return numberAfter(number("SELECT MAX(id) FROM " + table));
+    }
+
+    /** The number that follows another, or the first one after those that a lost history may have used. */
+    public long numberAfter(long last) {
+        return Math.max(last, key.lastSkippedNumber) + 1;
+    }
+
+    /** The same for things that are made less than once a second, and whose numbers must fit into nine digits. */
+    public long shortNumberAfter(long last) {
+        return Math.max(last, GapRules.rareNumberAt(key.lastSkippedNumber)) + 1;
+    }
+
+    /** Raises the numbers of this store while it is open. Internal: not a supported API. */
+    public void skipNumbersThrough(long last) {
+        key.lastSkippedNumber = Math.max(key.lastSkippedNumber, last);
     }
 
     /** Whether the store has a table, for a reader of stores that may lack newer migrations. */

@@ -16,6 +16,10 @@ import org.calx.model.MarketPhase;
 public record Deadlines(Books books) {
     /** What was blocked when deadlines were last moved. There is one. */
     static final class Blocks extends Document {
+        Blocks() {
+            id = 1;
+        }
+
         public long sinceS;
         public TreeSet<Integer> stoppedAccounts = new TreeSet<>();
         public TreeSet<String> haltedModels = new TreeSet<>();

@@ -157,6 +157,11 @@ public final class Books {
                         "you have no " + type.getSimpleName().toLowerCase(Locale.ROOT) + " " + id));
     }
 
+    /** Whether there is a document of this kind, open or not. */
+    public boolean hasAny(Class<? extends Document> type) {
+        return !select(type, "id > 0 LIMIT 1").isEmpty();
+    }
+
     /** The open documents, oldest first. */
     public <T extends Document> List<T> open(Class<T> type) {
         return select(type, "is_open = ? ORDER BY id", true).stream()

@@ -159,7 +159,7 @@ record Books(Transaction sql, Settings settings, long nowMs) {
         if (micros == 0) {
             return;
         }
-        long id = sql.number("SELECT MAX(id) FROM journal") + 1;
+        long id = sql.nextId("journal");
         sql.update(
                 "INSERT INTO journal VALUES (?, ?, ?, ?, ?, ?, ?)",
                 id,

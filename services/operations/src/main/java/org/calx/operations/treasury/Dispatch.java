@@ -47,7 +47,8 @@ record Dispatch(Books books, Map<String, String> faults) {
 
     /** Draws from a line to a bank, or repays from a bank to a line. @return as {@link #pay} */
     boolean transfer(Route from, Route to, long micros) {
-        long number = books.sql().number("SELECT COUNT(*) FROM instruction WHERE withdrawal = 0") + 1;
+        long number = books.sql().number("SELECT COUNT(*) FROM instruction WHERE withdrawal = 0")
+                + books.sql().shortNumberAfter(0);
         String id = id(from.isLine() ? 'D' : 'R', number, 1);
         String text = from.isLine() ? "Draw on line " + from.name() : "Repayment of line " + to.name();
         return send(

@@ -77,7 +77,7 @@ final class Notifications {
 
     /** @return its id; empty if the name is known */
     static Optional<Long> add(Transaction sql, int accountId, String name, long timeMs, Notice notice) {
-        long id = sql.number("SELECT MAX(id) FROM notification") + 1;
+        long id = sql.nextId("notification");
         int added = sql.update(
                 "INSERT INTO notification VALUES (?, ?, ?, ?, ?, FALSE) ON CONFLICT DO NOTHING",
                 id,

@@ -56,7 +56,8 @@ final class Targets {
 
     /** A new target of every topic. Only a mailbox that is no user's own needs a confirmation. @return its id */
     static long add(Transaction sql, int accountId, int personId, Channel channel, String address, long nowMs) {
-        long id = sql.number("UPDATE progress SET last_target = last_target + 1 RETURNING last_target");
+        long id = sql.numberAfter(sql.number("SELECT last_target FROM progress"));
+        sql.update("UPDATE progress SET last_target = ?", id);
         sql.update(
                 "INSERT INTO target VALUES (?, ?, ?, ?, ?, ?, ?, 'EN', ?, 0, ?)",
                 id,

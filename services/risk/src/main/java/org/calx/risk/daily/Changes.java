@@ -137,7 +137,7 @@ final class Changes {
                 .update(
                         "DELETE FROM risk_change WHERE state IN ('REJECTED', 'ENDED') AND changed_ns < ? AND id < ?",
                         run.nowNs() - KEPT.toNanos(),
-                        TABLE.nextId(run.sql()) - 1);
+                        run.sql().number("SELECT MAX(id) FROM risk_change"));
         return due;
     }
 

@@ -172,6 +172,6 @@ final class OperatorWatch {
                 .update(
                         "DELETE FROM operator_alert WHERE reviewed AND day < ? AND id < ?",
                         run.day() - KEPT_DAYS,
-                        ALERTS.nextId(run.sql()) - 1);
+                        run.sql().number("SELECT MAX(id) FROM operator_alert"));
     }
 }

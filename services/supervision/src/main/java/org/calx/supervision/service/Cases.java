@@ -102,7 +102,7 @@ final class Cases {
         long id = transaction.number(
                 "SELECT MAX(id) FROM investigation WHERE subject = ? AND action IS NULL", alert.groupId());
         if (id == 0 && alert.groupId() != 0) {
-            id = transaction.number("SELECT MAX(id) FROM investigation") + 1;
+            id = transaction.nextId("investigation");
             transaction.update(
                     "INSERT INTO investigation (id, subject, state, opened_ns) VALUES (?, ?, 'OPEN', ?)",
                     id,

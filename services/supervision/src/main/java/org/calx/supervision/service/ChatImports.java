@@ -160,7 +160,7 @@ final class ChatImports implements DataHandler {
         } else if (!unstored.isEmpty()) {
             throw Cases.WRONG_STATE.because("another file is being imported; try again shortly");
         }
-        long id = transaction.number("SELECT MAX(id) FROM chat_import") + 1;
+        long id = transaction.nextId("chat_import");
         long leaf = desk.journal()
                 .record(
                         transaction,

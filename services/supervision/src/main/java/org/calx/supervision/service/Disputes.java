@@ -141,7 +141,7 @@ final class Disputes {
             if (desk.journal().nowNs() - lastNs > TIME_TO_OPEN.toNanos()) {
                 throw Cases.WRONG_STATE.because("it is older than " + TIME_TO_OPEN.toDays() + " days");
             }
-            id = transaction.number("SELECT MAX(id) FROM dispute") + 1;
+            id = transaction.nextId("dispute");
             transaction.update(
                     "INSERT INTO dispute VALUES (?, ?, ?, ?, 'OPENED', 0, 'NONE')",
                     id,

@@ -313,7 +313,7 @@ final class IssuedCredentials {
 
     /** Starts to sign with a new key. Earlier ones stay published while a credential needs them, unless they are compromised. */
     void rotate(Transaction sql, boolean compromised, String author) {
-        long id = sql.number("SELECT MAX(id) FROM credential_key") + 1;
+        long id = sql.shortNumberAfter(sql.number("SELECT MAX(id) FROM credential_key"));
         int withdrawn = 0;
         if (compromised) {
             revokeWhere(sql, author, "key_id < ?", id);

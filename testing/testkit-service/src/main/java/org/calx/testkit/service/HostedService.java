@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import org.agrona.CloseHelper;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SigningKey;
+import org.calx.api.client.internal.Presence;
 import org.calx.app.config.ConfigFile;
 import org.calx.cluster.InProcessExchange;
 import org.calx.service.Connection;
@@ -51,6 +54,7 @@ public final class HostedService implements AutoCloseable {
     private final Map<String, MethodDeclaration> methods = new HashMap<>();
     private BiFunction<ServiceRuntime, ServiceApi, Service> factory;
     private SigningKey key;
+    private Presence.Clocks clocks;
     private boolean isGuarded = true;
     private DiskSpace disk = DiskSpace.REAL;
     private boolean queuesCalls;
@@ -74,6 +78,22 @@ public final class HostedService implements AutoCloseable {
     HostedService behind(Connection lagging) {
         connection = lagging;
         queuesCalls = true;
+        return this;
+    }
+
+    /** Lets its next starts look for gaps, as a process does. Time on this clock is an outage while it is closed or stalls. */
+    public HostedService watchingGaps(InstantSource clock) {
+        clocks = new Presence.Clocks() {
+            @Override
+            public long wallNs() {
+                return TimeUnit.MILLISECONDS.toNanos(clock.millis());
+            }
+
+            @Override
+            public long awakeNs() {
+                return nowNs;
+            }
+        };
         return this;
     }
 
@@ -108,6 +128,9 @@ public final class HostedService implements AutoCloseable {
         store = provider.migrations().isEmpty() ? null : Store.open(config, "store", provider.name());
         runtime = new ServiceRuntime(connection, senderId, key, TIMING, provider.detail());
         runtime.shares().useDisk(disk);
+        if (clocks != null) {
+            runtime.gaps().watch(clocks);
+        }
         api = new ServiceApi(provider.name(), isGuarded ? new Guarded(runtime, queuesCalls) : Runnable::run);
         service = factory == null ? provider.create(runtime, api, config) : factory.apply(runtime, api);
         ServiceHost.start(provider, service, runtime, api, store, config);

@@ -36,7 +36,7 @@ record Sweeps(Journal journal) {
     }
 
     long nextId() {
-        return journal.sql().number("SELECT MAX(id) FROM book_sweep") + 1;
+        return journal.sql().nextId("book_sweep");
     }
 
     Sweep approve(long id, String operator, long today) {

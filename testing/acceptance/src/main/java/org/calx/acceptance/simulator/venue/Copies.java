@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
+import org.calx.model.GapKind;
 import org.calx.service.ServiceProvider;
+import org.calx.service.internal.Losses;
 import org.calx.service.store.Store;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
@@ -62,7 +64,7 @@ public final class Copies {
             if (!service.equals(part) && Files.exists(store(service))) {
                 try (Store store = Store.sqlite(store(service))) {
                     store.transact(sql -> {
-                        ServiceProvider.named(service).orElseThrow().afterLoss(sql);
+                        Losses.note(ServiceProvider.named(service).orElseThrow(), sql, GapKind.RESTORE);
                         return null;
                     });
                 }

@@ -1,0 +1,38 @@
+package org.calx.service;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** What a service's process shows in {@code /status} and {@code /metrics}. */
+final class RuntimeStatus {
+    private RuntimeStatus() {}
+
+    /** @param stream null for a service without a store */
+    static void addTo(
+            ServiceProcess process, ServiceRuntime runtime, Service service, StoredStream stream, LongSupplier nowNs) {
+        process.addStatus(() -> ProblemStatus.ask(runtime, () -> status(runtime, service, stream, nowNs.getAsLong()))
+                .join());
+        ProblemStatus.measure(runtime, process.metrics());
+        process.metrics()
+                .counter("calx.service.events", "Number of the last event read", runtime.client()::lastEventSequence);
+        if (stream != null) {
+            process.metrics().counter("calx.service.cursor", "Number of the last event stored", stream::cursor);
+        }
+        service.addMetrics(process.metrics());
+    }
+
+    private static Map<String, Object> status(
+            ServiceRuntime runtime, Service service, StoredStream stream, long nowNs) {
+        Map<String, Object> status =
+                new LinkedHashMap<>(Map.of("lastEventSequence", runtime.client().lastEventSequence()));
+        if (stream != null) {
+            status.put("cursor", stream.cursor());
+        }
+        if (runtime.isWorking()) {
+            status.putAll(service.status(nowNs));
+        }
+        ProblemStatus.add(status, runtime.problems());
+        return status;
+    }
+}
