@@ -90,6 +90,7 @@
     <xz.version>1.10</xz.version>
     <hardwood.version>1.0.1.Final</hardwood.version>
     <snakeyaml.version>2.10</snakeyaml.version>
+    <jsch.version>2.27.7</jsch.version>
     <stripe.version>33.2.0</stripe.version>
     <snappy.version>1.1.10.8</snappy.version>
     <zstd.version>1.5.7-9</zstd.version>
@@ -218,6 +219,7 @@
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.version}</version></dependency>
+      <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId><version>${jsch.version}</version></dependency>
       <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId><version>${stripe.version}</version></dependency>
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${config.version}</version></dependency>
       <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>

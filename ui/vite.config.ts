@@ -46,6 +46,7 @@ export default defineConfig({
     proxy: {
       '/ws': { target: exchangeUrl, ws: true },
       '/api': { target: exchangeUrl },
+      '/download': { target: exchangeUrl },
       '/data': { target: exchangeUrl },
     },
   },

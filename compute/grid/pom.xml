@@ -15,6 +15,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>compute-api</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
+    <dependency><groupId>com.github.mwiede</groupId><artifactId>jsch</artifactId></dependency>
     <dependency><groupId>com.stripe</groupId><artifactId>stripe-java</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>records</artifactId><scope>test</scope></dependency>

@@ -13,6 +13,7 @@
   <properties>
     <debVersion>${calx.version}</debVersion>
     <debArchitecture>${calx.arch}</debArchitecture>
+    <debDepends>${calx.depends}</debDepends>
   </properties>
 
   <build>

@@ -54,6 +54,10 @@ fill() {
   cp "$root/packaging/installed/calx" "$1/bin/calx"
   ln -s bin/calx "$1/calx"
   cp "$commands" "$root/packaging/launcher/common.sh" "$root/packaging/container/container.sh" "$1/launcher/"
+  # What the gateway's downloads are made from. The Debian package moves the folder systemd away.
+  cp "$root"/packaging/installed/install.* "$root/packaging/systemd/calx-provider.service" "$1/launcher/"
+  mkdir "$1/python"
+  tar -C "$root/sdk/python" --exclude=__pycache__ --exclude='*.egg-info' -cf - pyproject.toml src | tar -C "$1/python" -xf -
   cp -R "$root/packaging/systemd" "$1/systemd"
   cp -R "$root/packaging/monitoring" "$1/monitoring"
   cp -R "$root/packaging/proxy" "$1/proxy"
@@ -76,10 +80,22 @@ fill() {
   chmod -R u=rwX,go=rX "$1"
 }
 
+# `runtime_depends FOLDER`: the Debian packages that a runtime is linked against. A distribution's JDK needs more than Temurin.
+runtime_depends() {
+  linked=$(find "$1" -type f \( -name '*.so' -o -name java -o -name jspawnhelper \) \
+    -exec env LC_ALL=C grep -aohE 'GLIBC_2\.[0-9]+|lib(z|stdc\+\+|gcc_s)\.so\.[0-9]' {} + | sort -u)
+  # Native libraries in the jars need 2.17.
+  printf 'libc6 (>= 2.%s)' "$(printf 'GLIBC_2.17\n%s\n' "$linked" | sed -n 's/^GLIBC_2\.//p' | sort -n | tail -n 1)"
+  for library in libgcc_s.so.1:libgcc-s1 libstdc++.so.6:libstdc++6 libz.so.1:zlib1g; do
+    case $linked in *"${library%:*}"*) printf ', %s' "${library#*:}" ;; esac
+  done
+}
+
 # `write_deb ARCHIVE DEB`. jdeb has no levels of compression.
 write_deb() {
   if [ "$level" = 1 ]; then compression=none; else compression=gzip; fi
   run_maven -f packaging/debian/pom.xml jdeb:jdeb "-Dcalx.archive=$1" "-Dcalx.deb=$2" "-Dcalx.version=$number" "-Dcalx.arch=$debian_arch" \
+    "-Dcalx.depends=$(runtime_depends "$state/package/$name/runtime")" \
     "-Dcalx.compression=$compression" "-Dcalx.work=$state/package" >"$state/deb.log" 2>&1 \
     || die 1 "the Debian package could not be written; the output is in $state/deb.log"
 }

@@ -8,11 +8,11 @@ import re
 import secrets
 import sys
 import tarfile
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
 
-from calx import arrays, colleagues, disks, disputes, instance_commands, login, providers, serving
+from calx import _arguments, _tenders, arrays, colleagues, disks, disputes, instance_commands, login, providers, serving
 from calx.api import grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
@@ -28,22 +28,24 @@ _CONTROL = r"[\x00-\x1f\x7f-\x9f]"
 _RENT_OPTIONS = ("cpus", "memory_gib", "disk_gib", "provider_id")
 _FORMULA = r"'*[=+\-@\t\r\n]"
 _NUMBER = r"[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?"
-_BY_NAME = ("logs", "autostop", "renew", "ssh", "ssh-config", "forward", "tunnel")
 
 
-def main(arguments: list[str] | None = None) -> int:
+def main(arguments: list[str] | None = None, program: str = "calx-compute") -> int:
     """Runs a command with the stored login, or the key in `CLIENT_ID` and `CLIENT_SECRET`, and returns its exit code."""
     words = sys.argv[1:] if arguments is None else arguments
     end = words.index("--") if words[:1] == ["ssh"] and "--" in words else len(words)
-    options = _parser().parse_args(words[:end])
+    options = _arguments.build(program)[0].parse_args(words[:end])
     try:
-        if options.command in ("login", "logout"):
-            print(login.log_in(options.url) if options.command == "login" else login.log_out(options.url))
+        if options.command == "login":
+            print(login.log_in(options.url, options.with_key))
+            return 0
+        if options.command == "logout":
+            print(login.log_out(options.url))
             return 0
         options.url = options.url or login.default_url()
         client_id, secret = login.key(options.url)
         if client_id is None and options.command not in ("prices", "templates", "ssh-config"):
-            raise CalxError(f"run calx-compute login {options.url}, or set CLIENT_ID and CLIENT_SECRET to your API key")
+            raise CalxError(f"run {program} login {options.url}, or set CLIENT_ID and CLIENT_SECRET to your API key")
         if options.command == "cp" and (ends := remote_ends(options.paths)):
             return copy_between([Ssh(options.url, end, options.identity, options.job) for end in ends], options.paths)
         if options.command in ("ssh", "ssh-config", "cp"):
@@ -63,84 +65,6 @@ def main(arguments: list[str] | None = None) -> int:
     except (CalxError, OSError, UnicodeError, tarfile.TarError) as error:
         _say(str(error))
     return 1
-
-
-def _parser() -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(prog="calx-compute", description="Rent machines, and run jobs on them.")
-    commands = parser.add_subparsers(dest="command", required=True)
-
-    def add(name: str, summary: str, *numbers: str) -> Callable[..., argparse.Action]:
-        command = commands.add_parser(name, help=summary)
-        command.add_argument("--url", help="the venue (default: $CALX_URL, or that of your login)")
-        for number in numbers:
-            is_named = name in _BY_NAME and number in ("lease", "job")
-            command.add_argument(number, type=instance_commands.target if is_named else int)
-        if name in ("run", "rent", "release"):
-            command.add_argument("--yes", "-y", action="store_true", help="do not ask")
-        if name in ("run", "rent", "start", "serve"):
-            command.add_argument("--share", action="store_true", help="let your colleagues enter and end it")
-        if name in ("ssh", "ssh-config", "forward", "cp", "tunnel"):
-            command.add_argument("--identity", "-i", help="your private SSH key")
-            command.add_argument("--job", type=int, help="one of the lease's jobs")
-        return command.add_argument
-
-    commands.add_parser("login", help="store an API key for a venue").add_argument("url")
-    commands.add_parser("logout", help="remove a stored API key").add_argument("url", nargs="?")
-    instance_commands.add_commands(add)
-    disks.add_command(add)
-    run = add("run", "run a job file, stream its output, and exit with its exit code")
-    run("file")
-    run("--lease", type=int, help="run on this lease instead of renting the file's resources")
-    run("--hours", type=float, help="rent the file's resources for at most this long")
-    run("--env", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
-    run("--secret", action="append", default=[], help="the NAME of a secret, or NAME=VALUE")
-    run("--budget", type=instance_commands.amount, help="renew up to this cost (default without hours: a week's rent)")
-    run("--array", "--num-jobs", action="append", default=[], help="so many jobs, or NAME=A,B for each combination")
-    run("--wait", "--retry-until-up", action="store_true", help="wait for machines, at no cost, if none are free")
-    run("--max-price", type=instance_commands.amount, help="highest price of a GPU-hour or core-hour")
-    run("--detach", action="store_true", help="return once the job is submitted")
-    add("logs", "print a job's output", "job")("--follow", "-f", action="store_true", help="stream until the job ends")
-    outputs = add("outputs", "download or delete a job's outputs", "job")
-    outputs("folder", nargs="?")
-    outputs("--delete", action="store_true", help="then delete them at the venue and the provider")
-    add("cancel", "cancel a job", "job")("--array", action="store_true", help="and all of the array that it starts")
-    add("jobs", "list your latest jobs, or an array's, with their times and costs")("array", type=int, nargs="?")
-    add("prices", "list what is offered, as JSON")
-    rent = add("rent", "show the total of the cheapest match, ask, and reserve it")
-    rent("--model", required=True)
-    rent("--gpus", "--cores", type=int, required=True)
-    rent("--hours", type=float, required=True)
-    rent("--tier", default="standard")
-    rent("--max-price", type=float)
-    rent("--cpus", type=_at_least, help="at least so many cores in all")
-    rent("--memory", dest="memory_gib", type=_at_least, help="at least so many GiB of memory in all")
-    rent("--disk-size", dest="disk_gib", type=_at_least, help="at least so many GiB of disk in all")
-    rent("--provider", dest="provider_id", type=int, help="only this provider, admitted or not")
-    providers.add_options(add("providers", "list providers and their record as JSON, and name or exclude some"))
-    add("list", "list your latest leases and jobs, or show one lease, as JSON")("lease", type=int, nargs="?")
-    add("release", "end a lease and its jobs", "lease")
-    disputes.add_options(add("dispute", "dispute usage that is not yet paid, or the fee of a release", "lease"))
-    add("autostop", "release a lease, or stop an instance, after so many idle minutes; 0 keeps it", "lease", "minutes")
-    add("check", "repeat the benchmark on a lease", "lease")
-    add("volumes", "list your volumes, as JSON")("--delete", help="delete this volume first")
-    files = add("files", "show what you store at the venue, as JSON")
-    files("--delete-uploads", action="store_true", help="first delete the uploaded folders that no open job needs")
-    add("bill", "print a month's bill as CSV in the FOCUS 1.2 format")("--month")
-    add("ssh", "log in to a lease; options of ssh and a command follow --", "lease")("arguments", nargs="*")
-    add("ssh-config", "print a section for ~/.ssh/config", "lease")
-    forward = add("forward", "make a port of a lease's job a port of this machine", "lease", "port")
-    forward("--local-port", type=int, help="the port on this machine")
-    serving.add_commands(add)
-    colleagues.add_commands(add)
-    add("cp", "copy to or from LEASE:PATH with scp")("paths", nargs="+")
-    add("tunnel", "join standard input and output to a lease's SSH server", "lease")
-    return parser
-
-
-def _at_least(text: str) -> Decimal:
-    if not (number := re.fullmatch(r"(?i)(\d{1,9}(?:\.\d{1,6})?)(?:Gi?B)?\+?", text)):
-        raise argparse.ArgumentTypeError("must be a number such as 32 or 32+")
-    return Decimal(number[1])
 
 
 def _print_jobs(runs: list[grid.JobRun]) -> None:
@@ -191,6 +115,8 @@ def _result(client: Client, options: argparse.Namespace) -> object:
             return {"prices": client.send(grid.get_prices())}
         case "providers":
             return providers.run(client, options)
+        case "tender":
+            return _tenders.run(client, options)
         case "dispute":
             return disputes.run(client, options)
         case "rent":

@@ -1,5 +1,6 @@
 """The API keys that `login` has stored. `calx compute` uses the same file. A key goes only to its own venue."""
 
+import contextlib
 import getpass
 import json
 import os
@@ -9,7 +10,8 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from calx.api import grid
+from calx import _browser_login
+from calx.api import exchange, grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
 
@@ -31,25 +33,25 @@ def key(url: str) -> tuple[str | None, str | None]:
     return stored.get("client_id"), stored.get("client_secret")
 
 
-def log_in(url: str) -> str:
-    """Asks for a key unless one is exported, tries it and stores it. Returns what to tell the user."""
+def log_in(url: str, with_key: bool = False) -> str:
+    """Gets a key from the environment, the browser or the keyboard, tries it and stores it. Returns a message."""
     venue, logins = _normal(url), _read()
     with Client(venue) as client:
         client.send(grid.get_info())
-    if "CLIENT_ID" in os.environ and "CLIENT_SECRET" in os.environ:
-        client_id, secret = os.environ["CLIENT_ID"], os.environ["CLIENT_SECRET"]
-    else:
-        scopes = '"Read and trade" or "Read and rent machines"'
-        print(f"Sign in at {venue}/#security/keys and create a key with the scopes {scopes}.", file=sys.stderr)
-        client_id, secret = _ask("Client ID: ", False), _ask("Client secret: ", True)
-    with Client(venue, client_id, secret) as client:
+        if "CLIENT_ID" in os.environ and "CLIENT_SECRET" in os.environ:
+            new = {"client_id": os.environ["CLIENT_ID"], "client_secret": os.environ["CLIENT_SECRET"]}
+        else:
+            new = (None if with_key else _browser_login.obtain_key(client, venue)) or _ask_for_key(venue)
+    with Client(venue, new["client_id"], new["client_secret"]) as client:
         client.send(grid.get_spending())
         try:
             client.send(grid.get_upload_ticket())
         except ApiError as error:
             reason = error.data.get("reason", error.name) if isinstance(error.data, dict) else error.name
             print(f"This key cannot start or rent anything: {reason}", file=sys.stderr)
-    _write({"url": venue, "keys": logins["keys"] | {venue: {"client_id": client_id, "client_secret": secret}}})
+    _write({"url": venue, "keys": _read()["keys"] | {venue: new}})
+    if (old := logins["keys"].get(venue)) and old["client_id"] != new["client_id"]:
+        _revoke(venue, old)
     return f"Logged in to {venue}. The key is in {_file()}, which only you can read."
 
 
@@ -60,11 +62,28 @@ def log_out(url: str | None) -> str:
     if venue not in logins["keys"]:
         others = ", ".join(logins["keys"])
         raise CalxError(f"name one of your logins: {others}" if others else "you are not logged in")
-    del logins["keys"][venue]
+    old = logins["keys"].pop(venue)
     if logins.get("url") == venue:
         del logins["url"]
     _write(logins)
+    if _revoke(venue, old):
+        return "Logged out. The key is revoked."
     return f"Logged out. The key stays valid until you revoke it at {venue}/#security/keys"
+
+
+def _revoke(venue: str, stored: dict[str, Any]) -> bool:
+    """Revokes a key that was made for a login. One that the user gave may have other uses."""
+    if stored.get("from_browser"):
+        with contextlib.suppress(CalxError), Client(venue, stored["client_id"], stored["client_secret"]) as client:
+            client.send(exchange.remove_api_key(id=stored["client_id"]))
+            return True
+    return False
+
+
+def _ask_for_key(venue: str) -> dict[str, Any]:
+    scopes = '"Read and trade" or "Read and rent machines"'
+    print(f"Sign in at {venue}/#security/keys and create a key with the scopes {scopes}.", file=sys.stderr)
+    return {"client_id": _ask("Client ID: ", False), "client_secret": _ask("Client secret: ", True)}
 
 
 def _ask(prompt: str, is_secret: bool) -> str:
@@ -82,8 +101,13 @@ def _normal(url: str) -> str:
     return re.sub(r"/*(#.*)?$", "", url.strip(), count=1)
 
 
+def folder() -> Path:
+    """Where the client keeps this user's files."""
+    return Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config") / "calx"
+
+
 def _file() -> Path:
-    return Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config") / "calx" / "login.json"
+    return folder() / "login.json"
 
 
 def _read() -> dict[str, Any]:

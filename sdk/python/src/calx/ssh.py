@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from ssl import SSLContext
 
+from calx import _ssh_files
 from calx.api import grid
 from calx.client import Client
 from calx.errors import CalxError
@@ -24,14 +25,10 @@ class Ssh:
     """The command lines that reach a lease, or an instance by its name. They need a stored login or an exported key."""
 
     def __init__(self, url: str, lease_id: int | str, identity: str | None = None, job_id: int | None = None) -> None:
-        usual = [Path.home() / ".ssh" / name for name in ("id_ed25519", "id_ecdsa", "id_rsa")]
-        keys = [key for key in ([Path(identity)] if identity else usual) if Path(f"{key}.pub").is_file()]
-        if not keys:
-            raise CalxError(f"there is no file {identity or usual[0]}.pub; run ssh-keygen, or pass --identity")
         self._url = url.rstrip("/")
         self._lease_id = lease_id
         self._job_id = job_id
-        self._key = keys[0].absolute()
+        self._key = _ssh_files.identity(identity)
         self.host = f"calx-{lease_id}" if job_id is None else f"calx-{lease_id}-{job_id}"
 
     def config(self) -> str:
@@ -51,18 +48,19 @@ class Ssh:
         return ["scp", "-rp", *(f"-o{option}" for option in self._options()), "--", *named]
 
     def _options(self) -> list[str]:
-        words = [sys.executable, "-m", "calx.compute", "tunnel", str(self._lease_id)]
+        # Without -P, a file such as json.py in the user's folder would replace Python's own.
+        words = [sys.executable, *(["-P"] if sys.version_info >= (3, 11) else [])]
+        words += ["-m", "calx.compute", "tunnel", str(self._lease_id)]
         words += ["--url", self._url, "--identity", str(self._key)]
         words += [] if self._job_id is None else ["--job", str(self._job_id)]
-        proxy = " ".join('"' + re.sub(r'["$`]', r"\\\g<0>", word).replace("%", "%%") + '"' for word in words)
         return [
             "User calx",
-            f'IdentityFile "{self._key}"',
+            f"IdentityFile {_ssh_files.quote_path(str(self._key))}",
             "IdentitiesOnly yes",
             "StrictHostKeyChecking no",
             "UserKnownHostsFile /dev/null",
             "LogLevel ERROR",
-            f"ProxyCommand {proxy}",
+            f"ProxyCommand {_ssh_files.quote_command(words)}",
         ]
 
     def connect(self, client: Client, ssl: SSLContext | None = None) -> None:
@@ -112,12 +110,12 @@ class Ssh:
 
 
 def _is_configured(host: str) -> bool:
-    """Asks OpenSSH, which knows the user's includes and patterns, whether a section other than `Host *` applies."""
+    """Asks OpenSSH, which knows the user's includes and patterns, whether the user has a section for this host."""
     try:
         log = subprocess.run(["ssh", "-vG", "--", host], capture_output=True, check=False).stderr
     except OSError:
         return False
-    return any(re.search(rb": Applying options for (?!\*$)", line) for line in log.splitlines())
+    return any(re.search(rb": Applying options for (?!\*$|calx-)", line) for line in log.splitlines())
 
 
 def _print(block: bytes) -> None:
@@ -134,10 +132,14 @@ def remote_ends(paths: Sequence[str]) -> list[int | str]:
 def copy_between(ends: Sequence[Ssh], paths: Sequence[str]) -> int:
     """Copies through this machine's memory, with an end for each path. Returns the exit code of `scp`."""
     hosted = [f"{end.host}:{path.partition(':')[2]}" for end, path in zip(ends, paths, strict=True)]
+    return _copy_with_config(ends, "-3rp", hosted)
+
+
+def _copy_with_config(ends: Sequence[Ssh], flags: str, paths: Sequence[str]) -> int:
     with tempfile.TemporaryDirectory() as folder:
         config = Path(folder, "config")
         config.write_text("".join(f"{end.config()}\n" for end in ends), encoding="utf-8")
-        return subprocess.call(["scp", "-3rp", "-F", str(config), "--", *hosted])
+        return _ssh_files.call(["scp", flags, "-F", str(config), "--", *paths])
 
 
 def target_of(paths: Sequence[str]) -> int | str:
@@ -166,11 +168,19 @@ def run_openssh(options: argparse.Namespace, rest: list[str]) -> int:
     target = target_of(options.paths) if options.command == "cp" else options.lease
     ssh = Ssh(options.url, target, options.identity, options.job)
     match options.command:
+        case "ssh-config" if vars(options).get("write"):
+            section = ssh.config()
+            file = _ssh_files.write(Path.home() / ".ssh", ssh.host, section)
+            print(f"Wrote {file}. Connect with: ssh {section.splitlines()[0].split()[-1]}")
+            return 0
         case "ssh-config":
             print(ssh.config())
             return 0
         case "cp":
             command = ssh.copy(options.paths)
+            if _ssh_files.IS_WINDOWS:
+                # Its scp can split options with blanks when it passes them on to ssh.
+                return _copy_with_config([ssh], "-rp", command[-len(options.paths) :])
         case _:
             command = ssh.command(options.arguments + rest)
-    return subprocess.call(command)
+    return _ssh_files.call(command)

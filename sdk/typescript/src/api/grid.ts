@@ -220,6 +220,7 @@ export type Methods = {
   /** Returns a ticket for uploading jobs' folders. */ 'private/grid.get_upload_ticket': { params: Record<string, never>; result: Ticket };
   /** Returns a job with its outputs. */ 'private/grid.get_job': { params: { job_id: number }; result: JobStatus };
   /** Deletes the outputs of a job that is over, also those that wait at its provider. */ 'private/grid.delete_outputs': { params: { job_id: number }; result: JobStatus };
+  /** Opens a tunnel to a shell in a running lease, with the access rules of `open_ssh`. */ 'private/grid.open_terminal': { params: { lease_id: number; columns: number; rows: number }; result: Ticket };
   /** Returns a ticket for a job's folder or outputs. */ 'public/grid.agent_get_ticket': { params: { secret: string; job_id: number; attempt: number; outputs: boolean }; result: Ticket };
   /** Names the archive of an attempt's outputs. */ 'public/grid.agent_report_outputs': { params: { secret: string; job_id: number; attempt: number; archive?: string; note?: string }; result: JobId };
   /** Says why an attempt's outputs or volumes wait at the provider, and asks whether to keep them. */ 'public/grid.agent_defer_outputs': { params: { secret: string; job_id: number; attempt: number; archive?: string; note?: string }; result: Deferral };

@@ -1,4 +1,5 @@
 import { Ask, Body, Code, Facts, Panel, Row, Time, usePolled } from '../../kit';
+import { GetCalx } from '../shared/GetCalx';
 import { useInstances, type Instance } from './useInstances';
 
 interface Disk {
@@ -60,6 +61,7 @@ export function InstanceDisk({ instance, currency }: { instance: Instance; curre
           </Row>
         )}
         {copy && <Code>{`calx compute disk ${name} --fetch ${name}.tar`}</Code>}
+        {copy && <GetCalx />}
       </Body>
     </Panel>
   );

@@ -1,10 +1,12 @@
 import { Body, Code, Columns, Empty, Loaded, Page, Panel, Stack, usePolled } from '../../kit';
+import { GetCalx } from '../shared/GetCalx';
 import css from './compute.module.css';
 import { InstanceCard, useEndpoints } from './InstanceCard';
 import { InstanceDisk } from './InstanceDisk';
 import { JobOutput } from './Jobs';
 import { NewInstance } from './NewInstance';
 import { ServedModels } from './ServedModels';
+import { TerminalPanel } from './TerminalPanel';
 import { useGrid } from './useGrid';
 import { hasDisk, type Instance } from './useInstances';
 
@@ -30,6 +32,7 @@ export function InstancesPage({ currency }: { currency: string }) {
             }
           </Loaded>
           <ServedModels />
+          <GetCalx />
         </Stack>
         <NewInstance taken={answer.value?.filter(hasDisk).map(({ name }) => name) ?? []} currency={currency} />
       </Columns>
@@ -46,6 +49,7 @@ export function InstancePage({ name, currency }: { name: string; currency: strin
       <Loaded answer={answer}>
         {(instance) => (
           <>
+            <TerminalPanel leaseId={instance.state === 'running' ? instance.lease_id : undefined} />
             <Columns>
               <InstanceCard instance={instance} currency={currency} isOwnPage />
               {hasDisk(instance) && <Connect instance={instance} />}
@@ -69,15 +73,16 @@ function Connect({ instance }: { instance: Instance }) {
   const { i, l } = useGrid();
   const endpoints = useEndpoints(instance);
   const ways: [string, string][] = [
-    [i.logIn, `calx compute login ${window.location.origin}`],
     [i.shell, `calx compute ssh ${instance.name}`],
     [i.copy, `calx compute cp data.csv ${instance.name}:`],
+    [i.editor, `calx compute ssh-config ${instance.name} --write`],
     ...endpoints.map(({ port, url }): [string, string] => [i.url(port), url]),
     ...endpoints.slice(0, 1).map(({ token }): [string, string] => [i.token, token]),
   ];
   return (
     <Panel title={l.connect} actions={<a href="/docs/compute/instances.html">{l.setUp}</a>}>
       <Body>
+        <GetCalx isOpen />
         {ways.map(([text, command]) => (
           <div key={text} className={css.way}>
             <span className="muted">{text}</span>

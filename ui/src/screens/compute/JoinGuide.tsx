@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { Badge, Body, Code, Form, Note, Panel } from '../../kit';
+import { agentLine, venueUrl } from '../shared/GetCalx';
 import css from './compute.module.css';
 import type { Cluster } from './types';
 import { useGrid } from './useGrid';
@@ -11,7 +12,7 @@ export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currenc
   const create = async ({ name, region, price }: Record<'name' | 'region' | 'price', string>) => {
     const { token } = await call<{ token: string }>('create_join_token');
     const options = `--token ${token} --name ${name} --region ${region.toUpperCase()} --price ${price}`;
-    setJoining({ name, command: `sudo calx provider join --url ${window.location.origin} ${options}` });
+    setJoining({ name, command: `sudo calx provider join --url ${venueUrl()} ${options}` });
     return false;
   };
   const hasJoined = clusters.some(({ name }) => name === joining?.name);
@@ -19,6 +20,11 @@ export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currenc
     <Panel title={t.join.title} actions={<a href="/docs/compute/provider.html">{t.join.manual}</a>}>
       <Body>
         <ol className={css.steps}>
+          <li>
+            <h3>{t.join.install}</h3>
+            <Note>{t.join.installNote}</Note>
+            <Code>{agentLine()}</Code>
+          </li>
           <li>
             <h3>{t.join.scan}</h3>
             <Note>{t.join.scanNote}</Note>

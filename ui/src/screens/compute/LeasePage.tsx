@@ -17,6 +17,7 @@ import {
   Time,
   usePolled,
 } from '../../kit';
+import { GetCalx } from '../shared/GetCalx';
 import css from './compute.module.css';
 import { inRegion } from './inRegion';
 import { Jobs } from './Jobs';
@@ -24,6 +25,7 @@ import { StateBadge } from './LeaseTable';
 import type { Info, Lease, Quote } from './types';
 import { SellIdle } from './Reselling';
 import { Share } from './Share';
+import { TerminalPanel } from './TerminalPanel';
 import { useGrid } from './useGrid';
 
 const HOUR_S = 3_600;
@@ -76,6 +78,7 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
       <Columns aside="end">
         <Stack>
           <Jobs leaseId={leaseId} mayRun={mayRent && hasMachines(lease)} />
+          <TerminalPanel leaseId={hasMachines(lease) && lease.state === 'running' ? leaseId : undefined} />
           <Usage leaseId={leaseId} />
         </Stack>
         <Stack>
@@ -198,6 +201,7 @@ function Connect({ leaseId }: { leaseId: number }) {
   return (
     <Panel title={l.connect} actions={<a href="/docs/compute/rent.html">{l.setUp}</a>}>
       <Body>
+        <GetCalx isOpen />
         {ways.map(([text, command]) => (
           <div key={text} className={css.way}>
             <span className="muted">{text}</span>

@@ -1,5 +1,6 @@
 import { Ask, Body, Code, List, Note, Time, usePolled } from '../../kit';
 import { useTranslated } from '../../sections/section';
+import { GetCalx } from '../shared/GetCalx';
 import { STORAGE_TEXTS } from './storageTexts';
 import { SLOW_MS, useGrid } from './useGrid';
 
@@ -50,6 +51,7 @@ export function SavedFolders() {
       <Body>
         <Note>{s.fetchFolder}</Note>
         <Code>{`calx compute disk ${newest.lease_id} --fetch work.tar`}</Code>
+        <GetCalx />
       </Body>
     </List>
   );

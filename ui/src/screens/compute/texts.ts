@@ -112,6 +112,9 @@ const en = {
     title: 'Add a cluster',
     manual: 'Slurm, Kubernetes and more',
     scan: 'Check the machine',
+    install: 'Install the agent',
+    installNote:
+      'The machine needs Linux, the GPU’s driver, and Docker or Podman. The agent comes from this venue, with its own Java runtime.',
     scanNote: 'Each check that fails names its remedy. This needs no account.',
     join: 'Join it to your account',
     name: 'Cluster name',
@@ -245,6 +248,8 @@ const zh: typeof en = {
     title: '添加集群',
     manual: 'Slurm、Kubernetes 等',
     scan: '检查机器',
+    install: '安装代理',
+    installNote: '机器需要 Linux、GPU 驱动以及 Docker 或 Podman。代理由本交易场所提供，自带 Java 运行时。',
     scanNote: '未通过的检查会给出解决办法。此步骤无需账户。',
     join: '加入您的账户',
     name: '集群名称',

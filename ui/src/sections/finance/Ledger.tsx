@@ -1,4 +1,5 @@
 import { Body, Button, Panel, useAction, usePolled } from '../../kit';
+import { GetCalx } from '../../screens/shared/GetCalx';
 import { save } from '../../screens/shared/save';
 import { State } from './parts';
 import { useFinance } from './useFinance';
@@ -45,6 +46,7 @@ export function LienPanel({ loanId }: { loanId: number }) {
         {isRecorded && (
           <>
             <code>{lien.lien_id}</code>
+            <GetCalx needsJava />
             <div>
               <Button small disabled={busy} onClick={() => void run(download)}>
                 {t.downloadReceipt}

@@ -1,3 +1,4 @@
+import { GetCalx } from '../../screens/shared/GetCalx';
 import { useState } from 'react';
 import { Ask, Body, Button, Code, Dialog, Loaded, ONCE, Row, usePolled } from '../../kit';
 import { save } from '../../screens/shared/save';
@@ -92,6 +93,7 @@ function Receipts({ kind, id }: Subject) {
           </Row>
           <p>{receipts.length > 0 ? texts.verify : texts.none}</p>
           <Code>{`calx audit verify FILE --key ${verifier_key}`}</Code>
+          <GetCalx needsJava />
         </Body>
       )}
     </Loaded>

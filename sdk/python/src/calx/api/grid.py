@@ -228,6 +228,7 @@ def run_job(*, request_id: str, file: str, lease_id: int | None = None, hours: P
 def get_upload_ticket() -> Request[Ticket]: "Returns a ticket for uploading jobs' folders."; return Request("private/grid.get_upload_ticket", locals())
 def get_job(*, job_id: int) -> Request[JobStatus]: "Returns a job with its outputs."; return Request("private/grid.get_job", locals())
 def delete_outputs(*, job_id: int) -> Request[JobStatus]: "Deletes the outputs of a job that is over, also those that wait at its provider."; return Request("private/grid.delete_outputs", locals())
+def open_terminal(*, lease_id: int, columns: int, rows: int) -> Request[Ticket]: "Opens a tunnel to a shell in a running lease, with the access rules of `open_ssh`."; return Request("private/grid.open_terminal", locals())
 def agent_get_ticket(*, secret: str, job_id: int, attempt: int, outputs: bool) -> Request[Ticket]: "Returns a ticket for a job's folder or outputs."; return Request("public/grid.agent_get_ticket", locals())
 def agent_report_outputs(*, secret: str, job_id: int, attempt: int, archive: str | None = None, note: str | None = None) -> Request[JobId]: "Names the archive of an attempt's outputs."; return Request("public/grid.agent_report_outputs", locals())
 def agent_defer_outputs(*, secret: str, job_id: int, attempt: int, archive: str | None = None, note: str | None = None) -> Request[Deferral]: "Says why an attempt's outputs or volumes wait at the provider, and asks whether to keep them."; return Request("public/grid.agent_defer_outputs", locals())

@@ -7,6 +7,7 @@ import { Exposure } from './Exposure';
 import { TEXTS } from './texts';
 
 const BillPlan = lazy(async () => ({ default: (await import('../desk/BillPlan')).BillPlan }));
+const GetCalx = lazy(async () => ({ default: (await import('../../shared/GetCalx')).GetCalx }));
 const StoredBook = lazy(async () => ({ default: (await import('../desk/StoredBook')).StoredBook }));
 const Report = lazy(async () => ({ default: (await import('../desk/Report')).Report }));
 
@@ -33,7 +34,14 @@ export function Structured({ plan, className }: { plan: Plan | null; className?:
           <Comparison plan={plan} />
         </Folded>
       )}
-      {services?.analytics && <Folded title={t.bill}>{hasBook ? <BillPlan /> : <p>{t.signIn}</p>}</Folded>}
+      {services?.analytics && (
+        <Folded title={t.bill}>
+          {hasBook ? <BillPlan /> : <p>{t.signIn}</p>}
+          <Suspense>
+            <GetCalx needsJava />
+          </Suspense>
+        </Folded>
+      )}
       <Folded title={t.exposure}>{hasBook ? <StoredBook /> : <Exposure />}</Folded>
       {hasBook && (
         <Folded title={t.report}>

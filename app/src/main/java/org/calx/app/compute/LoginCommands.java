@@ -5,8 +5,12 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.api.Renting.Info;
@@ -14,6 +18,7 @@ import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.RpcException;
 import org.calx.service.method.NoParams;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -21,25 +26,49 @@ import tools.jackson.databind.JsonNode;
 final class LoginCommands {
     private LoginCommands() {}
 
-    @Command(name = "login", description = "Store an API key for a venue, which all compute commands then use.")
+    record Revocation(String id) {}
+
+    /** Revokes a key that was made for a login, and returns whether that was done. A key that the user gave may have other uses. */
+    private static boolean revoke(String venue, Logins.Key key) {
+        if (!key.fromBrowser()) {
+            return false;
+        }
+        try (HttpRpc own = new HttpRpc(venue, key.clientId(), key.clientSecret())) {
+            own.call("private/remove_api_key", new Revocation(key.clientId()), JsonNode.class);
+            return true;
+        } catch (RpcException _) {
+            return false;
+        }
+    }
+
+    @Command(
+            name = "login",
+            description =
+                    "Log in to a venue by confirming a code in the browser. All compute commands then use that login.")
     static final class LoginCommand implements Callable<Integer> {
         @Parameters(paramLabel = "URL", description = "The venue's address, as in your browser.")
         private String url;
 
+        @Option(names = "--with-key", description = "Ask for an API key instead of using the browser.")
+        private boolean withKey;
+
         private final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 
         @Override
-        public Integer call() throws IOException {
+        public Integer call() throws IOException, InterruptedException {
             String venue = Logins.normal(url);
             Logins logins = Logins.read();
             try (HttpRpc open = new HttpRpc(venue)) {
                 open.call("public/grid.get_info", new NoParams(), Info.class);
-                Logins.Key key = ask(venue);
+                Logins.Key key = obtain(open, venue);
                 try (HttpRpc own = new HttpRpc(venue, key.clientId(), key.clientSecret())) {
                     own.call("private/grid.get_spending", new NoParams(), JsonNode.class);
                     warnUnlessItMayTrade(own);
                 }
                 logins.add(venue, key);
+                logins.key(venue)
+                        .filter(old -> !old.clientId().equals(key.clientId()))
+                        .ifPresent(old -> revoke(venue, old));
             } catch (RpcException e) {
                 throw new UserError(
                         e.isTransient() || e.isUnknownMethod() ? ExitCode.UNAVAILABLE : ExitCode.FAILED,
@@ -60,10 +89,30 @@ final class LoginCommands {
             }
         }
 
-        private Logins.Key ask(String venue) throws IOException {
+        private Logins.Key obtain(HttpRpc open, String venue) throws IOException, InterruptedException {
             if (System.getenv("CLIENT_ID") != null && System.getenv("CLIENT_SECRET") != null) {
                 return new Logins.Key(System.getenv("CLIENT_ID"), System.getenv("CLIENT_SECRET"));
             }
+            boolean isInteractive = System.console() != null && System.console().isTerminal();
+            Optional<BrowserLogin> login = withKey ? Optional.empty() : BrowserLogin.start(open, venue, isInteractive);
+            if (login.isEmpty()) {
+                return ask(venue);
+            }
+            BlockingQueue<Logins.Key> piped = new LinkedBlockingQueue<>();
+            if (!isInteractive) {
+                Environment.start(Thread.ofPlatform().daemon().unstarted(() -> readPiped(piped)));
+            }
+            return login.get().await(piped);
+        }
+
+        private void readPiped(BlockingQueue<Logins.Key> piped) {
+            List<String> lines = in.lines().limit(2).map(String::strip).toList();
+            if (lines.size() == 2 && !lines.contains("")) {
+                piped.add(new Logins.Key(lines.getFirst(), lines.getLast()));
+            }
+        }
+
+        private Logins.Key ask(String venue) throws IOException {
             System.err.println(
                     "Sign in at " + venue
                             + "/#security/keys and create a key with the scopes \"Read and trade\" or \"Read and rent machines\".");
@@ -90,7 +139,9 @@ final class LoginCommands {
         }
     }
 
-    @Command(name = "logout", description = "Remove a stored API key from this machine.")
+    @Command(
+            name = "logout",
+            description = "Remove a login from this machine, and revoke its key if the browser made it.")
     static final class LogoutCommand implements Runnable {
         @Parameters(paramLabel = "URL", arity = "0..1", description = "The venue (default: that of the latest login).")
         private String url;
@@ -109,7 +160,10 @@ final class LoginCommands {
                                     : "name one of your logins: "
                                             + String.join(", ", logins.keys().keySet())));
             logins.remove(venue);
-            System.out.println("Logged out. The key stays valid until you revoke it at " + venue + "/#security/keys");
+            System.out.println(
+                    revoke(venue, logins.key(venue).orElseThrow())
+                            ? "Logged out. The key is revoked."
+                            : "Logged out. The key stays valid until you revoke it at " + venue + "/#security/keys");
         }
     }
 }

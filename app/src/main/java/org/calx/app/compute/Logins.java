@@ -22,9 +22,14 @@ import tools.jackson.databind.JsonNode;
  * @param keys by the venue's URL
  */
 record Logins(Path file, Optional<String> url, Map<String, Key> keys) {
-    record Key(String clientId, String clientSecret) {}
+    /** A key from the browser was made for this login alone, and is revoked with it. */
+    record Key(String clientId, String clientSecret, boolean fromBrowser) {
+        Key(String clientId, String clientSecret) {
+            this(clientId, clientSecret, false);
+        }
+    }
 
-    private static Path usersFile() {
+    static Path usersFile() {
         Map<String, String> env = System.getenv();
         String folder = env.getOrDefault("XDG_CONFIG_HOME", "");
         return (folder.isEmpty()
@@ -48,7 +53,8 @@ record Logins(Path file, Optional<String> url, Map<String, Key> keys) {
                             venue,
                             new Key(
                                     key.required("client_id").asString(),
-                                    key.required("client_secret").asString())));
+                                    key.required("client_secret").asString(),
+                                    key.path("from_browser").asBoolean(false))));
             return new Logins(file, root.path("url").stringValueOpt(), keys);
         } catch (NoSuchFileException none) {
             return new Logins(file, Optional.empty(), Map.of());

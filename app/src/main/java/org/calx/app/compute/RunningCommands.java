@@ -131,7 +131,8 @@ final class RunningCommands {
         @Option(
                 names = {"--identity", "-i"},
                 paramLabel = "FILE",
-                description = "Your private SSH key (default: the first of the usual ones in ~/.ssh).")
+                description =
+                        "Your private SSH key (default: the first of the usual ones in ~/.ssh, or else one that is made for you).")
         private Path identity;
 
         @Option(
@@ -157,7 +158,7 @@ final class RunningCommands {
         }
 
         SshCommands ssh(long leaseId, String target) {
-            Path key = SshCommands.identity(Optional.ofNullable(identity));
+            Path key = SshFiles.identity(Optional.ofNullable(identity));
             Path launcher = Path.of(System.getProperty("calx.root", ""), "calx").toAbsolutePath();
             String calx = System.getProperty("calx.root") != null && Files.isRegularFile(launcher)
                     ? launcher.toString()
@@ -230,6 +231,9 @@ final class RunningCommands {
             name = "ssh-config",
             description = "Print a section for ~/.ssh/config, with which scp, rsync and editors reach a lease.")
     static final class SshConfigCommand extends LeaseSshCall {
+        @Option(names = "--write", description = "Add it to ~/.ssh/config instead, or bring it up to date there.")
+        private boolean writes;
+
         @Override
         void run() {
             SshCommands ssh = ssh(
@@ -237,17 +241,22 @@ final class RunningCommands {
             String host = "calx-" + target() + job().map(id -> "-" + id).orElse("");
             boolean isAlias = StartCommands.isName(target()) && job().isEmpty() && !isConfigured(target());
             String config = ssh.config().replaceFirst(ssh.host(), isAlias ? host + " " + target() : host);
-            terminal().result(Map.of("host", host, "config", config), () -> config);
+            Path folder = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")), ".ssh");
+            String text = writes
+                    ? "Wrote " + SshFiles.write(folder, host, config) + ". Connect with: ssh "
+                            + (isAlias ? target() : host)
+                    : config;
+            terminal().result(Map.of("host", host, "config", config), () -> text);
         }
 
-        /** Asks OpenSSH, which knows the user's includes and patterns, whether a section other than {@code Host *} applies. */
+        /** Asks OpenSSH, which knows the user's includes and patterns, whether a section other than ours and {@code Host *} applies. */
         private static boolean isConfigured(String host) {
             try {
                 Process ssh = new ProcessBuilder("ssh", "-vG", "--", host)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
                 String log = new String(ssh.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-                return log.lines().anyMatch(line -> line.matches(".*: Applying options for (?!\\*$).*"));
+                return log.lines().anyMatch(line -> line.matches(".*: Applying options for (?!\\*$|calx-).*"));
             } catch (IOException noOpenSsh) {
                 return false;
             }

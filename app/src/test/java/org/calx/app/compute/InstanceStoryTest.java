@@ -19,6 +19,23 @@ import org.junit.jupiter.api.Timeout;
 @Tag("long")
 class InstanceStoryTest {
     @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void aProviderAndABuyerWithoutACheckoutFollowThePage() {
+        Tools tools = new Tools(System.getenv(), Duration.ofMinutes(15));
+        assumeTrue(
+                Machine.isRoot()
+                        && Stream.of("docker-registry", "podman", "jq", "busybox", "chromium", "node")
+                                .allMatch(program -> tools.find(program).isPresent()),
+                "needs root, Node, and: apt-get install docker-registry podman jq busybox-static chromium");
+        assumeTrue(Files.exists(Launcher.root().resolve("ui/dist/index.html")), "needs the built page");
+
+        Tools.Result result = tools.attempt(
+                List.of(Launcher.root().resolve("testing/compute/newcomers.sh").toString()), "");
+
+        assertThat(result.status()).as("%s%s", result.text(), result.errors()).isZero();
+    }
+
+    @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void aBuyerStartsWorksStopsStartsAndFindsEverything() {
         Tools tools = new Tools(System.getenv(), Duration.ofMinutes(30));

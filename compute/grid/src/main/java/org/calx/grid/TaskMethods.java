@@ -30,6 +30,7 @@ import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.api.internal.Batching.Batch;
+import org.calx.grid.api.internal.OpenTerminal;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.job.Batches;
 import org.calx.grid.protocol.Syncing;
@@ -47,6 +48,7 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
     void declare() {
         tasks();
         files();
+        terminal();
         agents();
         access();
     }
@@ -161,6 +163,19 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                         service.grid.jobs.owned(caller.accountId(), request.jobId()),
                         request.publicKey(),
                         caller.keyId())));
+    }
+
+    private void terminal() {
+        methods.stored(
+                command(
+                                "open_terminal",
+                                RENT,
+                                "Opens a tunnel to a shell in a running lease, with the access rules of `open_ssh`.",
+                                new OpenTerminal(17, 80, 24),
+                                new Ticket(HEX))
+                        .errors(NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
+                (caller, request) -> new Ticket(service.tunnels.openTerminal(
+                        service.leases.held(caller.accountId(), request.leaseId()), request, caller.keyId())));
     }
 
     private void agents() {

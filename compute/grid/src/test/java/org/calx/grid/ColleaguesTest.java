@@ -104,6 +104,7 @@ class ColleaguesTest extends RelayTestBase {
                 "get_logs", "'offset': 0, 'job_id': " + job,
                 "get_job", "'job_id': " + job,
                 "open_ssh", ssh,
+                "open_terminal", "'columns': 80, 'rows': 24, 'lease_id': " + lease,
                 "open_job_ssh", ssh + ", 'job_id': " + job);
         for (Caller other : List.of(TRADER, ADMIN)) {
             entries.forEach((method, params) -> assertThatThrownBy(() -> call(other, method, params), method)

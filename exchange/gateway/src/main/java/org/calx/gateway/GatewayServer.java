@@ -28,6 +28,7 @@ import org.calx.gateway.channel.ChannelHub;
 import org.calx.gateway.forward.Services;
 import org.calx.gateway.guard.Guards;
 import org.calx.gateway.guard.SessionCounts;
+import org.calx.gateway.internal.download.DownloadRoute;
 import org.calx.gateway.internal.port.GatewayPort;
 import org.calx.gateway.internal.port.WebPort;
 import org.calx.gateway.loop.ExchangeLoop;
@@ -182,6 +183,7 @@ public final class GatewayServer implements AutoCloseable {
         documents.route(http);
         http.get("/data/*", new DataRoute(services)).put("/data/*", new DataRoute(services));
         http.post(HookRoute.PATH, new HookRoute(services));
+        DownloadRoute.route(http, config.exposure());
         IssuerRoute.route(http, services);
         extension
                 .xmlDocuments()

@@ -35,6 +35,7 @@ final class IdentityService implements Service {
     private final Confirmations confirmations;
     private final Letters letters;
     private final Openings openings;
+    private final DeviceLogins deviceLogins;
     private long prunedMs;
     private boolean isSweepDue;
 
@@ -69,6 +70,8 @@ final class IdentityService implements Service {
         SharedFacts.SAME_FOUNDER.serve(api, this::sameFounder);
         customers.declare(api);
         admin.declare(api);
+        deviceLogins = new DeviceLogins(context);
+        deviceLogins.declare(api);
         new Claims(context, users).declare(api);
         Reencryption.declare(api, runtime, context::vault, Reencryption.parts(runtime, SealedColumns.ALL));
         SharedFacts.CUSTOMER_NAMES.serveFromStore(
@@ -131,6 +134,7 @@ final class IdentityService implements Service {
             return 0;
         }
         prunedMs = context.nowMs();
+        deviceLogins.prune();
         isSweepDue = true;
         return context.runtime.transact(transaction -> confirmations.prune(transaction)
                 + openings.prune(transaction)

@@ -95,11 +95,12 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
         String quoted = proxy.stream()
                 .map(word -> word.matches("[\\w/.:=-]+")
                         ? word
-                        : "\"" + word.replaceAll("[\"$`]", "\\\\$0").replace("%", "%%") + "\"")
+                        : "\"" + word.replaceAll("[\"$`\\\\]", "\\\\$0").replace("%", "%%") + "\"")
                 .collect(Collectors.joining(" "));
         return List.of(
                 "User calx",
-                "IdentityFile \"" + identity + "\"",
+                "IdentityFile \""
+                        + identity.toString().replaceAll("[\"\\\\]", "\\\\$0").replace("%", "%%") + "\"",
                 "IdentitiesOnly yes",
                 "StrictHostKeyChecking no",
                 "UserKnownHostsFile /dev/null",

@@ -24,8 +24,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.internal.OpenTerminal;
 import org.calx.grid.client.Tunnel;
 import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.internal.relay.SshClaims;
@@ -127,6 +129,26 @@ public final class Tunnels implements DataHandler {
             current.use.loginS = current.jobs.isEmpty() ? grid.realS() : current.use.loginS;
             return grid.ownership.mayEnter(current, userId);
         });
+    }
+
+    /**
+     * Opens a connection on which the venue itself logs in, for a terminal in the page.
+     *
+     * @return the ticket of an end that carries the shell's input and output
+     */
+    public String openTerminal(Lease lease, OpenTerminal size, String keyId) {
+        End ssh = ends.get(open(lease, PageShell.publicKey(), keyId));
+        ssh.carrier.set(Carrier.GATEWAY);
+        PageShell shell = new PageShell(new Pipe(), new Pipe());
+        ends.put(
+                ssh.ticket,
+                new End(ssh.accountId, ssh.ticket, shell.screen(), shell.keyboard(), ssh.seenNs, ssh.carrier));
+        shell.start(
+                ssh.in,
+                ssh.out,
+                size,
+                bytes -> Waits.parkNanos(Math.min(waitsNs.applyAsLong(ssh.accountId, bytes), MAX_WAIT.toNanos())));
+        return ssh.ticket;
     }
 
     /** A login gets the GPUs that its lease has at that moment, so workloads that can give them back do so first. */
@@ -293,10 +315,11 @@ public final class Tunnels implements DataHandler {
                     || Stream.of(each.buyer, each.agent).anyMatch(end -> nowNs - end.seenNs.get() > MAX_SILENCE_NS);
             if (isOver) {
                 each.slot.close();
-                Stream.of(each.buyer, each.agent).forEach(end -> {
-                    end.in.end(isAllowed ? "the other end has gone" : "access to the lease has ended");
-                    ends.remove(end.ticket);
-                });
+                // A terminal's ticket leads to other pipes than those of its SSH connection.
+                Stream.of(ends.remove(each.buyer.ticket), ends.remove(each.agent.ticket))
+                        .flatMap(end -> Stream.of(end.in, end.out))
+                        .forEach(pipe ->
+                                pipe.end(isAllowed ? "the other end has gone" : "access to the lease has ended"));
             }
             return isOver;
         });

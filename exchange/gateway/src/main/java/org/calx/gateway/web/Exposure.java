@@ -36,7 +36,7 @@ public record Exposure(IpRanges trustedProxies, boolean allowsPlainHttp) {
      * The client's address. Each proxy appends the address that it saw, so the header is read from the right up to the first address that is
      * not a trusted proxy; whatever is left of that came from the client.
      */
-    String clientAddress(String peer, Headers headers) {
+    public String clientAddress(String peer, Headers headers) {
         if (!trustedProxies.contains(peer) || !headers.contains(FORWARDED_FOR)) {
             return peer;
         }

@@ -78,14 +78,18 @@ final class Gzip implements ContentEncoding {
 
     /**
      * One answer. The server writes an answer that it has whole at once and asks for the headers afterwards; of one that it
-     * streams it asks for the headers first, and that one is always compressed.
+     * streams it asks for the headers first, and that one is compressed unless it says {@code no-transform}.
      */
     private static final class Encoder implements ContentEncoder {
         private boolean isStreamed;
         private boolean isSmall;
+        private boolean isExempt;
 
         @Override
         public OutputStream apply(OutputStream out) {
+            if (isExempt) {
+                return out;
+            }
             return isStreamed
                     ? compressed(out)
                     : new FilterOutputStream(out) {
@@ -106,7 +110,9 @@ final class Gzip implements ContentEncoding {
         @Override
         public void headers(WritableHeaders<?> headers) {
             isStreamed = true;
-            if (isSmall) {
+            isExempt = headers.contains(HeaderNames.CACHE_CONTROL)
+                    && headers.get(HeaderNames.CACHE_CONTROL).get().contains("no-transform");
+            if (isSmall || isExempt) {
                 return;
             }
             headers.set(HeaderValues.create(HeaderNames.CONTENT_ENCODING, NAME));

@@ -44,6 +44,14 @@ public final class JobsApi {
         return Request.of("private/grid.delete_outputs", JobStatus.class).with("job_id", jobId);
     }
 
+    /** Opens a tunnel to a shell in a running lease, with the access rules of {@code open_ssh}. */
+    public static Request<Ticket> openTerminal(long leaseId, long columns, long rows) {
+        return Request.of("private/grid.open_terminal", Ticket.class)
+                .with("lease_id", leaseId)
+                .with("columns", columns)
+                .with("rows", rows);
+    }
+
     /** Returns a ticket for a job's folder or outputs. */
     public static Request<Ticket> agentGetTicket(String secret, long jobId, long attempt, boolean outputs) {
         return Request.of("public/grid.agent_get_ticket", Ticket.class)

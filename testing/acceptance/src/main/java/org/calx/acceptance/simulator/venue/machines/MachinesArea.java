@@ -143,7 +143,7 @@ public final class MachinesArea implements Area {
     @Override
     public Map<String, String> uncalledMethods() {
         Map<String, String> reasons = new TreeMap<>();
-        Stream.of("open_ssh", "open_job_ssh", "agent_open_relay")
+        Stream.of("open_ssh", "open_job_ssh", "open_terminal", "agent_open_relay")
                 .forEach(name ->
                         reasons.put(Actions.fullName(name), "SSH and the relay need real processes and sockets"));
         Stream.of("agent_get_nonce", "agent_attest", "forget_attestation")

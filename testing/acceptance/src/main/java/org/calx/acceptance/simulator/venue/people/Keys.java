@@ -49,6 +49,36 @@ final class Keys implements Check {
     private void create(Turn turn, Caller maker, List<Object> makers) {
         JsonNode key =
                 maker.call("private/create_api_key", "'max_scope': '%s'", turn.chance(0.6) ? SCOPE : "account:read");
+        remember(turn, key, makers);
+    }
+
+    /** A person confirms or denies the login of a command line, whose key must then end with that person. */
+    void logIn(Turn turn) {
+        people.colleague(turn).ifPresent(person -> {
+            Caller page = person.session();
+            JsonNode started = page.call("public/identity.start_login", "");
+            String code = "'user_code': '%s'".formatted(started.get("user_code").asString());
+            if (turn.chance(0.2)) {
+                page.call("private/identity.deny_login", code);
+            } else {
+                JsonNode key = page.call("private/create_api_key", "'max_scope': 'account:read'");
+                page.call(
+                        "private/identity.approve_login",
+                        code + ", 'key_id': '%s', 'secret': '%s'",
+                        key.get("client_id").asString(),
+                        key.get("client_secret").asString());
+            }
+            JsonNode outcome = page.call(
+                    "public/identity.poll_login",
+                    "'device_code': '%s'",
+                    started.get("device_code").asString());
+            if (outcome.has("client_id")) {
+                remember(turn.as(person.customer), outcome, List.of(person));
+            }
+        });
+    }
+
+    private void remember(Turn turn, JsonNode key, List<Object> makers) {
         String id = key.get("client_id").asString();
         keys.add(new Key(
                 turn.customer(),

@@ -46,6 +46,14 @@ public final class PeopleArea implements Area {
                         .basic(),
                 Action.of("keys.end", 0.3, turn -> keys.end(turn), "private/remove_api_key", "private/reset_api_key")
                         .basic(),
+                Action.of(
+                        "keys.login",
+                        0.3,
+                        turn -> keys.logIn(turn),
+                        "public/identity.start_login",
+                        "public/identity.poll_login",
+                        "private/identity.approve_login",
+                        "private/identity.deny_login"),
                 Action.of("keys.wrong-key", 1, turn -> authority.useWrongKey(turn)),
                 Action.of(
                         "people.sign-up",

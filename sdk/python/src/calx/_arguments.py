@@ -1,0 +1,97 @@
+"""The commands and options of a buyer's command line."""
+
+import argparse
+import re
+from collections.abc import Callable
+from decimal import Decimal
+
+from calx import _ssh_files, _tenders, colleagues, disks, disputes, instance_commands, providers, serving
+
+_BY_NAME = ("logs", "autostop", "renew", "ssh", "ssh-config", "forward", "tunnel")
+
+
+def build(program: str) -> tuple[argparse.ArgumentParser, list[str]]:
+    """The parser, and the names of its commands."""
+    parser = argparse.ArgumentParser(prog=program, description="Rent machines, and run jobs on them.")
+    commands = parser.add_subparsers(dest="command", required=True)
+
+    def add(name: str, summary: str, *numbers: str) -> Callable[..., argparse.Action]:
+        command = commands.add_parser(name, help=summary)
+        command.add_argument("--url", help="the venue (default: $CALX_URL, or that of your login)")
+        for number in numbers:
+            is_named = name in _BY_NAME and number in ("lease", "job")
+            command.add_argument(number, type=instance_commands.target if is_named else int)
+        if name in ("run", "rent", "release"):
+            command.add_argument("--yes", "-y", action="store_true", help="do not ask")
+        if name in ("run", "rent", "start", "serve"):
+            command.add_argument("--share", action="store_true", help="let your colleagues enter and end it")
+        if name in ("ssh", "ssh-config", "forward", "cp", "tunnel"):
+            command.add_argument("--identity", "-i", help="your private SSH key")
+            command.add_argument("--job", type=int, help="one of the lease's jobs")
+        return command.add_argument
+
+    login = commands.add_parser("login", help="log in to a venue by confirming a code in the browser").add_argument
+    login("url")
+    login("--with-key", action="store_true", help="ask for an API key instead")
+    commands.add_parser("logout", help="remove a login from this machine").add_argument("url", nargs="?")
+    _add_commands(add)
+    return parser, list(commands.choices)
+
+
+def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
+    instance_commands.add_commands(add)
+    disks.add_command(add)
+    run = add("run", "run a job file, stream its output, and exit with its exit code")
+    run("file")
+    run("--lease", type=int, help="run on this lease instead of renting the file's resources")
+    run("--hours", type=float, help="rent the file's resources for at most this long")
+    run("--env", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
+    run("--secret", action="append", default=[], help="the NAME of a secret, or NAME=VALUE")
+    run("--budget", type=instance_commands.amount, help="renew up to this cost (default without hours: a week's rent)")
+    run("--array", "--num-jobs", action="append", default=[], help="so many jobs, or NAME=A,B for each combination")
+    run("--wait", "--retry-until-up", action="store_true", help="wait for machines, at no cost, if none are free")
+    run("--max-price", type=instance_commands.amount, help="highest price of a GPU-hour or core-hour")
+    run("--detach", action="store_true", help="return once the job is submitted")
+    add("logs", "print a job's output", "job")("--follow", "-f", action="store_true", help="stream until the job ends")
+    outputs = add("outputs", "download or delete a job's outputs", "job")
+    outputs("folder", nargs="?")
+    outputs("--delete", action="store_true", help="then delete them at the venue and the provider")
+    add("cancel", "cancel a job", "job")("--array", action="store_true", help="and all of the array that it starts")
+    add("jobs", "list your latest jobs, or an array's, with their times and costs")("array", type=int, nargs="?")
+    add("prices", "list what is offered, as JSON")
+    rent = add("rent", "show the total of the cheapest match, ask, and reserve it")
+    rent("--model", required=True)
+    rent("--gpus", "--cores", type=int, required=True)
+    rent("--hours", type=float, required=True)
+    rent("--tier", default="standard")
+    rent("--max-price", type=float)
+    rent("--cpus", type=_at_least, help="at least so many cores in all")
+    rent("--memory", dest="memory_gib", type=_at_least, help="at least so many GiB of memory in all")
+    rent("--disk-size", dest="disk_gib", type=_at_least, help="at least so many GiB of disk in all")
+    rent("--provider", dest="provider_id", type=int, help="only this provider, admitted or not")
+    providers.add_options(add("providers", "list providers and their record as JSON, and name or exclude some"))
+    add("list", "list your latest leases and jobs, or show one lease, as JSON")("lease", type=int, nargs="?")
+    add("release", "end a lease and its jobs", "lease")
+    disputes.add_options(add("dispute", "dispute usage that is not yet paid, or the fee of a release", "lease"))
+    add("autostop", "release a lease, or stop an instance, after so many idle minutes; 0 keeps it", "lease", "minutes")
+    add("check", "repeat the benchmark on a lease", "lease")
+    add("volumes", "list your volumes, as JSON")("--delete", help="delete this volume first")
+    files = add("files", "show what you store at the venue, as JSON")
+    files("--delete-uploads", action="store_true", help="first delete the uploaded folders that no open job needs")
+    add("bill", "print a month's bill as CSV in the FOCUS 1.2 format")("--month")
+    add("ssh", "log in to a lease; options of ssh and a command follow --", "lease")("arguments", nargs="*")
+    config = add("ssh-config", "print a section for ~/.ssh/config", "lease")
+    config("--write", action="store_true", help="add it to that file instead, or bring it up to date there")
+    forward = add("forward", "make a port of a lease's job a port of this machine", "lease", "port")
+    forward("--local-port", type=int, help="the port on this machine")
+    serving.add_commands(add)
+    colleagues.add_commands(add)
+    add("cp", "copy to or from LEASE:PATH with scp")("paths", nargs="+", type=_ssh_files.mark_drive)
+    add("tunnel", "join standard input and output to a lease's SSH server", "lease")
+    _tenders.add_options(add("tender", "list, post or cancel tenders for firm contracts, as JSON"))
+
+
+def _at_least(text: str) -> Decimal:
+    if not (number := re.fullmatch(r"(?i)(\d{1,9}(?:\.\d{1,6})?)(?:Gi?B)?\+?", text)):
+        raise argparse.ArgumentTypeError("must be a number such as 32 or 32+")
+    return Decimal(number[1])
