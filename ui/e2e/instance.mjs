@@ -42,8 +42,6 @@ async function runInJupyter(code, printed) {
   const url = await box.getByRole('link', { name: 'Open' }).getAttribute('href');
   const tab = await context.newPage();
   tab.setDefaultTimeout(SLOW_MS);
-  // The server needs a moment after the container has started.
-  ssh('python', 'curl -fs --retry 300 --retry-connrefused --retry-delay 1 127.0.0.1:8888/api');
   assert.ok((await tab.goto(url)).ok());
   await tab.goto(new URL('/lab?reset', tab.url()).href);
   await tab.locator('.jp-LauncherCard[data-category=Console]').first().click();
@@ -60,7 +58,7 @@ async function story() {
   await logIn();
   await user.go('compute/instances');
   // Until the templates have come, the name is "box" already, and typing it changes nothing.
-  await user.see('PyTorch with CUDA, to work in over SSH.');
+  await user.see('PyTorch for the GPU that you rent, to work in over SSH.');
   await user.fill(page.getByRole('form'), { Name: 'box', Image: image, 'Disk (GB)': 2 });
   await user.see('The disk is kept for 7 days, then deleted');
   await user.send('Start box');
@@ -70,7 +68,19 @@ async function story() {
   buyer('python', ['cp', '-i', 'key', wheels, 'box:wheels']);
   ssh('java', 'pip install -q --no-compile --no-index -f wheels jupyterlab tqdm && echo kept >/etc/note');
   buyer('python', ['stop', 'box']);
-  console.log(buyer('python', ['start', 'box', '--template', 'jupyter', '--image', image, '--yes']).trim());
+  console.log(
+    buyer('python', [
+      'start',
+      'box',
+      '--template',
+      'jupyter',
+      '--image',
+      image,
+      '--needs',
+      'unchecked',
+      '--yes',
+    ]).trim(),
+  );
   const first = await runInJupyter('open("answer", "w").write(str(6 * 7)); print("saved", 40 + 2)', 'saved 42');
   await user.look('running-instance');
   console.log('worked in Jupyter');

@@ -67,6 +67,7 @@ def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     rent("--max-price", type=float)
     rent("--cpus", type=_at_least, help="at least so many cores in all")
     rent("--memory", dest="memory_gib", type=_at_least, help="at least so many GiB of memory in all")
+    rent("--needs", action="extend", type=instance_commands.needs, help=instance_commands.NEEDS_HELP)
     rent("--disk-size", dest="disk_gib", type=_at_least, help="at least so many GiB of disk in all")
     rent("--provider", dest="provider_id", type=int, help="only this provider, admitted or not")
     providers.add_options(add("providers", "list providers and their record as JSON, and name or exclude some"))

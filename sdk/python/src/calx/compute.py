@@ -25,7 +25,7 @@ from calx.ssh import Ssh, copy_between, remote_ends, run_openssh, target_of
 # How long a call waits for a venue that is restarting.
 _PATIENCE_S = 60
 _CONTROL = r"[\x00-\x1f\x7f-\x9f]"
-_RENT_OPTIONS = ("cpus", "memory_gib", "disk_gib", "provider_id")
+_RENT_OPTIONS = ("cpus", "memory_gib", "disk_gib", "provider_id", "needs")
 _FORMULA = r"'*[=+\-@\t\r\n]"
 _NUMBER = r"[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?"
 

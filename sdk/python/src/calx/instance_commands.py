@@ -16,6 +16,7 @@ from calx.instances import Instances, minute
 from calx.renting import allow
 
 COMMANDS = ("start", "stop", "delete", "instances", "templates", "renew")
+NEEDS_HELP = "what the machines must have, such as network, own-kernel, 'cuda>=12.8' or gpu=hopper"
 _GONE = ("failed", "expired", "deleted")
 _SPEC = ["template", "image", "tier", "region", "disk_gb", "keep_days", "ports", "volumes", "budget", "idle_minutes"]
 
@@ -23,6 +24,11 @@ _SPEC = ["template", "image", "tier", "region", "disk_gb", "keep_days", "ports",
 def target(text: str) -> int | str:
     """An argument that is the number of a lease or job, or else an instance's name."""
     return int(text) if re.fullmatch(r"[+-]?\d+", text) else text
+
+
+def needs(text: str) -> list[str]:
+    """An argument that lists needs with commas, or is `none`."""
+    return [] if text == "none" else text.split(",")
 
 
 def amount(text: str) -> Decimal:
@@ -46,6 +52,7 @@ def add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     start("--budget", type=amount, help="the most that the machines cost until it stops (default: a week's rent)")
     start("--max-price", type=amount, help="highest price of a GPU-hour or core-hour")
     start("--tier", type=str.lower, help="standard or spot")
+    start("--needs", action="extend", type=needs, help=NEEDS_HELP)
     start("--region", help="only this region")
     start("--command", dest="script", help="a shell script that runs at each start; its end stops the instance")
     start("--port", type=int, action="append", dest="ports", help="a port that gets a URL")
@@ -110,8 +117,11 @@ def _result(
             return instances.delete(options.name), f"{options.name} is deleted"
         case "templates":
             templates = client.send(grid.get_templates())
-            rows = [[each["name"], each["image"], each["description"]] for each in templates]
-            return {"templates": templates}, _table("TEMPLATE,IMAGE,DESCRIPTION", rows)
+            rows = [
+                [each["name"], each["image"], each["description"], " ".join(each.get("needs", []))]
+                for each in templates
+            ]
+            return {"templates": templates}, _table("TEMPLATE,IMAGE,DESCRIPTION,NEEDS", rows)
         case "renew":
             return _renew(client, lease_of(client, options.lease), options.budget, options.max_price)
         case _ if options.name:
@@ -124,7 +134,8 @@ def _result(
 
 def _instances(client: Client) -> Instances:
     def progress(view: grid.InstanceView) -> None:
-        print(_line(f"{view['name']} is {view['state']}: {view.get('message')}"), file=sys.stderr)
+        state = "starting" if "startup" in view else view["state"]
+        print(_line(f"{view['name']} is {state}: {view.get('message')}"), file=sys.stderr)
 
     return Instances(client, progress)
 
@@ -155,7 +166,7 @@ def _renew(client: Client, lease_id: int, budget: Decimal | None, max_price: Dec
 
 
 def _spec(options: argparse.Namespace) -> dict[str, Any]:
-    spec = {name: vars(options)[name] for name in _SPEC} | {"command": options.script}
+    spec = {name: vars(options)[name] for name in _SPEC} | {"command": options.script, "needs": options.needs}
     if options.gpus is not None and (options.cores is not None or not re.fullmatch(r"[\w.-]+(:\d+)?", options.gpus)):
         raise CalxError("give either --gpus MODEL:N, such as H100:1, or --cores N")
     if machines := options.gpus if options.cores is None else f"CPU:{options.cores}":

@@ -1,5 +1,7 @@
 """Instances: named containers whose disks outlive their leases."""
 
+import base64
+import re
 import secrets
 import time
 from collections.abc import Callable
@@ -16,6 +18,8 @@ _MAX_ALLOWANCE_ROUNDS = 8
 _UP = ("waiting", "starting", "running")
 _HOUR_S = 3_600
 _DAY_S = 86_400
+_SHOWN_LINES = 20
+_KEPT_BYTES = 4_000
 
 
 class Instances:
@@ -35,7 +39,7 @@ class Instances:
         confirm: Callable[[grid.InstanceQuote], bool] = lambda _: True,
         **spec: Any,
     ) -> grid.InstanceView:
-        """Creates an instance or starts it again, and returns it once it runs.
+        """Creates or restarts an instance, and returns it once it works: its command goes on, or a port is open.
 
         `spec` holds the parameters of `get_instance_quote`, such as `image`, `model` and `gpus`. With `wait` it waits
         for a node that is taken, and with `detach` it returns once the money is held.
@@ -58,14 +62,40 @@ class Instances:
             rounds += 1
             allow(self._client, quote["allowance"])
             view = self._client.send(grid.start_instance(request_id=secrets.token_hex(8), name=name, **limits, **spec))
-            view = self._await(view, lambda each: detach and not self._is_pending(each))
+            view = self._await(view, lambda each: each["state"] == "running" or (detach and not self._is_pending(each)))
             if view["state"] in _UP:
                 allow(self._client, Decimal(0))
-                return view
+                return view if detach else self._await_working(view)
             if "has not allowed this service" not in view.get("message", "") or rounds == _MAX_ALLOWANCE_ROUNDS:
                 break
-        logs = f"; calx-compute logs {view['job_id']} prints its output" if "job_id" in view else ""
-        raise CalxError(f"{name} is not running: {view.get('message', 'it was stopped')}{logs}")
+        raise self._failure(view)
+
+    def _await_working(self, view: grid.InstanceView) -> grid.InstanceView:
+        view = self._await(view, lambda _: False)
+        is_done = not view["ports"] and view.get("message", "").endswith("exit code 0")
+        if is_done or (view["state"] == "running" and "startup" not in view):
+            return view
+        raise self._failure(view)
+
+    def _failure(self, view: grid.InstanceView) -> CalxError:
+        name, state = view["name"], view["state"]
+        text = f"{name} {'does not work' if state == 'running' else 'is not running'}"
+        text += f": {view.get('message', 'it was stopped')}"
+        if "job_id" not in view:
+            return CalxError(text)
+        text += f"; calx-compute logs {view['job_id']} prints its output"
+        if state == "running":
+            text += f"; it runs and is billed until calx-compute stop {name}"
+        elif state == "stopped":
+            text += f"; its disk is kept, unless you run calx-compute delete {name}"
+        return CalxError("\n".join([text, *self._last_lines(view["job_id"])]))
+
+    def _last_lines(self, job_id: int) -> list[str]:
+        end, offset = b"", 0
+        while (logs := self._client.send(grid.get_logs(job_id=job_id, offset=offset)))["data"]:
+            end, offset = (end + base64.b64decode(logs["data"]))[-_KEPT_BYTES:], logs["offset"]
+        lines = end.decode(errors="replace").splitlines()[-_SHOWN_LINES:]
+        return [re.sub(r"[\x00-\x1f\x7f-\x9f]", " ", line) for line in lines]
 
     def get(self, name: str) -> grid.InstanceView:
         """An instance as it is now."""
@@ -73,7 +103,7 @@ class Instances:
 
     def running_lease(self, name: str) -> int:
         """The lease of an instance, once it has started. Raises `CalxError` if it is not running."""
-        view = self._await(self.get(name), lambda each: each["state"] == "waiting")
+        view = self._await(self.get(name), lambda each: each["state"] != "starting")
         if view["state"] != "running" or "lease_id" not in view:
             why = f": {view['message']}" if "message" in view else ""
             advice = f"; calx-compute start {name} starts it" if view["state"] == "stopped" else ""
@@ -124,7 +154,7 @@ class Instances:
 
     def _await(self, view: grid.InstanceView, is_enough: Callable[[grid.InstanceView], bool]) -> grid.InstanceView:
         shown = None
-        while view["state"] in ("waiting", "starting") and not is_enough(view):
+        while (view["state"] in ("waiting", "starting") or view.get("startup") == "pending") and not is_enough(view):
             if "message" in view and view["message"] != shown:
                 shown = view["message"]
                 self._progress(view)

@@ -25,6 +25,11 @@ def add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     urls = add("urls", "list the URLs of your jobs' ports with their tokens, as JSON")
     urls("name", nargs="?", help="a job's number, or the name of a job, an instance or a service")
     urls("--rotate", action="store_true", help="replace its token, which also signs out browsers")
+    urls("--public", action="store_true", help="let anyone use the URL without a token")
+    urls("--private", action="store_true", help="require a token again")
+    urls("--port", type=int, help="which of several ports becomes public or private")
+    urls("--add-caller", metavar="CALLER", help="print a new token for one caller")
+    urls("--revoke-caller", metavar="CALLER", help="end that caller's token and connections")
     serve = add("serve", "run replicas of a job file behind one stable URL, or update the service of its name")
     serve("file")
     serve("--name", help="the service's name; by default the file's")
@@ -54,6 +59,8 @@ def call(
             _serve(Services(client, options.url), options, say, confirm)
         case "services":
             _services(client, options, say)
+        case _ if changes := _access_changes(options):
+            _print(client.send(grid.set_endpoint_access(**_which(options.name), **changes)))
         case _:
             _print({"endpoints": _urls(client, options.name, options.rotate)})
     return 0
@@ -133,11 +140,26 @@ def _services(client: Client, options: argparse.Namespace, say: Callable[[str], 
                     sys.stdout.buffer.flush()
 
 
+def _which(name: str | None) -> dict[str, Any]:
+    return {} if not name else {"job_id": int(name)} if name.isdecimal() else {"name": name}
+
+
+def _access_changes(options: argparse.Namespace) -> dict[str, Any]:
+    given = vars(options)
+    changes: dict[str, Any] = {
+        key: given[key] for key in ("port", "add_caller", "revoke_caller") if given[key] is not None
+    }
+    if options.public or options.private:
+        changes["is_public"] = options.public
+    if changes and (not options.name or options.rotate or (options.public and options.private)):
+        raise CalxError("give a name, not both --public and --private, and --rotate only by itself")
+    return changes
+
+
 def _urls(client: Client, name: str | None, rotate: bool) -> list[grid.EndpointView]:
     if rotate and not name:
         raise CalxError("--rotate needs a name")
-    which: dict[str, Any] = {} if not name else {"job_id": int(name)} if name.isdecimal() else {"name": name}
-    endpoints = client.send((grid.rotate_endpoint_token if rotate else grid.get_endpoints)(**which))
+    endpoints = client.send((grid.rotate_endpoint_token if rotate else grid.get_endpoints)(**_which(name)))
     if name and not endpoints:
         raise CalxError(f"you have no running job, instance or service {name} with ports")
     return endpoints

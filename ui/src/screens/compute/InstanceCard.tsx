@@ -35,9 +35,9 @@ interface Props {
 }
 
 /** The URLs of a running instance. */
-export function useEndpoints({ name, state, ports, files_only }: Instance) {
+export function useEndpoints({ name, state, ports, files_only, startup }: Instance) {
   const { mayRent } = useGrid();
-  const isServing = mayRent && state === 'running' && ports.length > 0 && !files_only;
+  const isServing = mayRent && state === 'running' && !startup && ports.length > 0 && !files_only;
   const { value } = usePolled<Endpoint[]>('private/grid.get_endpoints', isServing ? { name } : null, SLOW_MS);
   return value?.filter(({ kind }) => kind === 'instance') ?? [];
 }
@@ -46,7 +46,8 @@ export function useEndpoints({ name, state, ports, files_only }: Instance) {
 export function InstanceCard({ instance, currency, isOwnPage }: Props & { isOwnPage?: boolean }) {
   const { t, i, amount, provider, mayRent } = useInstances(currency);
   const endpoints = useEndpoints(instance);
-  const { name, state, gpus, model, message } = instance;
+  const { name, gpus, model, message } = instance;
+  const state = instance.startup ? 'starting' : instance.state;
   const machines = instance.files_only ? i.filesOnlyState : i.machinesCost(amount(instance.price * gpus));
   return (
     <Panel title={name} actions={<Badge tone={TONES[state]}>{i.states[state]}</Badge>}>

@@ -13,6 +13,7 @@ export function InstanceTerms({ quote, currency }: { quote: InstanceQuote; curre
     <>
       <Facts
         items={[
+          [i.image, quote.image],
           [t.provider, inRegion(provider(quote), quote.region)],
           [`${quote.gpus} × ${quote.model}`, hasMachines && i.machinesCost(amount(quote.price * quote.gpus)) + later],
           [i.ownHours, own !== undefined && i.ownHoursAre(own.gpus, own.lease_ids.join(', '))],

@@ -7,6 +7,7 @@ import { JobOutput } from './Jobs';
 import { NewInstance } from './NewInstance';
 import { ServedModels } from './ServedModels';
 import { TerminalPanel } from './TerminalPanel';
+import { UrlAccess } from './UrlAccess';
 import { useGrid } from './useGrid';
 import { hasDisk, type Instance } from './useInstances';
 
@@ -33,6 +34,7 @@ export function InstancesPage({ currency }: { currency: string }) {
           </Loaded>
           <ServedModels />
           <GetCalx />
+          <UrlAccess />
         </Stack>
         <NewInstance taken={answer.value?.filter(hasDisk).map(({ name }) => name) ?? []} currency={currency} />
       </Columns>
@@ -54,6 +56,7 @@ export function InstancePage({ name, currency }: { name: string; currency: strin
               <InstanceCard instance={instance} currency={currency} isOwnPage />
               {hasDisk(instance) && <Connect instance={instance} />}
             </Columns>
+            <UrlAccess instance={name} />
             {hasDisk(instance) && <InstanceDisk instance={instance} currency={currency} />}
             {instance.job_id !== undefined && (
               <Panel title={l.output}>

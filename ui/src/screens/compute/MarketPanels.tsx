@@ -3,6 +3,7 @@ import css from './compute.module.css';
 import { regionCell } from './inRegion';
 import type { Activity, Offer } from './types';
 import { useGrid } from './useGrid';
+import { useNeeds } from './useNeeds';
 
 const EVENTS_SHOWN = 6;
 
@@ -12,6 +13,8 @@ export function OffersPanel({ offers, currency }: { offers: Answer<Offer[]>; cur
   const price = prices(
     offers.value?.flatMap((row) => [row.price, row.spot_price, row.guaranteed_price, row.green_price]) ?? [],
   );
+  const needs = useNeeds();
+  const platform = (offer: Offer) => needs.describe(offer).map((line) => <div key={line}>{line}</div>);
   const share = (offer: Offer) =>
     [offer.cpus, offer.memory_gib, offer.disk_gib].map((amount) => amount ?? '–').join(' / ');
   return (
@@ -29,6 +32,7 @@ export function OffersPanel({ offers, currency }: { offers: Answer<Offer[]>; cur
         { key: 'provider', head: t.provider, start: true, cell: provider },
         { key: 'region', head: t.region, start: true, cell: ({ region }) => regionCell(region) },
         { key: 'grade', head: t.grade, start: true, spare: true, cell: ({ grade }) => grade.toUpperCase() },
+        { key: 'platform', head: needs.platform, start: true, spare: true, cell: platform },
         { key: 'free', head: t.free, cell: ({ available }) => whole(available) },
         { key: 'share', head: t.unitShare, spare: true, cell: share },
         { key: 'spot', head: t.tiers.spot, cell: (offer) => price(offer.spot_price) },

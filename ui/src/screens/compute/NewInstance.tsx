@@ -5,6 +5,7 @@ import { useTranslated } from '../../sections/section';
 import { InstanceTerms } from './InstanceTerms';
 import type { Offer } from './types';
 import { useInstances, type InstanceQuote, type Template } from './useInstances';
+import { readNeeds, useNeeds } from './useNeeds';
 
 const DESCRIPTIONS = {
   en: (template: Template) => template.description,
@@ -20,6 +21,7 @@ function freeName(stem: string, taken: string[]) {
 /** Quotes a template as its form is typed, and starts it. `taken` are the names of the instances that have a disk. */
 export function NewInstance({ taken, currency }: { taken: string[]; currency: string }) {
   const { t, i, start, mayRent } = useInstances(currency);
+  const needsTexts = useNeeds();
   const describe = useTranslated(DESCRIPTIONS);
   const templates = usePolled<Template[]>('public/grid.get_templates', {}, ONCE).value ?? [];
   const models = [...new Set(usePolled<Offer[]>('public/grid.get_prices').value?.map(({ model }) => model))];
@@ -30,7 +32,6 @@ export function NewInstance({ taken, currency }: { taken: string[]; currency: st
 
   const defaults: Record<string, string> = {
     name: freeName(template?.name ?? 'box', taken),
-    image: template?.image ?? '',
     model: models.includes('H100') ? 'H100' : (models[0] ?? ''),
     gpus: '1',
     disk: String(template?.disk_gb ?? 20),
@@ -46,7 +47,6 @@ export function NewInstance({ taken, currency }: { taken: string[]; currency: st
   });
   const required = {
     name: text('name').trim(),
-    image: text('image').trim(),
     model: text('model'),
     gpus: readWhole(text('gpus')),
     disk_gb: readWhole(text('disk')),
@@ -55,14 +55,17 @@ export function NewInstance({ taken, currency }: { taken: string[]; currency: st
   const budget = text('budget').trim() ? readDecimal(text('budget')) : undefined;
   const env = Object.fromEntries(variables.map(([name]) => [name, text(`env.${name}`)]));
   const volumes = text('volumes').match(/[^\s,]+/g) ?? undefined;
+  const image = text('image').trim() || undefined;
+  const needs = readNeeds(text('needs'));
   const isTaken = taken.includes(required.name);
-  const isComplete = Object.values(required).every(Boolean) && budget !== null;
-  const spec = isComplete && !isTaken ? { ...required, template: template?.name, budget, env, volumes } : null;
+  const isComplete = Object.values(required).every(Boolean) && budget !== null && Boolean(image ?? template);
+  const spec =
+    isComplete && !isTaken ? { ...required, template: template?.name, image, needs, budget, env, volumes } : null;
   const { value: quote, error } = usePolled<InstanceQuote>('private/grid.get_instance_quote', spec);
 
   const choose = (name: string) => {
     setChosen(name);
-    setTyped(({ model, gpus }) => ({ model, gpus }));
+    setTyped((old) => ({ model: old.model, gpus: old.gpus, needs: old.needs }));
   };
   const top = template && (
     <>
@@ -81,12 +84,13 @@ export function NewInstance({ taken, currency }: { taken: string[]; currency: st
         top={top}
         fields={[
           { ...field('name', i.name), hint: i.nameHint, wide: true },
-          { ...field('image', i.image), wide: true },
+          { ...field('image', i.image), hint: needsTexts.imageHint, required: !template, wide: true },
           ...variables.map(([name]) => ({ ...field(`env.${name}`, name), wide: true, required: false })),
           { ...field('model', t.model), options: Object.fromEntries(models.map((name) => [name, name])) },
           { ...field('gpus', t.gpus), inputMode: 'numeric' },
           { ...field('disk', i.diskGb), inputMode: 'numeric' },
           { ...field('days', i.keepDays), inputMode: 'numeric' },
+          { ...field('needs', needsTexts.label), hint: needsTexts.hint, required: false, wide: true },
           { ...field('volumes', i.volumes), hint: i.volumesHint, required: false, wide: true },
           { ...field('budget', i.budget), hint: i.budgetHint, required: false, wide: true },
         ]}

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { readDecimal, readWhole } from '../../format/readNumber';
 import { Facts, Form, Money, Note, Panel, requestId, Segmented, Time, usePolled } from '../../kit';
@@ -7,6 +8,7 @@ import { draft } from './draft';
 import { inRegion } from './inRegion';
 import type { Lease, Quote } from './types';
 import { useGrid } from './useGrid';
+import { readNeeds, useNeeds } from './useNeeds';
 
 const TIERS = ['spot', 'standard', 'guaranteed'] as const;
 
@@ -14,10 +16,13 @@ const TIERS = ['spot', 'standard', 'guaranteed'] as const;
 export function RentPanel({ models, model, currency }: { models: string[]; model: string; currency: string }) {
   const { t, l, price, money, provider, call, allow, signedIn, mayRent } = useGrid();
   const form = useStore(draft);
+  const { label: needsLabel, hint } = useNeeds();
+  const [needs, setNeeds] = useState('');
   const gpus = readWhole(form.gpus);
   const hours = readDecimal(form.hours);
   const start = form.start && form.tier !== 'spot' ? { start_s: Date.parse(`${form.start}Z`) / 1000 } : {};
-  const demand = model && gpus && hours ? { model, gpus, hours, tier: form.tier, ...start } : null;
+  const demand =
+    model && gpus && hours ? { model, gpus, hours, tier: form.tier, needs: readNeeds(needs), ...start } : null;
   const { value: quote, error } = usePolled<Quote>(
     signedIn ? 'private/grid.get_own_quote' : 'public/grid.get_quote',
     demand,
@@ -50,6 +55,7 @@ export function RentPanel({ models, model, currency }: { models: string[]; model
             disabled: form.tier === 'spot',
             wide: true,
           },
+          { name: 'needs', label: needsLabel, hint, value: needs, onChange: setNeeds, required: false, wide: true },
         ]}
         submit={signedIn ? t.rent(`${money(quote?.total)} ${currency}`) : t.logInToRent}
         disabled={signedIn && (!quote || !mayRent)}

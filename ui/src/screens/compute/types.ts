@@ -28,6 +28,12 @@ export interface Offer extends Provided {
   cpus?: number;
   memory_gib?: number;
   disk_gib?: number;
+  has_network?: boolean;
+  has_own_kernel?: boolean;
+  gpu_architecture?: string;
+  driver?: string;
+  cuda?: string;
+  processor?: string;
 }
 
 export interface Quote extends Provided {

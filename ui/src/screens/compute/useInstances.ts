@@ -43,6 +43,7 @@ export interface Instance extends Terms {
   name: string;
   state: keyof typeof INSTANCE_TEXTS.en.states;
   message?: string;
+  startup?: 'pending' | 'overdue';
   files_only: boolean;
   lease_id?: number;
   job_id?: number;
@@ -53,6 +54,10 @@ export interface Instance extends Terms {
 
 export interface Endpoint {
   kind: string;
+  name: string;
+  job_id?: number;
+  is_public?: boolean;
+  callers?: string[];
   port: number;
   url: string;
   token: string;

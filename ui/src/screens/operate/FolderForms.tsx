@@ -121,6 +121,7 @@ export function ProviderForm() {
       fields={[
         { name: 'cores', label: texts.cores, hint: texts.coresHint, number: 'whole', required: false, defaultValue: 1 },
         { name: 'price', label: texts.hourPrice, number: 'decimal' },
+        { name: 'outbound', label: texts.outbound, hint: texts.outboundHint, options: texts.outboundAnswers },
       ]}
       submit={texts.rentOut}
       onSubmit={(values) =>

@@ -45,6 +45,9 @@ const en = {
   cores: 'Cores to rent out',
   coresHint: 'Empty: all GPUs, or all cores without any.',
   hourPrice: 'Price of one, per hour',
+  outbound: 'Internet access for jobs',
+  outboundHint: 'Private networks stay barred. It needs root and slirp4netns.',
+  outboundAnswers: { true: 'Yes: notebooks need it', false: 'No' },
   rentOut: 'Rent out this machine',
   reviewProvider:
     'Customers’ commands will run in a sandbox on the venue’s own machine. Unless calx up runs as root, nothing limits what they use. Do this only for a trial.',
@@ -134,6 +137,9 @@ const zh: typeof en = {
   cores: '出租的核心数',
   coresHint: '留空则出租全部 GPU；没有 GPU 时出租全部核心。',
   hourPrice: '每小时单价',
+  outbound: '允许作业访问互联网',
+  outboundHint: '私有网络仍被禁止。需要 root 权限和 slirp4netns。',
+  outboundAnswers: { true: '是：Notebook 需要联网', false: '否' },
   rentOut: '出租本机',
   reviewProvider:
     '客户的命令将在交易场所主机的沙箱中运行。若 calx up 不是以 root 运行，其资源用量不受限制。请仅用于试用。',

@@ -134,7 +134,7 @@ class SetupTest {
 
         venue.edit("account = 7,", "account = 8,");
         venue.update(operator).apply();
-        assertThat(OwnProvider.inForce(venue.folder)).contains(new OwnProvider(8, 50_000, 2));
+        assertThat(OwnProvider.inForce(venue.folder)).contains(new OwnProvider(8, 50_000, 2, false));
 
         venue.append("own-provider = null");
         venue.update(operator).apply();

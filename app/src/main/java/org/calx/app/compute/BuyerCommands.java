@@ -2,6 +2,7 @@ package org.calx.app.compute;
 
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.calx.app.ExitCode;
@@ -86,6 +87,13 @@ final class BuyerCommands {
                 description = "Start up to this much later, in the cleanest hours.")
         private int flexibleHours;
 
+        @Option(
+                names = "--needs",
+                paramLabel = "NEED",
+                split = ",",
+                description = "What the machines must have, such as network, own-kernel, 'cuda>=12.8' or gpu=hopper.")
+        private List<String> needs;
+
         @Option(names = "--cpus", paramLabel = "N", description = "At least so many cores in all.")
         private String cpus;
 
@@ -114,7 +122,8 @@ final class BuyerCommands {
                     new Sizing.Minimum(
                             atLeast("--cpus", cpus, "\\d{1,7}").map(BigDecimal::intValue),
                             atLeast("--memory", memory, GIB),
-                            atLeast("--disk-size", disk, GIB)),
+                            atLeast("--disk-size", disk, GIB),
+                            Optional.ofNullable(needs)),
                     Optional.ofNullable(providerId)));
         }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.grid.api.internal.Publishing;
 import org.calx.grid.cli.JobCommands;
 import org.calx.grid.cli.PortCommands;
 import org.calx.grid.cli.ServiceCommands;
@@ -34,8 +35,50 @@ final class ServingCommands {
         @Option(names = "--rotate", description = "Replace its token, which also signs out browsers.")
         private boolean rotate;
 
+        @Option(names = "--public", description = "Let anyone use the URL without a token.")
+        private boolean isPublic;
+
+        @Option(names = "--private", description = "Require a token again.")
+        private boolean isPrivate;
+
+        @Option(
+                names = "--port",
+                paramLabel = "PORT",
+                description = "Which of several ports becomes public or private.")
+        private Integer port;
+
+        @Option(names = "--add-caller", paramLabel = "CALLER", description = "Print a new token for one caller.")
+        private String added;
+
+        @Option(
+                names = "--revoke-caller",
+                paramLabel = "CALLER",
+                description = "End that caller's token and connections.")
+        private String revoked;
+
+        private void setAccess() {
+            if (name == null || rotate || isPublic && isPrivate) {
+                throw new UserError(
+                        ExitCode.USAGE, "give a name, not both --public and --private, and --rotate only by itself");
+            }
+            Optional<String> named = Optional.of(name).filter(StartCommands::isName);
+            Publishing.EndpointFilter filter = new Publishing.EndpointFilter(
+                    named.isPresent() ? Optional.empty() : Optional.of(Long.valueOf(name)), named);
+            new PortCommands(rpc(), terminal())
+                    .setAccess(new Publishing.SetEndpointAccess(
+                            filter,
+                            Optional.of(isPublic).filter(_ -> isPublic || isPrivate),
+                            Optional.ofNullable(port),
+                            Optional.ofNullable(added),
+                            Optional.ofNullable(revoked)));
+        }
+
         @Override
         void run() {
+            if (isPublic || isPrivate || port != null || added != null || revoked != null) {
+                setAccess();
+                return;
+            }
             if (rotate && name == null) {
                 throw new UserError(ExitCode.USAGE, "--rotate needs a name");
             }

@@ -81,6 +81,14 @@ final class StartCommands {
                 description = "A shell script that runs at each start. Its end stops the instance.")
         private String command;
 
+        @Option(
+                names = "--needs",
+                paramLabel = "NEED",
+                split = ",",
+                description =
+                        "What the machines must have, such as network, own-kernel, 'cuda>=12.8' or gpu=hopper; none for no needs.")
+        private List<String> needs;
+
         @Option(names = "--port", paramLabel = "PORT", description = "A port that gets a URL.")
         private List<Integer> ports;
 
@@ -151,7 +159,14 @@ final class StartCommands {
                     isFilesOnly);
             Optional<List<String>> mounts = Optional.ofNullable(List.of("none").equals(volumes) ? List.of() : volumes);
             instances()
-                    .start(new Disks.InstanceSpec(spec, mounts), Optional.ofNullable(maxPrice), isWaiting, isDetached);
+                    .start(
+                            new Disks.InstanceSpec(
+                                    spec,
+                                    mounts,
+                                    Optional.ofNullable(List.of("none").equals(needs) ? List.of() : needs)),
+                            Optional.ofNullable(maxPrice),
+                            isWaiting,
+                            isDetached);
         }
     }
 

@@ -2,6 +2,7 @@ package org.calx.app.provider;
 
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
+import org.calx.app.UserError;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.provider.agent.Provider;
 import org.calx.provider.engine.local.LocalEngine;
@@ -23,6 +24,9 @@ public final class JoinCommand implements Callable<Integer> {
 
     @Mixin
     private GradeImageOption gradeImage;
+
+    @Mixin
+    private OutboundOption outbound;
 
     @Option(
             names = "--url",
@@ -61,6 +65,13 @@ public final class JoinCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean priced = price.isGiven();
+        boolean hasOutbound = options.with(provider -> outbound.choose(provider, site.site()));
+        if (hasOutbound) {
+            options.with(provider -> site.site().outboundProblem(provider.tools(), provider.folder()))
+                    .ifPresent(problem -> {
+                        throw new UserError(ExitCode.UNAVAILABLE, problem + ", or pass --no-outbound");
+                    });
+        }
         Provider.Registration done = options.with(provider -> gradeImage
                 .applyTo(provider)
                 .join(url, token, site.site(), new Provider.Listing(name, region, interconnect, simulated)));
@@ -72,6 +83,8 @@ public final class JoinCommand implements Callable<Integer> {
         done.rejected().forEach(node -> System.err.println("not offered: " + node.name() + ": " + node.reason()));
         options.with(Provider::unprovenFeatures)
                 .forEach((feature, reason) -> System.err.println("not offered: " + feature + ": " + reason));
+        String network = options.with(provider -> OutboundOption.save(provider, hasOutbound));
+        System.out.println(network);
         if (priced) {
             done.nodes().stream()
                     .map(NodeSpec::model)

@@ -22,11 +22,8 @@ public final class RunAgentCommand implements Callable<Integer> {
             description = "When stopped, end all jobs and leases. Otherwise they run on for the next agent.")
     private boolean vacate;
 
-    @Option(
-            names = "--outbound",
-            description =
-                    "Let jobs connect to the internet, but not to private networks or yours. On Slurm, your firewall must see to that.")
-    private boolean outbound;
+    @Mixin
+    private OutboundOption network;
 
     @Option(
             names = "--block",
@@ -42,6 +39,7 @@ public final class RunAgentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        boolean outbound = options.with(network::isAllowed);
         if (!outbound && !blocked.isEmpty()) {
             throw new UserError(ExitCode.USAGE, "--block needs --outbound; without that, jobs reach no network");
         }
@@ -51,6 +49,7 @@ public final class RunAgentCommand implements Callable<Integer> {
         });
         Ending ending = Ending.on(agent::stop);
         System.out.println("the agent is running");
+        System.out.println(OutboundOption.describe(outbound));
         try {
             agent.await();
         } finally {

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -121,7 +122,7 @@ final class OwnProviderAgent {
         }
         if (agent == null) {
             registration = join(wanted.get());
-            agent = provider.start(true);
+            agent = startAgent(wanted.get());
         }
         BigDecimal price = new Money(wanted.get().priceMicros()).decimal();
         registration
@@ -131,8 +132,24 @@ final class OwnProviderAgent {
         note("");
     }
 
+    /** A trial goes on without the internet where private networks cannot be barred. Its offer shows that. */
+    private RunningAgent startAgent(OwnProvider own) {
+        Optional<String> problem;
+        if (!own.hasOutbound()) {
+            problem = Optional.of("outbound = true allows it, with private networks barred");
+        } else if (Machine.isRoot()) {
+            problem = Site.local(own.cores()).outboundProblem(provider.tools(), provider.folder());
+        } else {
+            problem = Optional.of("it needs calx up to run as root");
+        }
+        problem.ifPresent(reason -> notices.accept("own-provider: jobs have no internet access: " + reason));
+        return problem.isEmpty() ? provider.startWithOutbound(true, List.of()) : provider.start(true);
+    }
+
     private static boolean isSameOffer(OwnProvider one, OwnProvider other) {
-        return one.accountId() == other.accountId() && one.cores() == other.cores();
+        return one.accountId() == other.accountId()
+                && one.cores() == other.cores()
+                && one.hasOutbound() == other.hasOutbound();
     }
 
     private Provider.Registration join(OwnProvider own) throws IOException {

@@ -189,8 +189,8 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
                         .errors(NOT_AUTHORISED),
                 (_, request) -> {
                     Cluster cluster = cluster(request.secret());
-                    faults.report(cluster, request.faults());
                     plans.setFeatures(cluster, request.features());
+                    faults.report(cluster, request.faults());
                     Update update = plans.update(cluster, request.revision());
                     return new Syncing.Synced(
                             update,

@@ -36,6 +36,7 @@ import org.calx.grid.api.internal.Batching.JobRun;
 import org.calx.grid.api.internal.Batching.JobRunPage;
 import org.calx.grid.api.internal.Batching.RunBatch;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.api.internal.Sizing.NodeShare;
 import org.calx.grid.api.internal.Sizing.ReportShares;
 import org.calx.grid.internal.Shape;
@@ -129,6 +130,17 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
     }
 
     private void agents() {
+        Sizing.NodePlatform example = new Sizing.NodePlatform(
+                "gpu-07", Optional.of("nvidia"), Optional.of("570.86.15"), Optional.of("x86_64"));
+        methods.stored(
+                command(
+                                "agent_report_platforms",
+                                PUBLIC,
+                                "States the GPU drivers and processors of registered nodes.",
+                                new Sizing.ReportPlatforms(HEX, List.of(example)),
+                                ACCEPTED)
+                        .errors(NOT_AUTHORISED),
+                (_, report) -> setPlatforms(service.registry.authenticate(report.secret()), report.nodes()));
         methods.stored(
                 command(
                                 "agent_report_shares",
@@ -161,5 +173,18 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
             }
         }
         return new Outcome(shares.size() - rejected.size(), rejected);
+    }
+
+    private Outcome setPlatforms(Cluster cluster, List<Sizing.NodePlatform> platforms) {
+        List<Rejection> rejected = new ArrayList<>();
+        for (Sizing.NodePlatform platform : platforms) {
+            Node node = cluster.nodes.get(platform.node());
+            if (node == null) {
+                rejected.add(new Rejection(platform.node(), "it is not registered"));
+            } else if (!platform.equals(node.reportedPlatform)) {
+                service.grid.changed(node).reportedPlatform = platform;
+            }
+        }
+        return new Outcome(platforms.size() - rejected.size(), rejected);
     }
 }

@@ -57,6 +57,7 @@ import org.calx.grid.api.Running.Logs;
 import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Running.Upload;
 import org.calx.grid.api.Running.Uploaded;
+import org.calx.grid.api.internal.Needing;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.internal.Shape;
@@ -127,7 +128,8 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods) {
                                         Optional.empty()),
                                 Optional.of(12L),
                                 Shape.gib(245_760),
-                                Shape.gib(1_843_200))),
+                                Shape.gib(1_843_200),
+                                Needing.Platform.EXAMPLE)),
                 (_, filter) -> service.offers.listSized(filter));
     }
 

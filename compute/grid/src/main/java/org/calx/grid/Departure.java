@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.calx.grid.job.JobQueue;
 import org.calx.grid.state.Account;
+import org.calx.grid.state.Deployment;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
@@ -71,6 +72,7 @@ record Departure(Grid grid) {
             job.message = null;
             job.image = null;
             job.endpoint = null;
+            job.urlGrants = List.of();
             job.ports = Map.of();
             job.archive = null;
             job.outputsTo = null;
@@ -94,7 +96,9 @@ record Departure(Grid grid) {
             instance.message = null;
         }
         for (long id : ids("deployment", accountId)) {
-            grid.changed(grid.deployments.find(id).orElseThrow()).name = "erased";
+            Deployment service = grid.changed(grid.deployments.find(id).orElseThrow());
+            service.name = "erased";
+            service.urlGrants = List.of();
         }
         for (long id : ids("cluster", accountId)) {
             grid.changed(grid.cluster(id)).name = "cluster-" + id;

@@ -12,7 +12,9 @@ import static org.calx.service.ServiceMethods.query;
 import static org.calx.service.method.Access.PUBLIC;
 import static org.calx.service.method.Access.RENT;
 
+import java.util.List;
 import java.util.Optional;
+import org.calx.grid.api.internal.Publishing;
 import org.calx.grid.api.internal.Publishing.EndpointFilter;
 import org.calx.grid.api.internal.Publishing.EndpointView;
 import org.calx.grid.api.internal.Publishing.OpenPort;
@@ -39,9 +41,29 @@ record EndpointMethods(GridService service, ServiceMethods<Grid> methods) {
             URL,
             URL,
             "calx-5be0…",
-            Optional.of(URL + "/.calx/login/…"));
+            Optional.of(URL + "/.calx/login/…"),
+            Optional.empty(),
+            Optional.empty());
+
+    private void access() {
+        methods.stored(
+                command(
+                                "set_endpoint_access",
+                                RENT,
+                                "Makes a URL public or private, and adds or revokes the token of one caller.",
+                                new Publishing.SetEndpointAccess(
+                                        FILTER,
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.of("shop"),
+                                        Optional.empty()),
+                                new Publishing.EndpointAccess(List.of(), List.of("shop"), Optional.of("calx-77d2…")))
+                        .errors(NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
+                (caller, request) -> service.endpoints.setAccess(caller.accountId(), request));
+    }
 
     void declare() {
+        access();
         Endpoints endpoints = service.endpoints;
         methods.stored(
                 list("get_endpoints", RENT, "Lists the URLs of your jobs' ports, with their tokens.", FILTER, ENDPOINT)

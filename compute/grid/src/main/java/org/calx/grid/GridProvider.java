@@ -241,6 +241,7 @@ public final class GridProvider implements ServiceProvider {
                         "cancel_job",
                         "set_sharing",
                         "rotate_endpoint_token",
+                        "set_endpoint_access",
                         "delete_service",
                         "cancel_array",
                         "cancel_order",

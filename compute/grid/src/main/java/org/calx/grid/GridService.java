@@ -292,6 +292,7 @@ final class GridService implements AccountFacts.DefersGains, Service, AutoClosea
         tasks.queue().doWork();
         tunnels.doWork();
         endpoints.doWork();
+        endpoints.startups().doWork();
         idleLeases.doWork();
         instanceWatch.doWork();
         renewals.doWork();

@@ -38,10 +38,12 @@ import org.calx.grid.api.Instancing.StopInstance;
 import org.calx.grid.api.Instancing.StoragePrice;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.internal.Disks;
+import org.calx.grid.api.internal.Needing;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.instance.InstanceViews;
 import org.calx.grid.instance.Instances;
 import org.calx.grid.instance.Templates;
+import org.calx.grid.internal.serve.Startups;
 import org.calx.grid.protocol.Storing;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -76,33 +78,37 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
             Optional.empty(),
             Optional.empty(),
             false);
-    private static final InstanceView VIEW = new InstanceView(
-            "box",
-            InstanceState.RUNNING,
-            Optional.empty(),
-            IMAGE,
-            "H100",
-            1,
-            false,
-            "north-1",
-            "DE",
-            false,
-            Optional.of(17L),
-            Optional.of(5L),
-            List.of(8888),
-            PRICE,
-            BUDGET,
-            0,
-            16,
-            20,
-            DISK_PER_DAY,
-            7,
-            END_S,
-            TOTAL);
+    private static final Needing.InstanceView VIEW = new Needing.InstanceView(
+            new InstanceView(
+                    "box",
+                    InstanceState.RUNNING,
+                    Optional.empty(),
+                    IMAGE,
+                    "H100",
+                    1,
+                    false,
+                    "north-1",
+                    "DE",
+                    false,
+                    Optional.of(17L),
+                    Optional.of(5L),
+                    List.of(8888),
+                    PRICE,
+                    BUDGET,
+                    0,
+                    16,
+                    20,
+                    DISK_PER_DAY,
+                    7,
+                    END_S,
+                    TOTAL),
+            Optional.empty());
 
     /** Reads the templates and the default price of disks. */
     static void configure(Grid grid, ConfigFile config) {
-        grid.templates = Templates.of(config);
+        grid.fullTemplates = Templates.withNeeds(config);
+        grid.templates =
+                grid.fullTemplates.stream().map(Needing.Template::template).toList();
         grid.storagePriceMicros = storagePriceMicros(config, grid.settings);
     }
 
@@ -124,8 +130,10 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
         new DiskMethods(service, methods).declare();
     }
 
-    private InstanceView view(Instance instance) {
-        return new InstanceViews(service.grid).view(instance);
+    private Needing.InstanceView view(Instance instance) {
+        Startups startups = service.endpoints.startups();
+        return new Needing.InstanceView(
+                new InstanceViews(service.grid).view(instance, startups.note(instance)), startups.of(instance));
     }
 
     private void templates() {
@@ -135,17 +143,20 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                         PUBLIC,
                         "Lists the templates for instances.",
                         new NoParams(),
-                        new Template(
-                                "pytorch",
-                                "PyTorch",
-                                "PyTorch with CUDA.",
+                        new Needing.Template(
+                                new Template(
+                                        "pytorch",
+                                        "PyTorch",
+                                        "PyTorch with CUDA.",
+                                        Optional.empty(),
+                                        IMAGE,
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        20),
                                 Optional.empty(),
-                                IMAGE,
-                                Optional.empty(),
-                                Optional.empty(),
-                                Optional.empty(),
-                                20)),
-                (_, _) -> service.grid.templates);
+                                Optional.empty())),
+                (_, _) -> service.grid.fullTemplates);
     }
 
     private void starting() {
@@ -154,7 +165,7 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "get_instance_quote",
                                 READ,
                                 "Returns what starting an instance costs, and what limits it.",
-                                new Disks.InstanceSpec(SPEC, Optional.empty()),
+                                new Disks.InstanceSpec(SPEC, Optional.empty(), Optional.empty()),
                                 exampleQuote())
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, spec) -> service.instances.quoteTerms(caller.accountId(), spec));
@@ -165,6 +176,7 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "Creates an instance, or starts it again with its disk. It needs the quote's allowance.",
                                 new Disks.StartInstance(
                                         new StartInstance(REQUEST, SPEC, Optional.of(PRICE), Optional.empty(), false),
+                                        Optional.empty(),
                                         Optional.empty()),
                                 VIEW)
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
@@ -210,7 +222,7 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
     }
 
     private <P extends Record> void onInstance(
-            MethodSpec<P, InstanceView> spec, Function<P, String> name, BiConsumer<Instance, P> action) {
+            MethodSpec<P, Needing.InstanceView> spec, Function<P, String> name, BiConsumer<Instance, P> action) {
         methods.stored(spec, (caller, params) -> {
             Instance instance = service.instances.named(caller.accountId(), name.apply(params));
             if (spec.rate() != RateClass.QUERY) {

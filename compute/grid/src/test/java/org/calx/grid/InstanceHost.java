@@ -39,6 +39,9 @@ final class InstanceHost {
     /** Whether it fails every job before its start, and still reports its disks. */
     boolean failsStarts;
 
+    /** What it then says. */
+    Optional<String> failure = Optional.empty();
+
     Plan plan = new Plan(List.of(), List.of());
 
     private final Market market;
@@ -102,14 +105,23 @@ final class InstanceHost {
     }
 
     void report(JobOrder job, JobState state, Optional<Integer> exitCode) {
-        market.agents.reportJob(
-                new ReportJob(secret, job.jobId(), job.attempt(), state, exitCode, Optional.empty(), 0, ""));
+        market.agents.reportJob(new ReportJob(secret, job.jobId(), job.attempt(), state, exitCode, failure, 0, ""));
     }
 
     void reportDisk(String node, long mibPerGpu) {
         Sizing.ReportShares shares =
                 new Sizing.ReportShares(secret, List.of(new Sizing.NodeShare(node, 1, 1, mibPerGpu)));
         market.as(Caller.ANONYMOUS).call("public/grid.agent_report_shares", shares, JsonNode.class);
+    }
+
+    void reportDriver(String node, String driver) {
+        Sizing.NodePlatform platform =
+                new Sizing.NodePlatform(node, Optional.of("nvidia"), Optional.of(driver), Optional.of("x86_64"));
+        market.as(Caller.ANONYMOUS)
+                .call(
+                        "public/grid.agent_report_platforms",
+                        new Sizing.ReportPlatforms(secret, List.of(platform)),
+                        JsonNode.class);
     }
 
     private void heartbeat() {

@@ -65,9 +65,13 @@ class SkyPilotExamplesTest extends MarketTestBase {
                 "%d examples, of which %d count and %d are accepted%n", examples, counted, counted - rejected.size());
 
         assertThat(counted).isGreaterThan(100);
-        assertThat(5 * rejected.size())
+        // Their files are read, but they need a virtual machine, like those that name a machine image.
+        int withDocker = (int) rejected.values().stream()
+                .filter(reason -> reason.contains("it runs Docker"))
+                .count();
+        assertThat(5 * (rejected.size() - withDocker))
                 .as("five times the rejected %s", rejected)
-                .isLessThanOrEqualTo(counted);
+                .isLessThanOrEqualTo(counted - withDocker);
     }
 
     private static List<Path> files() throws IOException {

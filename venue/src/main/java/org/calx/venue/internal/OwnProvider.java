@@ -17,8 +17,9 @@ import org.calx.venue.VenueFolder;
  * @param accountId the house's account that gets the rent
  * @param priceMicros of a GPU-hour or core-hour
  * @param cores how many are rented out; 0 for all GPUs, or all cores without any
+ * @param hasOutbound whether jobs may connect to the internet
  */
-public record OwnProvider(int accountId, long priceMicros, int cores) {
+public record OwnProvider(int accountId, long priceMicros, int cores, boolean hasOutbound) {
     /** Of the section, the account and the agent's folder. */
     public static final String NAME = "own-provider";
 
@@ -42,11 +43,12 @@ public record OwnProvider(int accountId, long priceMicros, int cores) {
         if (!file.has(NAME)) {
             return Optional.empty();
         }
-        file.refuseUnknown(NAME, Set.of("account", "price", "cores"));
+        file.refuseUnknown(NAME, Set.of("account", "price", "cores", "outbound"));
         return Optional.of(new OwnProvider(
                 file.whole(NAME + ".account", 1, Integer.MAX_VALUE),
                 file.decimal(NAME + ".price", MICRO_DIGITS, 1, MAX_PRICE_MICROS),
-                file.whole(NAME + ".cores", 1, MAX_CORES, 0)));
+                file.whole(NAME + ".cores", 1, MAX_CORES, 0),
+                file.yes(NAME + ".outbound", false)));
     }
 
     /** As {@code venue.conf} has it. */
@@ -63,12 +65,13 @@ public record OwnProvider(int accountId, long priceMicros, int cores) {
     /** The text of its rule file; empty without the section. */
     public static String ruleText(VenueFolder folder) {
         return wanted(folder)
-                .map(own -> "%s { account = %d, price = %s%s }\n"
+                .map(own -> "%s { account = %d, price = %s%s%s }\n"
                         .formatted(
                                 NAME,
                                 own.accountId,
                                 Decimals.format(own.priceMicros, MICRO_DIGITS),
-                                own.cores == 0 ? "" : ", cores = " + own.cores))
+                                own.cores == 0 ? "" : ", cores = " + own.cores,
+                                own.hasOutbound ? ", outbound = true" : ""))
                 .orElse("");
     }
 

@@ -25,7 +25,6 @@ import org.calx.grid.api.Instancing.InstanceView;
 import org.calx.grid.api.Instancing.StartInstance;
 import org.calx.grid.api.Instancing.StopInstance;
 import org.calx.grid.api.Instancing.StoragePrice;
-import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.Renewing.LeaseCost;
 import org.calx.grid.api.Renewing.RenewalTerms;
 import org.calx.grid.api.Renewing.SetRenewal;
@@ -33,6 +32,7 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.internal.AcceptPrice;
 import org.calx.grid.api.internal.Disks;
+import org.calx.grid.api.internal.Needing;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
@@ -65,7 +65,7 @@ public final class InstanceCommands {
      * @param isDetached whether to return before it runs
      */
     public void start(InstanceSpec spec, Optional<BigDecimal> maxPrice, boolean isWaiting, boolean isDetached) {
-        start(new Disks.InstanceSpec(spec, Optional.empty()), maxPrice, isWaiting, isDetached);
+        start(new Disks.InstanceSpec(spec, Optional.empty(), Optional.empty()), maxPrice, isWaiting, isDetached);
     }
 
     /** The same with volumes. */
@@ -100,21 +100,19 @@ public final class InstanceCommands {
                     isWaiting);
             view = await(
                     client.call(
-                            "start_instance", new Disks.StartInstance(request, wanted.volumes()), InstanceView.class),
+                            "start_instance",
+                            new Disks.StartInstance(request, wanted.volumes(), wanted.needs()),
+                            InstanceView.class),
                     each -> isDetached && !isPending(each));
         } while (!isUp(view)
                 && view.message().orElse("").endsWith(RejectReason.ALLOWANCE_EXCEEDED.text())
                 && ++round < MAX_ALLOWANCE_ROUNDS);
+        StartWait wait = new StartWait(client, pause, terminal);
         if (!isUp(view)) {
-            throw new UserError(
-                    ExitCode.FAILED,
-                    spec.name() + " is not running: " + text(view.message().orElse("it was stopped"))
-                            + view.jobId()
-                                    .map(id -> "; calx compute logs " + id + " prints its output")
-                                    .orElse(""));
+            throw wait.failure(view);
         }
         client.allow(BigDecimal.ZERO);
-        show(view);
+        show(isDetached ? view : wait.untilWorking(spec.name()));
     }
 
     private boolean isPending(InstanceView view) {
@@ -314,13 +312,17 @@ public final class InstanceCommands {
 
     /** Prints the venue's templates. */
     public void templates() {
-        List<Template> all = rpc.list("public/grid.get_templates", new NoParams(), Template.class);
+        List<Needing.Template> all = rpc.list("public/grid.get_templates", new NoParams(), Needing.Template.class);
         terminal.result(
                 Map.of("templates", all),
                 () -> table(
-                        "TEMPLATE,IMAGE,DESCRIPTION",
+                        "TEMPLATE,IMAGE,DESCRIPTION,NEEDS",
                         all,
-                        template -> List.of(template.name(), template.image(), template.description())));
+                        full -> List.of(
+                                full.template().name(),
+                                full.template().image(),
+                                full.template().description(),
+                                String.join(" ", full.needs().orElse(List.of())))));
     }
 
     /** Sets a cluster's price for disks. */

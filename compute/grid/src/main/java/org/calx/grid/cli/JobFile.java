@@ -30,10 +30,11 @@ public record JobFile(
             JobSpec spec = JobSpec.read(text(file), Map.of(), Set.of(), Optional.empty());
             if (!spec.needs().isEmpty()
                     || spec.nodes() > 0
+                    || JobSpec.statesNeeds(text(file))
                     || !spec.isBesideFile()
                     || JobSpec.choosesProviders(text(file))) {
                 throw new IllegalArgumentException(
-                        "providers, image, nodes, network, outputs and SkyPilot's keys need private/grid.run_job");
+                        "needs, providers, image, nodes, network, outputs and SkyPilot's keys need private/grid.run_job");
             }
             return new JobFile(
                     spec.name(),

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.grid.api.internal.Publishing;
 import org.calx.grid.api.internal.Publishing.EndpointFilter;
 import org.calx.grid.api.internal.Publishing.EndpointView;
 import org.calx.grid.client.Rpc;
@@ -36,11 +37,31 @@ public record PortCommands(Rpc rpc, Terminal terminal) {
                         : endpoints.stream().map(PortCommands::describe).collect(Collectors.joining("\n")));
     }
 
+    /** Changes who may use the URLs of a job, an instance or a service, and prints who then may. */
+    public void setAccess(Publishing.SetEndpointAccess request) {
+        Publishing.EndpointAccess access =
+                rpc.call("private/grid.set_endpoint_access", request, Publishing.EndpointAccess.class);
+        terminal.result(
+                access,
+                () -> "public ports  " + names(access.publicPorts()) + "\ncallers       " + names(access.callers())
+                        + access.token()
+                                .map(token -> "\nnew token     " + token + " (shown only now)")
+                                .orElse(""));
+    }
+
+    private static String names(List<?> all) {
+        return all.isEmpty() ? "none" : all.stream().map(Terminal::text).collect(Collectors.joining(", "));
+    }
+
     static String describe(EndpointView endpoint) {
         return endpoint.kind() + " " + Texts.line(endpoint.name()) + ", port " + endpoint.portName()
+                + (endpoint.isPublic().orElse(false) ? ", public" : "")
                 + "\n  url      " + endpoint.url()
                 + (endpoint.apiUrl().equals(endpoint.url()) ? "" : "\n  api url  " + endpoint.apiUrl())
                 + "\n  token    " + endpoint.token()
+                + endpoint.callers()
+                        .map(callers -> "\n  callers  " + names(callers))
+                        .orElse("")
                 + endpoint.link().map(link -> "\n  browser  " + link).orElse("");
     }
 }

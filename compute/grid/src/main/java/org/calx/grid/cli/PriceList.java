@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.calx.grid.api.Renting.Offer;
 import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.api.Tasks.Features;
+import org.calx.grid.api.internal.Needing;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
@@ -18,7 +19,7 @@ import org.calx.service.method.NoParams;
 /** Prints what is offered. */
 record PriceList(Rpc rpc, BuyerClient client, Terminal terminal) {
     private static final String HEADER =
-            "MODEL,GRADE,REGION,FREE,PRICE,SPOT,GUARANTEED,GREEN,CARBON,PROVIDER,CORES,MEMORY,DISK";
+            "MODEL,GRADE,REGION,FREE,PRICE,SPOT,GUARANTEED,GREEN,CARBON,PROVIDER,CORES,MEMORY,DISK,INTERNET,OWN KERNEL,ARCHITECTURE,DRIVER,CUDA,PROCESSOR";
 
     void print(Optional<String> model) {
         List<Sizing.Offer> offers = rpc.list("public/grid.get_prices", new OfferFilter(model), Sizing.Offer.class);
@@ -35,6 +36,7 @@ record PriceList(Rpc rpc, BuyerClient client, Terminal terminal) {
 
     private static List<Object> row(Sizing.Offer sized) {
         Offer offer = sized.offer();
+        Needing.Platform has = sized.platform();
         return List.of(
                 offer.model(),
                 offer.grade(),
@@ -48,7 +50,13 @@ record PriceList(Rpc rpc, BuyerClient client, Terminal terminal) {
                 Terminal.provider(offer.provider(), offer.simulated()),
                 sized.cpus(),
                 sized.memoryGib().map(BigDecimal::toPlainString),
-                sized.diskGib().map(BigDecimal::toPlainString));
+                sized.diskGib().map(BigDecimal::toPlainString),
+                has.hasNetwork().map(yes -> yes ? "yes" : "no"),
+                has.hasOwnKernel().map(yes -> yes ? "yes" : "no"),
+                has.gpuArchitecture(),
+                has.driver(),
+                has.cuda(),
+                has.processor());
     }
 
     private String features(List<Sizing.Offer> offers) {

@@ -13,8 +13,12 @@ import org.calx.grid.api.Instancing.InstanceSpec;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Batching;
+import org.calx.grid.api.internal.Disks;
+import org.calx.grid.api.internal.Needing;
 import org.calx.grid.internal.DiskCopies;
 import org.calx.grid.internal.Hours;
+import org.calx.grid.internal.InstanceFit;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.job.Jobs;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.internal.Saving;
@@ -36,9 +40,19 @@ record InstanceSpecs(Grid grid, Hours hours) {
      *
      * @param known the one of this name that has a disk
      */
-    Instance draft(int accountId, InstanceSpec spec, Optional<Instance> known) {
+    Instance draft(int accountId, Disks.InstanceSpec wanted, Optional<Instance> known) {
+        InstanceSpec spec = wanted.spec();
         requireName(spec.name());
         Instance draft = known.map(old -> again(old, spec)).orElseGet(() -> fresh(accountId, spec));
+        wanted.needs().ifPresent(needs -> draft.needs = List.copyOf(Needs.read(needs)));
+        draft.storage.volumes = wanted.volumes().orElse(draft.storage.volumes);
+        spec.template().map(this::template).ifPresent(template -> {
+            draft.templateNeeds = template.needs().orElse(List.of());
+            boolean keepsImage = known.filter(old -> old.model.equals(draft.model) && isFrom(template, old.image))
+                    .isPresent();
+            draft.imageChoices = keepsImage ? draft.imageChoices : template.choices();
+        });
+        spec.image().ifPresent(_ -> draft.imageChoices = List.of());
         draft.units = spec.gpus().orElse(draft.units);
         draft.tier = spec.tier().orElse(draft.tier);
         draft.keepDays = spec.keepDays().orElse(draft.keepDays);
@@ -68,7 +82,7 @@ record InstanceSpecs(Grid grid, Hours hours) {
     }
 
     private Instance fresh(int accountId, InstanceSpec spec) {
-        Optional<Template> template = spec.template().map(this::template);
+        Optional<Template> template = spec.template().map(this::template).map(Needing.Template::template);
         Instance draft = new Instance();
         draft.accountId = accountId;
         draft.name = spec.name();
@@ -94,9 +108,11 @@ record InstanceSpecs(Grid grid, Hours hours) {
 
     /** The command that created an instance also starts it again. */
     private Instance again(Instance old, InstanceSpec spec) {
-        Optional<Template> template = spec.template().map(this::template);
-        Optional<String> image =
-                spec.image().or(() -> template.map(Template::image)).map(InstanceSpecs::requireImage);
+        Optional<Template> template = spec.template().map(this::template).map(Needing.Template::template);
+        Optional<String> image = spec.image()
+                .or(() -> template.filter(found -> !isFrom(template(found.name()), old.image))
+                        .map(Template::image))
+                .map(InstanceSpecs::requireImage);
         Optional<String> model = spec.model().map(hours::offeredName);
         Instance draft = copy(old);
         if (old.isSaved()) {
@@ -132,9 +148,19 @@ record InstanceSpecs(Grid grid, Hours hours) {
         return draft;
     }
 
-    private Template template(String name) {
-        return grid.templates.stream()
-                .filter(template -> template.name().equalsIgnoreCase(name))
+    /** Tags do not count, so a disk keeps its image when its template gets a newer one. */
+    private static boolean isFrom(Needing.Template template, String image) {
+        return template.choices().stream()
+                .anyMatch(choice -> repository(choice.image()).equals(repository(image)));
+    }
+
+    private static String repository(String image) {
+        return image.replaceFirst("[:@][^/]*$", "");
+    }
+
+    private Needing.Template template(String name) {
+        return grid.fullTemplates.stream()
+                .filter(full -> full.template().name().equalsIgnoreCase(name))
                 .findFirst()
                 .orElseThrow(() -> ApiException.invalid(
                         "template",
@@ -184,6 +210,7 @@ record InstanceSpecs(Grid grid, Hours hours) {
     /** What a cluster must support to run it. */
     static Set<String> needs(Instance instance) {
         Set<String> needs = new TreeSet<>(Set.of(Syncing.IMAGE, Syncing.DISKS));
+        needs.addAll(new InstanceFit(instance).needs());
         if (!instance.isFilesOnly && !instance.ports.isEmpty()) {
             needs.add(Syncing.PORTS);
         }

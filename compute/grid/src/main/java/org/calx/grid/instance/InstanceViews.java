@@ -21,6 +21,11 @@ import org.calx.grid.state.Node;
 public record InstanceViews(Grid grid) {
     /** An instance as it is now. */
     public InstanceView view(Instance instance) {
+        return view(instance, Optional.empty());
+    }
+
+    /** The same with a message for when it has no other. */
+    public InstanceView view(Instance instance, Optional<String> note) {
         Cluster cluster = grid.cluster(instance.clusterId);
         Lease disk = grid.leases.find(instance.diskLeaseId).orElseThrow();
         Optional<Lease> lease = Optional.ofNullable(grid.leases.get(instance.leaseId));
@@ -36,7 +41,8 @@ public record InstanceViews(Grid grid) {
                         trouble(instance)
                                 .or(() -> job.map(found -> found.message))
                                 .or(() -> lease.flatMap(Renewals::warning))
-                                .or(() -> Optional.ofNullable(instance.message))),
+                                .or(() -> Optional.ofNullable(instance.message))
+                                .or(() -> note)),
                 instance.image,
                 instance.model,
                 instance.units,

@@ -15,6 +15,7 @@ import org.calx.grid.internal.DiskCopies;
 import org.calx.grid.internal.DiskGrace;
 import org.calx.grid.internal.DiskRent;
 import org.calx.grid.internal.DiskState;
+import org.calx.grid.internal.FailedStarts;
 import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.internal.UnclaimedItem;
 import org.calx.grid.internal.WorkloadStates;
@@ -241,7 +242,9 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         grid.changed(instance).hasFailedStart |= !job.hasRun
                 && job.exitCode == null
                 && (job.state == JobState.FAILED || lease.endS - lease.startS >= Renewals.STEP_S);
-        if (!instance.hasRun && !instance.hasDisk && !job.hasRun && job.exitCode == null) {
+        boolean isDiskUnused =
+                !instance.hasDisk || instance.isFirstStart && job.attempt == 1 && FailedStarts.isHostFault(job);
+        if (!instance.hasRun && isDiskUnused && !job.hasRun && job.exitCode == null) {
             instances.discard(instance, InstanceState.FAILED, reason);
             if (instance.isSaved()) {
                 notify(instance, "disk_saved", instance.storage.copyDueS);
@@ -260,6 +263,9 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     private static String reason(Job job, Lease lease) {
         if (lease.state == LeaseState.REJECTED) {
             return lease.notes.getLast().text();
+        }
+        if (FailedStarts.isHostFault(job)) {
+            return job.message + "; this start costs nothing";
         }
         if (job.exitCode != null) {
             return "its command ended with exit code " + job.exitCode + (job.message == null ? "" : ": " + job.message);

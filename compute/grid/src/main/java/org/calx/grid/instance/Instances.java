@@ -17,6 +17,7 @@ import org.calx.grid.internal.DiskActions;
 import org.calx.grid.internal.DiskCopies;
 import org.calx.grid.internal.DiskRent;
 import org.calx.grid.internal.FileVisits;
+import org.calx.grid.internal.InstanceFit;
 import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.job.Jobs;
@@ -87,23 +88,24 @@ public final class Instances {
 
     /** What {@link #start} would cost. */
     public InstanceQuote quote(int accountId, InstanceSpec spec) {
-        return quote(accountId, new Disks.InstanceSpec(spec, Optional.empty()));
+        return quote(accountId, new Disks.InstanceSpec(spec, Optional.empty(), Optional.empty()));
     }
 
     /** The same with volumes. */
     public InstanceQuote quote(int accountId, Disks.InstanceSpec spec) {
-        Instance draft = draft(accountId, spec.spec(), spec.volumes());
+        Instance draft = draft(accountId, spec);
         return costs.quote(draft, place(draft));
     }
 
     /** The same with its account's own hours, and what can interrupt it. */
     public Quoted.InstanceQuote quoteTerms(int accountId, Disks.InstanceSpec spec) {
-        Instance draft = draft(accountId, spec.spec(), spec.volumes());
+        Instance draft = draft(accountId, spec);
         InstanceRentals.Place place = place(draft);
         return rentals.withTerms(draft, place, costs.quote(draft, place));
     }
 
-    private Instance draft(int accountId, InstanceSpec spec, Optional<List<String>> volumes) {
+    private Instance draft(int accountId, Disks.InstanceSpec wanted) {
+        InstanceSpec spec = wanted.spec();
         Optional<Instance> known = find(accountId, spec.name());
         known.filter(old -> old.isKept() || old.isSaved()).ifPresent(grid.ownership::requireEntry);
         if (known.filter(old -> !old.isPlaced() && !old.isSaved()).isPresent()
@@ -115,8 +117,7 @@ public final class Instances {
         if (known.flatMap(this::machines).isPresent()) {
             throw GridErrors.WRONG_STATE.because(spec.name() + " runs already; stop it first to change it");
         }
-        Instance draft = specs.draft(accountId, spec, known.filter(old -> old.isPlaced() || old.isSaved()));
-        draft.storage.volumes = volumes.orElse(draft.storage.volumes);
+        Instance draft = specs.draft(accountId, wanted, known.filter(old -> old.isPlaced() || old.isSaved()));
         grid.diskFiles.requireVolumes(draft);
         return draft;
     }
@@ -127,6 +128,7 @@ public final class Instances {
             return changes.place(draft);
         }
         InstanceRentals.Place place = rentals.find(draft, InstanceSpecs.needs(draft));
+        draft.image = new InstanceFit(draft).image(place.node());
         draft.nodeId = place.node().id;
         draft.clusterId = place.node().clusterId;
         draft.diskPriceMicros = rentals.diskPriceMicros(place.node().cluster);
@@ -139,7 +141,7 @@ public final class Instances {
 
     /** Creates an instance or starts it again. A repeated request changes nothing. */
     public Instance start(int accountId, StartInstance request) {
-        return start(accountId, new Disks.StartInstance(request, Optional.empty()));
+        return start(accountId, new Disks.StartInstance(request, Optional.empty(), Optional.empty()));
     }
 
     /** The same with volumes. */
@@ -150,7 +152,7 @@ public final class Instances {
         if (earlier.isPresent()) {
             return grid.instances.owned(accountId, earlier.get());
         }
-        Instance draft = draft(accountId, request.spec(), order.volumes());
+        Instance draft = draft(accountId, new Disks.InstanceSpec(request.spec(), order.volumes(), order.needs()));
         InstanceRentals.Place place = place(draft);
         InstanceQuote quote = costs.quote(draft, place);
         require(request, draft, place, quote);
@@ -248,6 +250,7 @@ public final class Instances {
     void launch(Instance instance) {
         String requestId = "instance " + instance.diskId + " after " + instance.jobId;
         Lease lease = rentals.rentMachines(instance, requestId);
+        new InstanceFit(instance).settleOn(grid.nodes.get(instance.nodeId));
         Job job = new Job();
         job.accountId = instance.accountId;
         job.requestId = requestId;
@@ -260,6 +263,7 @@ public final class Instances {
         job.image = DiskCopies.imageToPull(instance);
         job.needs = InstanceSpecs.needs(instance);
         job.nodes = 1;
+        job.readyAttempt = instance.isFilesOnly ? null : 0;
         if (!instance.isFilesOnly && !instance.ports.isEmpty()) {
             Endpoints.publishInstance(job, instance.name, instance.ports);
         }

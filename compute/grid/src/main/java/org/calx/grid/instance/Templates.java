@@ -11,6 +11,8 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.api.Instancing.Template;
+import org.calx.grid.api.internal.Needing;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.job.Jobs;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;
@@ -27,6 +29,11 @@ public final class Templates {
 
     /** @throws UserError naming the file and what is wrong in it */
     public static List<Template> of(ConfigFile config) {
+        return withNeeds(config).stream().map(Needing.Template::template).toList();
+    }
+
+    /** The same with their needs and images. */
+    public static List<Needing.Template> withNeeds(ConfigFile config) {
         Optional<Path> file = config.optionalPath(KEY);
         try (InputStream in = file.isPresent()
                 ? Files.newInputStream(file.get())
@@ -35,8 +42,8 @@ public final class Templates {
             if (!root.isArray()) {
                 throw new IllegalArgumentException("it must be a JSON array of templates");
             }
-            List<Template> all = root.valueStream().map(Templates::read).toList();
-            if (all.stream().map(Template::name).distinct().count() < all.size()) {
+            List<Needing.Template> all = root.valueStream().map(Templates::read).toList();
+            if (all.stream().map(each -> each.template().name()).distinct().count() < all.size()) {
                 throw new IllegalArgumentException("two templates have the same name");
             }
             return all;
@@ -49,20 +56,34 @@ public final class Templates {
         }
     }
 
-    private static Template read(JsonNode node) {
+    private static Needing.Template read(JsonNode node) {
         try {
-            JsonNode schema = Schemas.of(Template.class).deepCopy().put("additionalProperties", false);
-            Template template = ApiJson.MAPPER.treeToValue(Validator.read(schema, node), Template.class);
+            JsonNode schema = Schemas.of(Needing.Template.class).deepCopy().put("additionalProperties", false);
+            Needing.Template full = ApiJson.MAPPER.treeToValue(Validator.read(schema, node), Needing.Template.class);
+            Template template = full.template();
             InstanceSpecs.requireName(template.name());
             InstanceSpecs.requireImage(template.image());
             template.ports().ifPresent(InstanceSpecs::ports);
             template.env().ifPresent(Jobs::environment);
-            return template;
+            JsonNode imageSchema =
+                    Schemas.of(Needing.TemplateImage.class).deepCopy().put("additionalProperties", false);
+            node.path("images").forEach(image -> Validator.read(imageSchema, image));
+            return new Needing.Template(
+                    template,
+                    full.needs().map(needs -> List.copyOf(Needs.read(needs))),
+                    full.images()
+                            .map(images ->
+                                    images.stream().map(Templates::checked).toList()));
         } catch (ApiException e) {
             throw new IllegalArgumentException(
                     "template " + node.path("name").asString("") + ": "
                             + e.param().orElse("") + " " + e.reason(),
                     e);
         }
+    }
+
+    private static Needing.TemplateImage checked(Needing.TemplateImage written) {
+        return new Needing.TemplateImage(
+                InstanceSpecs.requireImage(written.image()), List.copyOf(Needs.read(written.needs())));
     }
 }

@@ -168,6 +168,7 @@ public record DiskCopies(Grid grid) {
         if (call.imageDigest().filter(digest -> !digest.matches(Saving.DIGEST)).isPresent()) {
             throw ApiException.invalid("image_digest", "must be sha256: and 64 hex digits");
         }
+        new DiskRent(grid).onSaved(instance);
         DiskState state = grid.changed(instance).storage;
         state.copy = new DiskState.Copy(
                 archive,

@@ -27,6 +27,11 @@ public record DiskRent(Grid grid) {
         instance.hasFailedStart = false;
     }
 
+    /** Records that its buyer has got the disk's files by a save. Otherwise a start that is made to fail would make their storage free. */
+    public void onSaved(Instance instance) {
+        grid.changed(instance).deliveredS = grid.nowS();
+    }
+
     /**
      * Decides on the time since the disk was last shown, once its lease has ended. It needs an open transaction.
      *
@@ -38,7 +43,7 @@ public record DiskRent(Grid grid) {
             return;
         }
         Node node = grid.nodes.get(instance.nodeId);
-        long fromS = Math.max(disk.startS, instance.shownS);
+        long fromS = Math.max(disk.startS, Math.max(instance.shownS, instance.deliveredS));
         Placement placement = grid.changed(disk).placements.getFirst();
         if (instance.isDiskMissing
                 || instance.hasFailedStart

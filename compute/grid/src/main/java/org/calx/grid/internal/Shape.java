@@ -3,19 +3,57 @@ package org.calx.grid.internal;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.grid.api.internal.Sizing.Minimum;
+import org.calx.grid.state.Node;
 
-/** Amounts of cores, memory and disk. In what a node has, 0 is unknown; in what a buyer needs, it is any. */
-public record Shape(long cores, long memoryMib, long diskMib) {
+/** Amounts of cores, memory and disk. In what a node has, 0 is unknown; in what a buyer needs, it is any, and there can be other {@link Needs}. */
+public record Shape(long cores, long memoryMib, long diskMib, List<String> needs) {
     public static final Shape ANY = new Shape(0, 0, 0);
 
     private static final BigDecimal MIB_PER_GIB = BigDecimal.valueOf(1_024);
 
+    /** Fills in what older stored shapes lack. */
+    public Shape {
+        needs = needs == null ? List.of() : needs;
+    }
+
+    /** Only amounts. */
+    public Shape(long cores, long memoryMib, long diskMib) {
+        this(cores, memoryMib, diskMib, List.of());
+    }
+
+    /** The same with the conditions on nodes among a workload's needs. */
+    public Shape and(Collection<String> more) {
+        return new Shape(
+                cores,
+                memoryMib,
+                diskMib,
+                Stream.concat(needs.stream(), more.stream().filter(Needs::isOfNode))
+                        .distinct()
+                        .toList());
+    }
+
+    /** The same without its other needs. */
+    public Shape amounts() {
+        return new Shape(cores, memoryMib, diskMib);
+    }
+
+    /** Whether a node has this share for each GPU or core, and meets the other needs. */
+    public boolean isMetBy(Node node) {
+        return node.share().covers(this) && Needs.areMetBy(node, needs);
+    }
+
     /** What a demand needs in all. */
     public static Shape of(Minimum minimum) {
-        return new Shape(minimum.cpus().orElse(0), mib(minimum.memoryGib()), mib(minimum.diskGib()));
+        return new Shape(
+                minimum.cpus().orElse(0),
+                mib(minimum.memoryGib()),
+                mib(minimum.diskGib()),
+                List.copyOf(Needs.combine(Needs.read(minimum.needs().orElse(List.of())), List.of())));
     }
 
     private static long mib(Optional<BigDecimal> gib) {
@@ -39,11 +77,12 @@ public record Shape(long cores, long memoryMib, long diskMib) {
 
     /** What each of so many GPUs or cores must bring, rounded up. */
     public Shape dividedBy(int units) {
-        return new Shape(Math.ceilDiv(cores, units), Math.ceilDiv(memoryMib, units), Math.ceilDiv(diskMib, units));
+        return new Shape(
+                Math.ceilDiv(cores, units), Math.ceilDiv(memoryMib, units), Math.ceilDiv(diskMib, units), needs);
     }
 
     public Shape times(int count) {
-        return new Shape(cores * count, memoryMib * count, diskMib * count);
+        return new Shape(cores * count, memoryMib * count, diskMib * count, needs);
     }
 
     /** The lower of each amount. */

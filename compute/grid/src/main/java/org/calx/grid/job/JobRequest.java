@@ -10,7 +10,9 @@ import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.api.internal.Batching.Batch;
+import org.calx.grid.internal.ImageNeeds;
 import org.calx.grid.internal.JobProviders;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.job.TaskFile.Member;
@@ -61,6 +63,14 @@ record JobRequest(
             List<String> array = batch.array().orElse(List.of());
             List<Member> members = file.members(task.env().orElse(Map.of()), secrets.keySet(), array);
             members.forEach(member -> check(member.spec()));
+            if (!file.needs().contains(Needs.UNCHECKED)
+                    && file.runsDocker()
+                    && !members.getFirst().spec().env().containsKey("DOCKER_HOST")
+                    && !secrets.containsKey("DOCKER_HOST")) {
+                throw new IllegalArgumentException(
+                        "it runs Docker, and a job has no Docker daemon; name the container as the job's image instead,"
+                                + " or add needs: unchecked if that command is never reached");
+            }
             checkProviders(grid, accountId, file.providers(), task.leaseId());
             Wish wish = task.leaseId()
                     .map(Wish::on)
@@ -140,6 +150,7 @@ record JobRequest(
     Set<String> needs() {
         Member first = members.getFirst();
         Set<String> needs = first.spec().needs();
+        needs.addAll(Needs.combine(file.needs(), image.map(ImageNeeds::of).orElse(List.of())));
         image.ifPresent(_ -> needs.add(Syncing.IMAGE));
         if (!ports.isEmpty()) {
             needs.add(Syncing.PORTS);

@@ -66,6 +66,7 @@ public record JobSpec(
             "checkpoint_every",
             "time_limit",
             "network",
+            "needs",
             "ports",
             "service",
             "num_nodes",
@@ -137,6 +138,11 @@ public record JobSpec(
                 .filter(node -> JobYaml.fields(node, "resources", RESOURCE_KEYS, UNSUPPORTED_RESOURCES)
                         .containsKey("hours"))
                 .isPresent();
+    }
+
+    /** Whether a valid file has the key {@code needs}. */
+    public static boolean statesNeeds(String text) {
+        return !new TaskFile(text, Optional.empty()).needs().isEmpty();
     }
 
     /** Whether a valid file names or excludes a provider. */

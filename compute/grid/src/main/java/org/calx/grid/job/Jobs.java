@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Running.Logs;
 import org.calx.grid.api.Running.Submit;
+import org.calx.grid.internal.FailedStarts;
 import org.calx.grid.internal.Hours;
 import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.internal.WorkloadStates;
@@ -238,6 +239,7 @@ public final class Jobs {
             job.exitCode = report.exitCode().orElse(null);
             job.startedS = job.state == JobState.RUNNING ? job.startedS : grid.nowS();
             finish(job, report.state(), message);
+            new FailedStarts(grid).onEnded(job);
             if (job.isCheck && job.exitCode != null) {
                 new GradeChecks(grid, this).judge(job);
             }

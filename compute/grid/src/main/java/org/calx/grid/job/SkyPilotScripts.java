@@ -22,7 +22,21 @@ final class SkyPilotScripts {
     private static final String SUDO = "command -v sudo >/dev/null || [ \"$(id -u)\" != 0 ] ||"
             + " sudo() { while [ \"${1#-}\" != \"$1\" ]; do shift; done; env \"$@\"; }; ";
 
+    private static final Pattern DOCKER = Pattern.compile(
+            "(?:^|[;&|(]|\\b(?:then|do|else|sudo(?: -\\w)?|exec|time|nohup) ) *+(?:\\w++=\\S*+ ){0,5}(?:nvidia-)?docker"
+                    + "(?: ++(?:container |image )?(?:run|buildx?|pull|compose|exec|start|create|load)|-compose)\\b");
+
+    private static final Pattern TEXT = Pattern.compile("\"[^\"]*+\"|'[^']*+'|(?<!\\S)#.*");
+
     private SkyPilotScripts() {}
+
+    /** Whether they use a Docker daemon, and name none elsewhere. */
+    static boolean runDocker(String scripts) {
+        return !scripts.contains("DOCKER_HOST")
+                && scripts.lines().filter(line -> line.contains("docker")).anyMatch(line -> DOCKER.matcher(
+                                TEXT.matcher(line.strip()).replaceAll(""))
+                        .find());
+    }
 
     /** What runs before each, on one line: SkyPilot goes on after a command that fails, and calls the working folder {@code ~/sky_workdir}. */
     static String preamble(String scripts) {

@@ -18,7 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.internal.JobProviders;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.internal.Wish;
+import org.calx.service.method.ApiException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 
@@ -103,6 +105,21 @@ final class TaskFile {
             throw at(node, what + " must not contain a NUL character");
         }
         return script;
+    }
+
+    /** The needs that it states. */
+    Set<String> needs() {
+        Node node = fields.get("needs");
+        try {
+            return node == null ? Set.of() : Needs.read(JobYaml.list(node, "needs"));
+        } catch (ApiException e) {
+            throw new IllegalArgumentException(at(node, "needs " + e.reason()).getMessage(), e);
+        }
+    }
+
+    /** Whether its scripts plainly need a Docker daemon on their own machine. */
+    boolean runsDocker() {
+        return SkyPilotScripts.runDocker(setup.orElse("") + "\n" + command);
     }
 
     JobProviders providers() {

@@ -8,6 +8,7 @@ import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Batching.RunBatch;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.market.JobRentals;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -57,10 +58,13 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
     Cluster requireFit(int accountId, long leaseId, Set<String> needs, int nodes) {
         Lease lease = Jobs.usable(rentals.hours().held(accountId, leaseId));
         Cluster cluster = grid.cluster(lease.clusterId);
-        if (!cluster.features.containsAll(needs)) {
+        if (!Needs.areMetBy(cluster, needs)) {
             throw GridErrors.WRONG_STATE.because("the job needs a cluster that " + JobRentals.lacking(cluster, needs)
                     + ", which that of lease " + leaseId + " does not");
         }
+        Needs.unmet(lease, grid.nowS(), needs).ifPresent(reason -> {
+            throw GridErrors.WRONG_STATE.because("the job cannot run on lease " + leaseId + ": " + reason);
+        });
         int has = lease.slots(grid.nowS()).size();
         if (nodes > 0 && nodes != has) {
             throw GridErrors.WRONG_STATE.because(

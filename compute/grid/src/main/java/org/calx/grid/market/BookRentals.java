@@ -60,7 +60,7 @@ record BookRentals(Grid grid, LeaseBook book, IdleOffers idle) {
                                 .filter(placement -> placement.units < placement.node.spec.units())
                                 .count()
                         <= 1
-                && taken.stream().allMatch(placement -> placement.node.share().covers(want.minShare()));
+                && taken.stream().allMatch(placement -> want.minShare().isMetBy(placement.node));
         Match.Offer source = new Match.Offer(offer, grid.leases.get(offer.leaseId));
         return fits
                 ? Optional.of(new Match(want, grid.cluster(offer.clusterId), taken, offer.priceMicros, null, source))

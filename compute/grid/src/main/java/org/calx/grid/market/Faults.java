@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -16,6 +17,10 @@ public record Faults(Grid grid) {
     public void report(Cluster cluster, List<Syncing.Fault> faults) {
         Map<Long, String> reasons = new HashMap<>();
         faults.forEach(fault -> reasons.put(fault.leaseId(), Texts.line(fault.reason())));
+        cluster.leases.stream()
+                .filter(lease -> lease.isLive() && lease.startS <= grid.nowS())
+                .forEach(lease -> Needs.withdrawn(lease, grid.nowS())
+                        .ifPresent(reason -> reasons.putIfAbsent(lease.place(), reason)));
         List<Lease> changed = cluster.leases.stream()
                 .filter(lease -> lease.isLive() && lease.clusterId == cluster.id)
                 // The fault of a place must not make its later hours free to release.

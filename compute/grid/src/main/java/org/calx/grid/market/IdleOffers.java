@@ -176,7 +176,7 @@ record IdleOffers(Grid grid, Leases leases, LeaseBook book) {
         Cluster cluster = grid.cluster(offer.clusterId);
         List<Packing.Room> rooms = idle(grid, source, want.fromS(), want.toS()).stream()
                 .filter(each -> each.node.isSellable(want.grade(), grid)
-                        && each.node.share().covers(want.minShare())
+                        && want.minShare().isMetBy(each.node)
                         && !each.node.hasMaintenance(want.fromS(), want.toS()))
                 .map(each -> new Packing.Room(
                         each.node, new Tenancy.Space(each.units, each.units, 0), Packing.Effect.NONE, false, 0))

@@ -17,8 +17,11 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.internal.FailedStarts;
 import org.calx.grid.internal.FileVisits;
 import org.calx.grid.internal.Hours;
+import org.calx.grid.internal.InstanceFit;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Storing;
@@ -86,7 +89,8 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                         want,
                         1,
                         node -> isAccepted.test(node.cluster)
-                                && node.cluster.features.containsAll(needs)
+                                && Needs.areMetBy(node, needs)
+                                && new InstanceFit(instance).suits(node)
                                 && freeGb(node) >= instance.diskGb
                                 && disksAt(node.cluster) < Storing.MAX_DISKS)
                 .filter(match ->
@@ -172,14 +176,16 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 .filter(cluster -> matcher.sells(cluster, want.model())
                         && want.accepts(cluster)
                         && grid.providers.serves(cluster, instance.accountId)
-                        && cluster.features.containsAll(needs));
+                        && Needs.areMetBy(cluster, needs));
     }
 
     /** Of equal nodes, the first. */
     private Optional<Place> best(Instance instance, Stream<Node> nodes, Optional<String> obstacle) {
-        return nodes.map(node -> match(instance, node))
+        return nodes.filter(new InstanceFit(instance)::suits)
+                .map(node -> match(instance, node))
                 .sorted(Comparator.comparing(
-                                (Match match) -> !match.cluster().features.contains(Syncing.NETWORK))
+                                (Match match) -> new FailedStarts(grid).isAvoided(instance.accountId, match.cluster()))
+                        .thenComparing(match -> !match.cluster().features.contains(Syncing.NETWORK))
                         .thenComparingLong(Match::priceMicros))
                 .filter(match -> freeGb(match.placements().getFirst().node) >= instance.diskGb
                         && disksAt(match.cluster()) < Storing.MAX_DISKS)
@@ -189,6 +195,14 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
 
     /** @throws ApiException with the market's own reason, if it has no such machines for a lease either */
     private String whyNot(Instance instance, Set<String> needs) {
+        List<Node> offered = clusters(instance, Set.of(Syncing.DISKS), Want.of(demand(instance), grid.nowS()))
+                .flatMap(cluster -> cluster.pool(instance.model).nodes.stream())
+                .filter(node -> node.isSellable(GradeClass.C, grid))
+                .toList();
+        return new InstanceFit(instance).whyNone(offered).orElseGet(() -> whyNoRoom(instance, needs));
+    }
+
+    private String whyNoRoom(Instance instance, Set<String> needs) {
         Want want = matcher.match(
                         demand(instance),
                         Matcher.Sources.FREE_NODES,
@@ -231,7 +245,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                     "gpus", "must be at most " + node.spec.units() + ", which the node with its disk has");
         }
         Match match = ownFirst(instance, node, Long.MAX_VALUE);
-        return place(match, Optional.ofNullable(obstacle(instance, node, match, needs)));
+        return place(match, Optional.ofNullable(new HomeObstacles(grid, matcher).find(instance, node, match, needs)));
     }
 
     private Match match(Instance instance, Node node) {
@@ -247,40 +261,6 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                         : instance.priceMicros;
         return matcher.running.cheapen(
                 new Match(want, node.cluster, List.of(Placement.on(node, units, nowS, want.toS())), priceMicros, null));
-    }
-
-    private String obstacle(Instance instance, Node node, Match match, Set<String> needs) {
-        Want want = match.want();
-        // Its files need none of the GPUs that may have failed.
-        if (instance.isFilesOnly ? node.silent : node.isDown()) {
-            return "the node that has its disk " + (node.silent ? "is offline" : "has failed");
-        }
-        if (instance.isDiskMissing) {
-            return "its provider cannot find its disk";
-        }
-        if (!node.cluster.features.containsAll(needs)) {
-            return "its provider's agent does not run instances at present";
-        }
-        if (instance.isFilesOnly) {
-            return new FileVisits(grid, node).obstacle(instance.accountId).orElse(null);
-        }
-        if (!match.placements().getFirst().draws.isEmpty()) {
-            return null;
-        }
-        if (!node.isOffered(want.fromS(), want.toS())) {
-            return "its provider has unlisted the node, or announced maintenance, for the next hour";
-        }
-        if (!matcher.sells(node.cluster, instance.model) || !grid.bars.admits(node.cluster, instance.accountId)) {
-            return "its provider does not offer you the node at present";
-        }
-        int free = matcher.rooms(node.cluster, want).stream()
-                .filter(room -> room.node() == node)
-                .mapToInt(Packing.Room::units)
-                .sum();
-        return free >= want.units()
-                ? null
-                : "the node that has its disk has " + free + " " + instance.model
-                        + " free for the next hour, and it needs " + want.units();
     }
 
     /** Rents the first hour of a place without an obstacle. */

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.internal.Wish.Choice;
 import org.calx.grid.state.Amounts;
@@ -115,13 +116,13 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, P
                 .filter(cluster -> rentals.matcher().sells(cluster, model)
                         && grid.providers.serves(cluster, buyer)
                         && among.test(cluster)
-                        && cluster.features.containsAll(needs)
+                        && Needs.areMetBy(cluster, needs)
                         && choice.demand()
                                 .region()
                                 .map(cluster.region::equalsIgnoreCase)
                                 .orElse(true))
                 .flatMap(cluster -> cluster.pool(model).nodes.stream())
-                .filter(node -> node.isSellable(choice.demand().grade(), grid))
+                .filter(node -> node.isSellable(choice.demand().grade(), grid) && Needs.areMetBy(node, needs))
                 .toList();
     }
 

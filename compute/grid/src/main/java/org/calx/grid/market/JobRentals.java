@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,7 +14,9 @@ import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.internal.FailedStarts;
 import org.calx.grid.internal.Hours;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.internal.WorkloadStates;
@@ -168,13 +171,25 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     }
 
     Match match(int buyer, Demand demand, Shape minimum, Set<String> needs, int nodes, Predicate<Cluster> among) {
+        Shape shape = minimum.and(needs);
         return own(buyer)
                 .orMarket(
                         demand,
-                        minimum,
+                        shape,
                         nodes,
-                        among.and(cluster -> cluster.features.containsAll(needs)),
-                        () -> onMarket(buyer, demand, minimum, needs, nodes, among));
+                        among.and(cluster -> Needs.areMetBy(cluster, needs)),
+                        () -> avoidingFailures(
+                                buyer, clusters -> onMarket(buyer, demand, shape, needs, nodes, among.and(clusters))));
+    }
+
+    private Match avoidingFailures(int buyer, Function<Predicate<Cluster>, Match> search) {
+        Predicate<Cluster> hasFailed = cluster -> new FailedStarts(grid).isAvoided(buyer, cluster);
+        Match best = search.apply(_ -> true);
+        try {
+            return hasFailed.test(best.cluster()) ? search.apply(hasFailed.negate()) : best;
+        } catch (ApiException noOther) {
+            return best;
+        }
     }
 
     /** What workloads may do with leases. */
@@ -193,12 +208,12 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 minimum,
                 Matcher.Sources.FREE_NODES,
                 among.and(cluster -> grid.providers.serves(cluster, buyer)));
-        if (match.cluster().features.containsAll(needs) && hasLayout(match, nodes)) {
+        if (Needs.areMetBy(match.cluster(), needs) && hasLayout(match, nodes)) {
             return match;
         }
-        boolean isLayout = match.cluster().features.containsAll(needs)
+        boolean isLayout = Needs.areMetBy(match.cluster(), needs)
                 || grid.clusters.open().stream()
-                        .anyMatch(cluster -> cluster.features.containsAll(needs)
+                        .anyMatch(cluster -> Needs.areMetBy(cluster, needs)
                                 && matcher.sells(cluster, match.want().model())
                                 && !hasNodes(cluster, demand.model(), demand.gpus(), nodes));
         String reason = isLayout
@@ -226,10 +241,11 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     /** What a cluster cannot do, as the end of a sentence. */
     public static String lacking(Cluster cluster, Set<String> needs) {
         return needs.stream()
-                .filter(need -> !cluster.features.contains(need))
+                .filter(need -> !Needs.isOfNode(need) && !cluster.features.contains(need))
                 .map(need -> switch (need) {
                     case Syncing.IMAGE -> "runs buyers' images";
                     case Batching.SHARED_VOLUMES -> "shares volumes, and adds local files to them";
+                    case Syncing.OWN_KERNEL -> "gives each tenant its own kernel";
                     case Syncing.S3 -> "moves data to and from S3";
                     case Syncing.PORTS -> "gives ports URLs";
                     case Syncing.VOLUMES -> "keeps volumes";
@@ -241,7 +257,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     }
 
     private boolean suits(Cluster cluster, int buyer, Set<String> needs) {
-        return grid.providers.serves(cluster, buyer) && cluster.features.containsAll(needs);
+        return grid.providers.serves(cluster, buyer) && Needs.areMetBy(cluster, needs);
     }
 
     private boolean hasNodes(Cluster cluster, String model, int units, int nodes) {

@@ -19,6 +19,7 @@ import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.green.Carbon;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
@@ -113,8 +114,14 @@ public final class Matcher {
                 && cleanest(want.atAnyPrice(), demand.flexibleHours(), sources, admits)
                         .isEmpty()
                 && best(want.atAnyPrice().with(Shape.ANY), sources, admits).isPresent()) {
-            throw GridErrors.NO_CAPACITY.because("no " + want.units() + " " + want.model() + " that are free come with "
-                    + minimum.describe() + "; calx compute prices lists what comes with each");
+            String lack = best(want.atAnyPrice().with(want.minShare().amounts()), sources, admits).stream()
+                    .flatMap(other -> other.placements().stream())
+                    .flatMap(placement -> Needs.unmet(placement.node, minimum.needs()).stream())
+                    .findFirst()
+                    .map("suit it: "::concat)
+                    .orElse("come with " + minimum.describe());
+            throw GridErrors.NO_CAPACITY.because("no " + want.units() + " " + want.model() + " that are free " + lack
+                    + "; calx compute prices lists what comes with each");
         }
         Optional<Match> match = cleanest(want, demand.flexibleHours(), sources, admits);
         return match.orElseThrow(() -> GridErrors.NO_CAPACITY.because(whyNot(want, sources, admits)));

@@ -4,10 +4,10 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.calx.grid.api.Renting.Offer;
@@ -16,6 +16,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.green.Carbon;
 import org.calx.grid.green.Certificates;
+import org.calx.grid.internal.Platforms;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
@@ -80,16 +81,21 @@ public final class Offers {
         long nowS = grid.nowS();
         List<Packing.Room> rooms = matcher.rooms(
                 cluster, new Want(model, 1, nowS, nowS + Amounts.HOUR_S, Tier.STANDARD, GradeClass.C, null, 0));
+        Map<Node, Integer> freeUnits =
+                rooms.stream().collect(Collectors.toMap(Packing.Room::node, Packing.Room::units));
         long priceMicros = pricing.priceMicros(cluster, model, Tier.STANDARD);
         cluster.pool(model).nodes.stream()
                 .filter(node -> node.isSellable(GradeClass.C, grid) && node.isListed(nowS + 1))
+                .sorted(Comparator.comparing(node -> node.spec.grade().gradeClass()))
                 .collect(Collectors.groupingBy(
-                        node -> node.spec.grade().gradeClass(), TreeMap::new, Collectors.toList()))
-                .forEach((grade, nodes) -> offers.add(sized(
+                        node -> List.of(node.spec.grade().gradeClass(), Platforms.of(node)),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .forEach((_, nodes) -> offers.add(sized(
                         nodes,
                         new Offer(
                                 model,
-                                grade,
+                                nodes.getFirst().spec.grade().gradeClass(),
                                 standardUnits(nodes),
                                 cluster.region,
                                 cluster.name,
@@ -98,9 +104,8 @@ public final class Offers {
                                 nodes.stream()
                                         .mapToInt(node -> node.spec.units())
                                         .sum(),
-                                rooms.stream()
-                                        .filter(room -> room.node().spec.grade().gradeClass() == grade)
-                                        .mapToInt(Packing.Room::units)
+                                nodes.stream()
+                                        .mapToInt(node -> freeUnits.getOrDefault(node, 0))
                                         .sum(),
                                 Amounts.decimal(priceMicros),
                                 Optional.of(Amounts.decimal(pricing.priceMicros(cluster, model, Tier.SPOT))),
@@ -144,7 +149,8 @@ public final class Offers {
                 offer,
                 Optional.of(share.cores()).filter(cores -> cores > 0),
                 Shape.gib(share.memoryMib()),
-                Shape.gib(share.diskMib()));
+                Shape.gib(share.diskMib()),
+                Platforms.commonTo(nodes));
     }
 
     private Sizing.Offer resale(Lease lease) {

@@ -52,7 +52,7 @@ record OwnMatcher(Grid grid, Matcher matcher, OwnHours hours) {
     Optional<Match> best(Want want, int nodes, Predicate<Node> among) {
         Map<Long, List<Node>> byCluster = hours.nodes(want.model(), want.fromS())
                 .filter(node -> want.accepts(node.cluster)
-                        && node.share().covers(want.minShare())
+                        && want.minShare().isMetBy(node)
                         && node.spec.grade().gradeClass().compareTo(want.grade()) <= 0
                         && among.test(node))
                 .collect(Collectors.groupingBy(node -> node.clusterId, TreeMap::new, Collectors.toList()));

@@ -74,9 +74,7 @@ final class Packing {
                 continue;
             }
             Tenancy.Space space = new Tenancy(grid, node, nowS).space(want, isSold);
-            if (space.units() > 0
-                    && node.share().covers(want.minShare())
-                    && !node.hasMaintenance(want.fromS(), want.toS())) {
+            if (space.units() > 0 && want.minShare().isMetBy(node) && !node.hasMaintenance(want.fromS(), want.toS())) {
                 rooms.add(new Room(
                         node,
                         space,

@@ -16,6 +16,7 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.Draw;
 import org.calx.grid.internal.LeaseUse;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Assignment;
@@ -117,7 +118,10 @@ public final class Plans {
                         .filter(lease -> lease.state == LeaseState.RUNNING)
                         .flatMap(lease -> lease.jobs.stream())
                         // A feature that fails its proof must not end the jobs that are using it.
-                        .filter(job -> job.state == Work.JobState.RUNNING || cluster.features.containsAll(job.needs))
+                        .filter(job -> job.state == Work.JobState.RUNNING
+                                || Needs.areMetBy(cluster, job.needs)
+                                        && Needs.withdrawn(grid.leases.get(job.leaseId), nowS)
+                                                .isEmpty())
                         .filter(job -> job.state == Work.JobState.RUNNING || grid.isActive(job.accountId))
                         .filter(job -> job.interruptedS == 0 && !grid.ownership.waitsOnLease(job))
                         .filter(job -> !LeaseUse.isCrowdedOut(job, grid.leases.get(job.leaseId), nowS))

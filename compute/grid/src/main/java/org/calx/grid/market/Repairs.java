@@ -13,6 +13,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
@@ -87,8 +88,7 @@ public final class Repairs {
     private boolean canMove(Lease lease, Cluster cluster) {
         return cluster.id != lease.clusterId
                 && cluster.simulated == grid.clusters.get(lease.clusterId).simulated
-                && lease.jobs.stream()
-                        .allMatch(job -> cluster.features.containsAll(job.needs) && job.allows(grid, cluster));
+                && lease.jobs.stream().allMatch(job -> Needs.areMetBy(cluster, job.needs) && job.allows(grid, cluster));
     }
 
     /** Looks for machines for a preempted lease. */
@@ -142,7 +142,7 @@ public final class Repairs {
                 lease.grade,
                 null,
                 0,
-                lease.minShare);
+                Want.shareOf(lease));
         Set<Node> own =
                 lease.current(nowS).stream().map(placement -> placement.node).collect(Collectors.toSet());
         OwnHours hours = new OwnHours(grid, lease.accountId, lease.userId, lease.tier);
@@ -151,7 +151,9 @@ public final class Repairs {
         Stream<Node> idle = lease.origin != Lease.Origin.JOB
                 ? Stream.empty()
                 : hours.nodes(lease.model, want.fromS())
-                        .filter(node -> node.clusterId == old.clusterId && lease.committedToS <= nowS)
+                        .filter(node -> node.clusterId == old.clusterId
+                                && want.minShare().isMetBy(node)
+                                && lease.committedToS <= nowS)
                         .filter(node -> hours.place(node, old.units, want.fromS(), old.toS)
                                 .filter(found ->
                                         found.drawnUntilS(want.fromS()) >= (isDrawing ? want.fromS() + 1 : old.toS))

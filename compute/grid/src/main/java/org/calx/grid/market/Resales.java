@@ -134,7 +134,7 @@ public final class Resales {
                         .subMap(want.fromS(), false, want.toS(), false)
                         .isEmpty()
                 && offered.current(want.fromS()).stream()
-                        .allMatch(placement -> placement.node.share().covers(want.minShare()))
+                        .allMatch(placement -> want.minShare().isMetBy(placement.node))
                 && want.accepts(cluster)
                 && grid.maySell(offered.accountId)
                 && offered.current(want.fromS()).stream()

@@ -103,7 +103,13 @@ record Want(
                 lease.grade,
                 lease.region,
                 Long.MAX_VALUE,
-                lease.minShare);
+                shareOf(lease));
+    }
+
+    /** What a lease and its jobs need of any node to which it moves. */
+    static Shape shareOf(Lease lease) {
+        return lease.minShare.and(
+                lease.jobs.stream().flatMap(job -> job.needs.stream()).toList());
     }
 
     Want with(Shape share) {

@@ -15,6 +15,7 @@ import org.calx.grid.api.Billing.SignedReport;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.LeaseMoney;
+import org.calx.grid.internal.Needs;
 import org.calx.grid.protocol.Enrolment.Outcome;
 import org.calx.grid.protocol.Enrolment.Rejection;
 import org.calx.grid.protocol.Signatures;
@@ -122,6 +123,10 @@ public final class Metering {
         long frozenS = Math.max(Math.max(placement.completeS, lease.payableS), grid.reportCutoffS());
         placement.usage.lower(fromS, Math.min(toS, frozenS), units);
         placement.usage.set(Math.max(fromS, frozenS), toS, units);
+        if (lease.fault != null && Needs.withdrawn(lease, grid.nowS()).isPresent()) {
+            // The agent does not know what the lease was promised.
+            placement.usage.lower(Math.max(fromS, lease.faultS), toS, 0);
+        }
         if (placement.node != null) {
             placement.node.outages.forEach(
                     outage -> placement.usage.set(Math.max(fromS, outage.fromS()), Math.min(toS, outage.toS()), 0));

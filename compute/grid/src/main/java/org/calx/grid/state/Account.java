@@ -91,6 +91,9 @@ public final class Account extends Document {
     /** How often the token of each endpoint has been replaced. */
     public Map<String, Integer> tokenRotations = new TreeMap<>();
 
+    /** When each cluster has last failed one of its starts. */
+    public Map<Long, Long> failedStartsS = new TreeMap<>();
+
     /** How its idle hours are offered, by {@link Lease#contract}. */
     public Map<Long, IdleFloor> idleFloors = new TreeMap<>();
 

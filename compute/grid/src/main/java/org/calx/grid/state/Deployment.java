@@ -5,10 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.grid.internal.ServiceSpec;
+import org.calx.grid.internal.UrlGrant;
 
 /** What buyers call a service: replicas of a job file behind one URL. */
 public final class Deployment extends Document {
     public String name;
+
+    /** Who else may use its URLs. */
+    public List<UrlGrant> urlGrants = List.of();
 
     /** Counts its updates. */
     public int version;

@@ -17,6 +17,7 @@ import org.calx.grid.api.Renting.Activity;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Note;
 import org.calx.grid.api.internal.Choosing.Admission;
+import org.calx.grid.api.internal.Needing;
 import org.calx.grid.internal.CardCredit;
 import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.DefaultImages;
@@ -62,6 +63,9 @@ public final class Grid {
 
     /** The starting points for instances. */
     public List<Template> templates = List.of();
+
+    /** The same with their needs and images. */
+    public List<Needing.Template> fullTemplates = List.of();
 
     /** Where disks and working folders are saved. The service sets it. */
     public DiskFiles diskFiles;

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Needing;
 import org.calx.grid.internal.DiskState;
+import org.calx.grid.internal.UrlGrant;
 import org.calx.grid.internal.WorkloadStates;
 
 /** A buyer's named container. One lease pays for its disk throughout, and each start is a job on a lease of its own. */
@@ -32,6 +34,20 @@ public final class Instance extends Document {
 
     public List<Integer> ports = List.of();
     public Map<String, String> env = Map.of();
+
+    /** The needs that its buyer has stated. */
+    public List<String> needs = List.of();
+
+    public List<String> templateNeeds = List.of();
+
+    /** Its template's images, until its first job has got one of them. */
+    public List<Needing.TemplateImage> imageChoices = List.of();
+
+    /** Whether its latest start was the first on its disk. */
+    public boolean isFirstStart;
+
+    /** Who else may use its URLs. */
+    public List<UrlGrant> urlGrants = List.of();
 
     /** See {@link JobSecrets}; null if it has none. */
     public String sealedSecrets;
@@ -78,6 +94,9 @@ public final class Instance extends Document {
 
     /** When a job was last known to run on the disk; 0 if none has. */
     public long shownS;
+
+    /** When its provider last saved the disk to the venue; 0 if it has not. */
+    public long deliveredS;
 
     /** Whether its provider has failed to start it since then. */
     public boolean hasFailedStart;
@@ -134,6 +153,8 @@ public final class Instance extends Document {
         WorkloadStates.delete(this);
         command = "";
         env = Map.of();
+        urlGrants = List.of();
+        imageChoices = List.of();
         sealedSecrets = null;
         storage.volumes = List.of();
     }

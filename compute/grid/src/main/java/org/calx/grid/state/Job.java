@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.internal.JobProviders;
+import org.calx.grid.internal.UrlGrant;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.protocol.Work.JobState;
 
@@ -36,7 +37,7 @@ public final class Job extends Document {
     /** The output received from this attempt, stored or not. */
     public long attemptBytes;
 
-    /** The features that its cluster must have. */
+    /** The features that its cluster must have, and the conditions on its nodes. */
     public Set<String> needs = new TreeSet<>();
 
     /** How many nodes share its lease equally; 0 for any layout. */
@@ -65,6 +66,12 @@ public final class Job extends Document {
 
     /** The name for which those URLs stay the same, as {@code KIND/NAME}; null if it has none of its own. */
     public String endpoint;
+
+    /** Who else may use its URLs. */
+    public List<UrlGrant> urlGrants = List.of();
+
+    /** The last attempt of an instance that was seen to work; null if it is not watched. */
+    public Integer readyAttempt;
 
     /** The names of those that it does not save. */
     public Set<String> readOnlyVolumes = Set.of();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.calx.fleet.health.NodeTwin;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.internal.GpuProofs;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.protocol.Enrolment;
@@ -23,6 +24,9 @@ public final class Node extends Document {
 
     /** What its agent says comes with each GPU or core; null if it has not said. */
     public Shape reportedShare;
+
+    /** What its agent says of its driver and processor; null if it has not said. */
+    public Sizing.NodePlatform reportedPlatform;
 
     /** What turns the times of its grade into real time. A simulated node dates its grade by the venue's clock. */
     public long gradeShiftS;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.internal.UrlGrant;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 
@@ -146,6 +147,8 @@ public final class Ownership {
                 .ifPresent(kind -> grid.runtime.makers().record(grid.sql(), caller, kind, document.id)));
         for (Document document : List.copyOf(changed)) {
             if (isOver(document)) {
+                UrlGrant.of(document)
+                        .forEach(grant -> grid.runtime.makers().forget(grid.sql(), UrlGrant.KIND, grant.digest()));
                 kind(document).ifPresent(kind -> grid.runtime.makers().forget(grid.sql(), kind, document.id));
             }
             if (document instanceof Lease lease && !lease.isOpen()) {

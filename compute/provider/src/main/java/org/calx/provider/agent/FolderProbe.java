@@ -17,6 +17,7 @@ import org.calx.table.TableFault;
 /** Reads the outputs that each node of a cluster saves in {@code FOLDER/NODE}. Names that start with a dot are being written. */
 record FolderProbe(Path folder) implements Probe {
     static final String GRADE = "grade.json";
+    private static final String PROCESSOR = "processor";
     private static final long MAX_AGE_S = 300;
 
     @Override
@@ -26,7 +27,11 @@ record FolderProbe(Path folder) implements Probe {
         for (Path file : Disk.list(folder.resolve(node))) {
             String name = file.getFileName().toString();
             try {
-                if (name.startsWith(".") || name.equals(GRADE) || !Files.isRegularFile(file) || Files.size(file) == 0) {
+                if (name.startsWith(".")
+                        || name.equals(GRADE)
+                        || name.equals(PROCESSOR)
+                        || !Files.isRegularFile(file)
+                        || Files.size(file) == 0) {
                     continue;
                 }
                 Report report = ToolOutput.read(file, List.of());
@@ -47,5 +52,12 @@ record FolderProbe(Path folder) implements Probe {
     @Override
     public Optional<Measurement> measurement(String node) {
         return Disk.load(folder.resolve(node).resolve(GRADE), Measurement.class);
+    }
+
+    @Override
+    public Optional<String> processor(String node) {
+        return Disk.text(folder.resolve(node).resolve(PROCESSOR))
+                .map(String::strip)
+                .filter(text -> text.matches("\\w{1,40}"));
     }
 }

@@ -112,19 +112,26 @@ record Link(Rpc rpc, DataLink data, String secret, long clusterId, SigningKey ke
                 Syncing.Deferral.class);
     }
 
-    /** A venue of an earlier release has no such method, and sells the nodes without it. */
     void reportShares(List<Sizing.NodeShare> shares) {
+        describeNodes("shares", shares, batch -> new Sizing.ReportShares(secret, batch));
+    }
+
+    void reportPlatforms(List<Sizing.NodePlatform> platforms) {
+        describeNodes("platforms", platforms, batch -> new Sizing.ReportPlatforms(secret, batch));
+    }
+
+    /** A venue of an earlier release has no such method, and sells the nodes without it. */
+    private <T> void describeNodes(String subject, List<T> nodes, Function<List<T>, Record> request) {
         try {
             inBatches(
-                    shares,
+                    nodes,
                     Sizing.MAX_NODES_PER_CALL,
-                    batch -> rpc.call(
-                            "public/grid.agent_report_shares", new Sizing.ReportShares(secret, batch), Outcome.class));
+                    batch -> rpc.call("public/grid.agent_report_" + subject, request.apply(batch), Outcome.class));
         } catch (RpcException e) {
             if (e.isTransient()) {
                 throw e;
             }
-            LOG.log(Level.WARNING, "offers show no memory, cores or disk: " + e.getMessage());
+            LOG.log(Level.WARNING, "offers do not show the nodes' " + subject + ": " + e.getMessage());
         }
     }
 

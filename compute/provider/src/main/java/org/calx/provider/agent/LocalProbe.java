@@ -78,4 +78,9 @@ record LocalProbe(Tools tools, Path folder, boolean coresOnly) implements Probe 
         int gpus = read("", Instant.now().getEpochSecond()).gpus().size();
         return gpus > 0 ? GpuBenchmark.measure(tools, gpus) : CpuBenchmark.measure(cores, each);
     }
+
+    @Override
+    public Optional<String> processor(String node) {
+        return Optional.of(System.getProperty("os.arch"));
+    }
 }

@@ -34,6 +34,7 @@ final class Nodes implements Meter.Power {
     private Set<String> occupied = Set.of();
     private final GradedGpus graded;
     private Map<String, String> changedGpus = Map.of();
+    private final Map<String, Sizing.NodePlatform> platforms = new HashMap<>();
     private String trialFailure;
     private long readS;
     private long reportedS;
@@ -116,6 +117,7 @@ final class Nodes implements Meter.Power {
                 .map(this::share)
                 .toList());
         graded.remember(List.copyOf(registered.values()));
+        platforms.clear();
         inventoryS = nowS;
     }
 
@@ -215,9 +217,24 @@ final class Nodes implements Meter.Power {
     /** Sends fresh readings, and a change of state at once. A silent engine thus makes the cluster silent. */
     void report(Link link) {
         if (reportedS != readS) {
+            reportPlatforms(link);
             link.heartbeat(List.copyOf(health.values()));
             reportedS = readS;
         }
+    }
+
+    /** A node whose tools do not answer keeps its last platform. */
+    private void reportPlatforms(Link link) {
+        List<Sizing.NodePlatform> changed = health.keySet().stream()
+                .filter(node -> registered.containsKey(node)
+                        && readings.containsKey(node)
+                        && readings.get(node).driverFault() == null)
+                .map(node -> new Sizing.NodePlatform(
+                        node, readings.get(node).vendor(), readings.get(node).driver(), probe.processor(node)))
+                .filter(platform -> !platform.equals(platforms.get(platform.node())))
+                .toList();
+        link.reportPlatforms(changed);
+        changed.forEach(platform -> platforms.put(platform.node(), platform));
     }
 
     @Override

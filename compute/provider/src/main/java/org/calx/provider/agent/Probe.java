@@ -9,4 +9,9 @@ interface Probe {
 
     /** The last result of {@code calx provider grade} on the node. */
     Optional<Measurement> measurement(String node);
+
+    /** The kind of its processor, such as {@code x86_64}, if that is known. */
+    default Optional<String> processor(String node) {
+        return Optional.empty();
+    }
 }

@@ -44,4 +44,15 @@ record Reading(List<Report> reports, List<String> gaps, String driverFault) {
                 .findFirst()
                 .map(gpus -> gpus.stream().mapToDouble(gpu -> gpu.number(metric)));
     }
+
+    Optional<String> vendor() {
+        return gpus().stream().findFirst().map(Gpu::vendor);
+    }
+
+    Optional<String> driver() {
+        return reports.stream()
+                .map(Report::driverVersion)
+                .filter(version -> version != null && version.matches("\\d\\S{0,39}"))
+                .findFirst();
+    }
 }

@@ -2,6 +2,9 @@ package org.calx.provider.agent;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.calx.provider.Check;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
@@ -22,6 +25,17 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
     /** This machine. */
     public static Site local(int cores) {
         return new Site(cores, null, null, null);
+    }
+
+    /** What keeps its jobs from getting internet access, with the remedy. */
+    public Optional<String> outboundProblem(Tools tools, Path folder) {
+        Engine engine = engine(tools, folder);
+        engine.allowOutbound(List.of());
+        return engine.checks().stream()
+                .filter(check ->
+                        check.status() == Check.Status.FAIL && check.name().startsWith("outbound"))
+                .findFirst()
+                .map(check -> "internet access for jobs needs " + check.required() + "; remedy: " + check.remedy());
     }
 
     String engineName() {

@@ -111,7 +111,7 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
                 "provider",
                 providerState(),
                 "Rent out this machine for a trial, or let another join with calx provider join.",
-                "own-provider { account = 970, price = PRICE, cores = 1 }",
+                "own-provider { account = 970, price = PRICE, cores = 1, outbound = true }",
                 operate("apply"));
     }
 

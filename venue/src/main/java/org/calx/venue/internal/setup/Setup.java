@@ -141,6 +141,12 @@ public record Setup(VenueFolder folder, String mainClass, Function<VenueDefiniti
         section.put("account", Integer.toString(accountId));
         section.put("price", form.number("price"));
         form.optionalNumber("cores").ifPresent(cores -> section.put("cores", cores));
+        form.optionalText("outbound").ifPresent(answer -> {
+            if (!answer.matches("true|false")) {
+                throw Form.wrong("outbound", "must be true or false");
+            }
+            section.put("outbound", answer);
+        });
         form.requireNoOthers();
         Outcome outcome = apply(
                 Map.of(OwnProvider.NAME, ConfigEdit.section(section)), command -> setsUp(command, accountId), () -> {});

@@ -16,14 +16,20 @@ public final class Disks {
             @JsonUnwrapped Instancing.InstanceSpec spec,
 
             @Field(value = "Volumes, as `NAME:PATH` or `NAME:PATH:ro`. They replace those of the last start.", max = 16)
-            Optional<List<String>> volumes) {}
+            Optional<List<String>> volumes,
+
+            @Field(value = Needing.NEEDS, max = Needing.MAX_NEEDS)
+            Optional<List<String>> needs) {}
 
     /** Starts an instance. */
     public record StartInstance(
             @JsonUnwrapped Instancing.StartInstance start,
 
             @Field(value = "Volumes, as `NAME:PATH` or `NAME:PATH:ro`. They replace those of the last start.", max = 16)
-            Optional<List<String>> volumes) {}
+            Optional<List<String>> volumes,
+
+            @Field(value = Needing.NEEDS, max = Needing.MAX_NEEDS)
+            Optional<List<String>> needs) {}
 
     /** Enlarges a disk. */
     public record GrowDisk(

@@ -1,5 +1,7 @@
 package org.calx.grid.api.internal;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.util.List;
 import java.util.Optional;
 import org.calx.service.method.Field;
 
@@ -37,7 +39,12 @@ public final class Publishing {
 
             @Field(
                     "Signs a browser in, within an hour, until the caller's key or session ends. A path may be appended. Absent if the venue has no wildcard domain.")
-            Optional<String> link) {}
+            Optional<String> link,
+
+            @Field("True if this port needs no token.") Optional<Boolean> isPublic,
+
+            @Field("The callers that have a token of their own, if any.")
+            Optional<List<String>> callers) {}
 
     /** Asks for connections to any port of a running job. */
     public record OpenPort(
@@ -53,4 +60,30 @@ public final class Publishing {
     public record RelayInfo(
             @Field("Its own TCP port, for a venue whose address does not pass on `/relay/`; 0 if there is no relay.")
             int port) {}
+
+    /** Changes who may use the URLs of one job, instance or service. */
+    public record SetEndpointAccess(
+            @JsonUnwrapped EndpointFilter filter,
+
+            @Field("True lets anyone use a port without a token, and false ends that.")
+            Optional<Boolean> isPublic,
+
+            @Field(value = "That port, if it has several. Without it, all become private.", min = 1, max = 65_535)
+            Optional<Integer> port,
+
+            @Field(value = "Gives the caller of this name a new token, in place of any earlier one.", min = 1, max = 40)
+            Optional<String> addCaller,
+
+            @Field(value = "Ends this caller's token and connections.", min = 1, max = 40)
+            Optional<String> revokeCaller) {}
+
+    /** Who may use the URLs, beside their owner. */
+    public record EndpointAccess(
+            @Field("The ports that need no token.") List<Integer> publicPorts,
+
+            @Field("The callers that have a token of their own.")
+            List<String> callers,
+
+            @Field("The added caller's token. It is shown only this once.")
+            Optional<String> token) {}
 }

@@ -28,9 +28,18 @@ public final class Sizing {
             Optional<BigDecimal> memoryGib,
 
             @Field(value = "The least disk that it must have in all.", unit = "GiB", min = 0, max = MAX_GIB)
-            Optional<BigDecimal> diskGib) {
+            Optional<BigDecimal> diskGib,
+
+            @Field(value = Needing.NEEDS, max = Needing.MAX_NEEDS)
+            Optional<List<String>> needs) {
+
         /** Any machines will do. */
         public static final Minimum NONE = new Minimum(Optional.empty(), Optional.empty(), Optional.empty());
+
+        /** Only amounts. */
+        public Minimum(Optional<Integer> cpus, Optional<BigDecimal> memoryGib, Optional<BigDecimal> diskGib) {
+            this(cpus, memoryGib, diskGib, Optional.empty());
+        }
     }
 
     /** The machines that a buyer wants. */
@@ -55,7 +64,7 @@ public final class Sizing {
         }
     }
 
-    /** The nodes of one model and grade in one cluster. */
+    /** The nodes of one model, grade and platform in one cluster. */
     public record Offer(
             @JsonUnwrapped Renting.Offer offer,
 
@@ -66,7 +75,9 @@ public final class Sizing {
             Optional<BigDecimal> memoryGib,
 
             @Field(value = "Likewise its share of the disk.", unit = "GiB")
-            Optional<BigDecimal> diskGib) {}
+            Optional<BigDecimal> diskGib,
+
+            @JsonUnwrapped Needing.Platform platform) {}
 
     /** What comes with one of a node's GPUs or cores; 0 where that is not known. */
     public record NodeShare(
@@ -86,4 +97,25 @@ public final class Sizing {
 
             @Field(value = "The nodes.", max = MAX_NODES_PER_CALL)
             List<NodeShare> nodes) {}
+
+    /** What a node's tools say of its software and processor. */
+    public record NodePlatform(
+            @Field(value = "The node's name.", max = 100) String node,
+
+            @Field(value = "The maker of its GPUs.", max = 40)
+            Optional<String> gpuVendor,
+
+            @Field(value = "The version of their driver.", max = 40)
+            Optional<String> driver,
+
+            @Field(value = "The processor, as `uname -m` prints it.", max = 40)
+            Optional<String> processor) {}
+
+    /** States the platforms of registered nodes. */
+    public record ReportPlatforms(
+            @Field(value = "The cluster's secret.", max = 100)
+            String secret,
+
+            @Field(value = "The nodes.", max = MAX_NODES_PER_CALL)
+            List<NodePlatform> nodes) {}
 }

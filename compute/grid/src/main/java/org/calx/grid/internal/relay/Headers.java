@@ -109,6 +109,8 @@ record Headers(Request request, Address address, int port, boolean isSecure) {
             };
         });
         response.add("X-Accel-Buffering", "no");
+        // A request with the cookie has no Origin here: its own is removed, and any other is refused.
+        Cors.allow(request, response);
         if (!address.hasOwnOrigin()) {
             response.add("Content-Security-Policy", "sandbox").add("X-Content-Type-Options", "nosniff");
         }

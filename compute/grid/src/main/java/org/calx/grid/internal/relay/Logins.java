@@ -6,12 +6,14 @@ import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.grid.protocol.internal.HttpHead;
+import org.calx.grid.state.Digests;
 
 /**
- * Decides who may use an endpoint: a request with its token, or a browser with the cookie that a link has set.
+ * Decides who may use an endpoint: anyone at a public port, a request with a token, or a browser with the cookie that a link has set.
  *
  * @param isSecure whether browsers reach endpoints by HTTPS
  */
@@ -62,11 +64,15 @@ record Logins(Passes passes, boolean isSecure) {
     }
 
     /**
-     * Checks a request.
+     * Why a request may pass.
      *
-     * @return the API key or session with which its access ends; empty if it has the token
+     * @param token what the tenant's server must not see
+     * @param lasts whether it still may under a later route
      */
-    Optional<String> admit(Request request, Address address, Route route) throws Refusal {
+    record Admission(String token, Predicate<Route> lasts) {}
+
+    /** Checks a request. */
+    Admission admit(Request request, Address address, Route route) throws Refusal {
         if (address.target().contains(route.token())) {
             throw new Refusal(HTTP_BAD_REQUEST, "the token belongs in the header Authorization, not in the URL");
         }
@@ -76,19 +82,31 @@ record Logins(Passes passes, boolean isSecure) {
                 .filter(Matcher::matches)
                 .map(bearer -> bearer.group(1)));
         if (token.isPresent() && Passes.isSame(route.token(), token.get())) {
-            return Optional.empty();
+            return new Admission(route.token(), now -> now.token().equals(route.token()));
+        }
+        String digest = token.map(Digests::hex).orElse("");
+        if (route.callerDigests().contains(digest)) {
+            return new Admission(token.orElseThrow(), now -> now.callerDigests().contains(digest));
+        }
+        int port = route.ports().get(address.portKey());
+        if (route.publicPorts().contains(port)) {
+            return new Admission(route.token(), now -> now.publicPorts().contains(port));
         }
         Optional<String> keyId = address.hasOwnOrigin() ? cookieKey(head, address, route) : Optional.empty();
         if (keyId.isEmpty()) {
             throw new Refusal(
                     HTTP_UNAUTHORIZED,
-                    (token.isPresent() ? "the token is wrong, or has been rotated" : "this URL needs a token")
+                    (token.isPresent()
+                                    ? "the token is wrong, or has been rotated or revoked"
+                                    : "this URL needs a token")
                             + "; calx compute urls prints it for Authorization: Bearer, and a link for browsers");
         }
         if (isFromOtherOrigin(request)) {
             throw new Refusal(HTTP_FORBIDDEN, "pages of other origins may not use this endpoint's cookie");
         }
-        return keyId;
+        return new Admission(
+                route.token(),
+                now -> now.token().equals(route.token()) && passes.isKeyValid().test(keyId.get()));
     }
 
     private Optional<String> cookieKey(HttpHead head, Address address, Route route) {

@@ -17,6 +17,9 @@ import org.calx.grid.protocol.internal.HttpHead;
  */
 public record Probe(String path, String json, Map<String, String> headers, long timeoutS) {
 
+    /** Only checks that the port takes a connection. */
+    public static final Probe CONNECTION = new Probe("", null, Map.of(), 1);
+
     /** What a check has found. */
     public enum Health {
         HEALTHY,
@@ -39,7 +42,7 @@ public record Probe(String path, String json, Map<String, String> headers, long 
             CompletableFuture<Void> answered = new CompletableFuture<>();
             answered.orTimeout(timeoutS, TimeUnit.SECONDS).whenComplete((_, _) -> upstream.connection.close());
             try {
-                return ask(upstream, port);
+                return equals(CONNECTION) ? new Result(Health.HEALTHY, "") : ask(upstream, port);
             } finally {
                 answered.complete(null);
             }

@@ -36,6 +36,8 @@ final class Refusal extends IOException {
         HttpHead head = new HttpHead("HTTP/1.1 " + status + " Refused")
                 .add(RelayDialer.ERROR_HEADER, getMessage())
                 .add("Content-Type", "application/json")
+                .add(Cors.ALLOW_ORIGIN, "*")
+                .add(Cors.EXPOSE_HEADERS, "*")
                 .add("X-Content-Type-Options", "nosniff")
                 .add("Cache-Control", "no-store")
                 .add("Content-Length", Integer.toString(body.length()))

@@ -238,6 +238,10 @@ public final class Relay implements AutoCloseable {
 
     /** Returns whether another request follows. */
     private boolean forward(Connection client, Request request, Address address) throws IOException {
+        if (Cors.isPreflight(request)) {
+            client.out.write(Cors.answer(request).bytes());
+            return false;
+        }
         Route route = directory.routes().get(address.id());
         if (route == null) {
             throw Refusal.unavailable("no job, instance or service runs at this URL now");
@@ -250,12 +254,10 @@ public final class Relay implements AutoCloseable {
             client.out.write(logins.follow(address, route).bytes());
             return false;
         }
-        Optional<String> keyId = logins.admit(request, address, route);
+        Logins.Admission admission = logins.admit(request, address, route);
         BooleanSupplier isAllowed = () -> {
             Route now = directory.routes().get(address.id());
-            return now != null
-                    && now.token().equals(route.token())
-                    && keyId.map(logins.passes().isKeyValid()::test).orElse(true);
+            return now != null && admission.lasts().test(now);
         };
         Shares.Share share = shares.enter(route.accountId());
         client.begin(isAllowed);
@@ -268,6 +270,6 @@ public final class Relay implements AutoCloseable {
         }
         client.begin(() -> isAllowed.getAsBoolean() && directory.isRunning(taken.target()));
         Headers headers = new Headers(request, address, port, settings.isSecure());
-        return new Exchange(client, headers, balancer, taken, share).run(route.token(), threads);
+        return new Exchange(client, headers, balancer, taken, share).run(admission.token(), threads);
     }
 }

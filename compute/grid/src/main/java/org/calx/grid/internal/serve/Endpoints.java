@@ -11,11 +11,14 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.internal.Publishing;
 import org.calx.grid.api.internal.Publishing.EndpointFilter;
 import org.calx.grid.api.internal.Publishing.EndpointView;
 import org.calx.grid.api.internal.Publishing.OpenPort;
+import org.calx.grid.internal.UrlGrant;
 import org.calx.grid.internal.relay.Directory;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.relay.Route;
@@ -47,6 +50,7 @@ public final class Endpoints {
     private final Grid grid;
     private final Relay relay;
     private final EndpointNames names;
+    private final Startups startups;
     private final Map<String, Long> agents = new HashMap<>();
     private Map<String, Route> routes = Map.of();
     private Supplier<List<Endpoint>> served = List::of;
@@ -56,6 +60,7 @@ public final class Endpoints {
         this.grid = grid;
         this.relay = relay;
         names = new EndpointNames(grid, secrets);
+        startups = new Startups(grid, this);
     }
 
     /** Gives an instance's new job the URLs of the instance's name. The job's cluster needs the feature {@code ports}. */
@@ -68,6 +73,11 @@ public final class Endpoints {
     /** The relay that carries the traffic. */
     public Relay relay() {
         return relay;
+    }
+
+    /** Which instances have yet to open a port. */
+    public Startups startups() {
+        return startups;
     }
 
     void alsoPublish(Supplier<List<Endpoint>> endpoints) {
@@ -132,7 +142,9 @@ public final class Endpoints {
                         .filter(Objects::nonNull)
                         .toList(),
                 endpoint.isRoundRobin(),
-                earlier == null ? new AtomicLong() : earlier.requests());
+                earlier == null ? new AtomicLong() : earlier.requests(),
+                UrlGrants.tokenDigests(endpoint.root()),
+                UrlGrants.publicPorts(endpoint.root()));
     }
 
     /** Empty unless the job runs, and its buyer may reach it. */
@@ -166,15 +178,41 @@ public final class Endpoints {
 
     /** Gives one endpoint a new token, which also ends its cookies, links and open connections. */
     public List<EndpointView> rotate(int accountId, String keyId, EndpointFilter filter) {
-        List<Endpoint> found = find(accountId, filter);
+        Endpoint found = only(find(accountId, filter), filter);
+        names.rotate(accountId, found.name());
+        return views(accountId, keyId, List.of(found));
+    }
+
+    /** Changes who may use one endpoint, which may be that of a stopped instance. */
+    public Publishing.EndpointAccess setAccess(int accountId, Publishing.SetEndpointAccess request) {
+        requireRelay();
+        names.prepare(accountId);
+        EndpointFilter filter = request.filter();
+        Stream<Endpoint> stopped = grid.instances.open().stream()
+                .filter(instance -> instance.accountId == accountId && grid.ownership.mayEnter(instance))
+                .filter(instance -> filter.jobId().isEmpty() && filter.name().equals(Optional.of(instance.name)))
+                .map(instance -> new Endpoint(
+                        accountId,
+                        INSTANCE + instance.name,
+                        instance,
+                        instance.ports.stream().collect(Collectors.toMap(String::valueOf, port -> port)),
+                        List.of(),
+                        List.of(),
+                        false));
+        List<Endpoint> live = find(accountId, filter);
+        Endpoint found = only(live.isEmpty() ? stopped.toList() : live, filter);
+        grid.sql().afterCommit(this::doWork);
+        return new UrlGrants(grid).change(found.root(), found.ports().values(), request);
+    }
+
+    private static Endpoint only(List<Endpoint> found, EndpointFilter filter) {
         if (found.isEmpty()) {
             throw GridErrors.NOT_FOUND.because("you have no such job, instance or service with ports");
         }
         if (found.size() > 1 || filter.jobId().isEmpty() && filter.name().isEmpty()) {
             throw GridErrors.WRONG_STATE.because("name one endpoint; if two have the same name, give a job's number");
         }
-        names.rotate(accountId, found.getFirst().name());
-        return views(accountId, keyId, found);
+        return found.getFirst();
     }
 
     private List<Endpoint> find(int accountId, EndpointFilter filter) {
@@ -191,6 +229,10 @@ public final class Endpoints {
 
     /** Replaces each token when a person or key that has been shown it has gone. */
     public void endTokensWith(Makers makers) {
+        makers.endWithMaker(UrlGrant.KIND, (_, grant) -> {
+            new UrlGrants(grid).end(grant.id());
+            grid.sql().afterCommit(this::doWork);
+        });
         makers.endWithMaker(
                 TOKEN,
                 (_, shown) -> revoke(
@@ -213,6 +255,7 @@ public final class Endpoints {
                     default -> null;
                 };
         if (endpoint != null) {
+            new UrlGrants(grid).remove(thing, grant -> grant.userId() != thing.ownerId && grant.userId() != 0);
             revoke(thing.accountId, endpoint);
         }
     }
@@ -247,7 +290,10 @@ public final class Endpoints {
                         relay.url(label),
                         relay.apiUrl(label),
                         token,
-                        relay.link(label, token, keyId)));
+                        relay.link(label, token, keyId),
+                        Optional.of(true).filter(_ -> UrlGrants.publicPorts(endpoint.root())
+                                .contains(port)),
+                        Optional.of(UrlGrants.callers(endpoint.root())).filter(callers -> !callers.isEmpty())));
             });
         }
         if (!isPublished) {

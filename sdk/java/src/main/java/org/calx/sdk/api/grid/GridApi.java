@@ -137,7 +137,7 @@ public final class GridApi {
         return Request.of("public/grid.get_prices", new TypeReference<List<Offer>>() {});
     }
 
-    /** Rents the best match. Optional: max_price, tier, start_s, grade, region, flexible_hours, cpus, memory_gib, disk_gib, provider_id. */
+    /** Rents the best match. Optional: max_price, tier, start_s, grade, region, flexible_hours, cpus, memory_gib, disk_gib, needs, provider_id. */
     public static Request<LeaseView> rent(String requestId, String model, long gpus, BigDecimal hours) {
         return Request.of("private/grid.rent", LeaseView.class)
                 .with("request_id", requestId)
@@ -326,6 +326,13 @@ public final class GridApi {
         return Request.of("private/grid.cancel_array", JobRunPage.class).with("array_id", arrayId);
     }
 
+    /** States the GPU drivers and processors of registered nodes. */
+    public static Request<Outcome> agentReportPlatforms(String secret, List<NodePlatform> nodes) {
+        return Request.of("public/grid.agent_report_platforms", Outcome.class)
+                .with("secret", secret)
+                .with("nodes", nodes);
+    }
+
     /** States the cores, memory and disk that come with each GPU or core of registered nodes. */
     public static Request<Outcome> agentReportShares(String secret, List<NodeShare> nodes) {
         return Request.of("public/grid.agent_report_shares", Outcome.class)
@@ -346,13 +353,13 @@ public final class GridApi {
         return Request.of("public/grid.get_templates", new TypeReference<List<Template>>() {});
     }
 
-    /** Returns what starting an instance costs, and what limits it. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, volumes. */
+    /** Returns what starting an instance costs, and what limits it. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, volumes, needs. */
     public static Request<InstanceQuote> getInstanceQuote(String name) {
         return Request.of("private/grid.get_instance_quote", InstanceQuote.class)
                 .with("name", name);
     }
 
-    /** Creates an instance, or starts it again with its disk. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, max_price, max_disk_per_day, is_waiting, volumes. */
+    /** Creates an instance, or starts it again with its disk. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, max_price, max_disk_per_day, is_waiting, volumes, needs. */
     public static Request<InstanceView> startInstance(String requestId, String name) {
         return Request.of("private/grid.start_instance", InstanceView.class)
                 .with("request_id", requestId)
@@ -724,7 +731,7 @@ public final class GridApi {
         return Request.of("private/grid.get_barred_countries", new TypeReference<List<String>>() {});
     }
 
-    /** Returns the best match for a demand among admitted providers, and its total. Optional: max_price, tier, start_s, grade, region, flexible_hours, cpus, memory_gib, disk_gib, provider_id. */
+    /** Returns the best match for a demand among admitted providers, and its total. Optional: max_price, tier, start_s, grade, region, flexible_hours, cpus, memory_gib, disk_gib, needs, provider_id. */
     public static Request<Quote> getQuote(String model, long gpus, BigDecimal hours) {
         return Request.of("public/grid.get_quote", Quote.class)
                 .with("model", model)
@@ -732,7 +739,7 @@ public final class GridApi {
                 .with("hours", hours);
     }
 
-    /** Returns the same among the providers that serve the account. Optional: max_price, tier, start_s, grade, region, flexible_hours, cpus, memory_gib, disk_gib, provider_id. */
+    /** Returns the same among the providers that serve the account. Optional: max_price, tier, start_s, grade, region, flexible_hours, cpus, memory_gib, disk_gib, needs, provider_id. */
     public static Request<Quote> getOwnQuote(String model, long gpus, BigDecimal hours) {
         return Request.of("private/grid.get_own_quote", Quote.class)
                 .with("model", model)

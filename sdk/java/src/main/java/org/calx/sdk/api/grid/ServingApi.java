@@ -9,6 +9,11 @@ import tools.jackson.core.type.TypeReference;
 public final class ServingApi {
     private ServingApi() {}
 
+    /** Makes a URL public or private, and adds or revokes the token of one caller. Optional: job_id, name, is_public, port, add_caller, revoke_caller. */
+    public static Request<EndpointAccess> setEndpointAccess() {
+        return Request.of("private/grid.set_endpoint_access", EndpointAccess.class);
+    }
+
     /** Lists the URLs of your jobs' ports, with their tokens. Optional: job_id, name. */
     public static Request<List<EndpointView>> getEndpoints() {
         return Request.of("private/grid.get_endpoints", new TypeReference<List<EndpointView>>() {});

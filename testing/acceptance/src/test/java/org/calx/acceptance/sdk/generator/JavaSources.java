@@ -30,7 +30,7 @@ final class JavaSources {
             "\\w+/grid\\.(plan_job|run_job|get_job|get_features|open_ssh|open_job_ssh|open_terminal|delete_outputs|get_upload_ticket|agent_(sync|get_ticket|report_outputs))");
 
     private static final Pattern SERVING_METHODS = Pattern.compile(
-            "\\w+/grid\\.(get_endpoints|rotate_endpoint_token|open_port|get_relay|agent_open_relay|\\w+_service(s|_budget)?)");
+            "\\w+/grid\\.(get_endpoints|rotate_endpoint_token|set_endpoint_access|open_port|get_relay|agent_open_relay|\\w+_service(s|_budget)?)");
 
     private final Namespace namespace;
     private final String folder;

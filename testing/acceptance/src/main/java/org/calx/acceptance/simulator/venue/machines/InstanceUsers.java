@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.calx.acceptance.simulator.venue.story.Action;
+import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Rows;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import tools.jackson.databind.JsonNode;
@@ -40,6 +41,8 @@ final class InstanceUsers {
                         "save_disk",
                         "revert_disk",
                         "delete_disk_copy"),
+                actions.of("instance-access", 0.1, InstanceUsers::grantAccess, "set_endpoint_access"),
+                actions.of("instance-needs", 0.1, InstanceUsers::quoteWithNeeds),
                 actions.of("instance-move", 0.1, InstanceUsers::move, "save_disk", "revert_disk"),
                 actions.of(
                         "saved-folder", 0.1, InstanceUsers::deleteFolder, "request_folder_part", "delete_saved_folder"),
@@ -165,6 +168,39 @@ final class InstanceUsers {
                         60 * Draws.hours(turn, 24));
             } else {
                 end(scene, owner, instance, "delete_instance");
+            }
+        });
+    }
+
+    private static void quoteWithNeeds(Scene scene, Turn turn) {
+        String provider = turn.call(
+                        GRID + "get_instance_quote",
+                        "'name': 'new', 'image': '%s', 'model': '%s', 'needs': ['cuda>=12.8']",
+                        IMAGE,
+                        Draws.model(scene.world))
+                .get("provider")
+                .asString();
+        if (!SimulatedGpus.hasNewDriver(provider)) {
+            scene.violate(
+                    Promise.HOURS_ARE_PAID_AND_USABLE,
+                    "needs-unmet",
+                    turn.customer(),
+                    "is offered the old driver of " + provider);
+        }
+    }
+
+    private static void grantAccess(Scene scene, Turn turn) {
+        withInstance(scene, turn, (owner, instance) -> {
+            String name = NAME.formatted(instance.get("name").asString());
+            owner.call(
+                    GRID + "set_endpoint_access", name + ", 'add_caller': 'shop', 'is_public': %s", turn.chance(0.5));
+            if (turn.chance(0.5)) {
+                JsonNode left = owner.call(
+                        GRID + "set_endpoint_access", name + ", 'revoke_caller': 'shop', 'is_public': false");
+                if (!left.get("callers").isEmpty() || !left.get("public_ports").isEmpty()) {
+                    scene.violate(
+                            Promise.ANSWER_IS_FINAL, "url-still-open", owner.customer(), "has closed a URL: " + left);
+                }
             }
         });
     }

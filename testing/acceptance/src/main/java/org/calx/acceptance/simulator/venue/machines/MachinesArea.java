@@ -129,6 +129,7 @@ public final class MachinesArea implements Area {
                         "move_disk",
                         "save_folder",
                         "report_shares",
+                        "report_platforms",
                         "report_usage",
                         "report_job",
                         "report_outputs",

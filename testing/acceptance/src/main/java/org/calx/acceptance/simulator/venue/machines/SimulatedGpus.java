@@ -19,11 +19,23 @@ final class SimulatedGpus {
 
     private SimulatedGpus() {}
 
+    /** Whether a cluster has a driver for CUDA 12.8. The others have 12.2. */
+    static boolean hasNewDriver(String cluster) {
+        return cluster.hashCode() % 2 == 0;
+    }
+
     static Report telemetry(String cluster, String node, String model) {
         return ToolOutput.parse(IntStream.range(0, PER_NODE)
-                .mapToObj(gpu -> "%s, NVIDIA %s, GPU-%s-%s-%s, 81559 MiB, 400 W\n"
-                        .formatted(gpu, model + " 80GB HBM3", cluster, node, gpu))
-                .collect(Collectors.joining("", "index, name, uuid, memory.total [MiB], power.draw [W]\n", "")));
+                .mapToObj(gpu -> "%s, NVIDIA %s, GPU-%s-%s-%s, 81559 MiB, 400 W, %s\n"
+                        .formatted(
+                                gpu,
+                                model + " 80GB HBM3",
+                                cluster,
+                                node,
+                                gpu,
+                                hasNewDriver(cluster) ? "570.86.15" : "535.104.05"))
+                .collect(Collectors.joining(
+                        "", "index, name, uuid, memory.total [MiB], power.draw [W], driver_version\n", "")));
     }
 
     /** The provider measures its nodes again long before their grades expire. */
