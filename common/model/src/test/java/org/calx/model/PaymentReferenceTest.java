@@ -42,4 +42,10 @@ class PaymentReferenceTest {
         }
         assertThat(PaymentReference.withdrawalIn("RF65CALXW000000017")).hasValue(17);
     }
+
+    @Test
+    void findsAnAccountWithMoreThanFiveDigits() {
+        assertThat(PaymentReference.accountIn("ref " + PaymentReference.ofDeposit(123_456) + " 7"))
+                .hasValue(123_456);
+    }
 }

@@ -217,7 +217,8 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
                                 new Stamping.SyncStamps(HEX, List.of(new Stamping.TakenAttempt(5, 1))),
                                 new Stamping.ClusterStamps(
                                         List.of(new Stamping.Stamped(17, 4_810_377)),
-                                        List.of(new Stamping.Stamped(5, 902_114))))
+                                        List.of(new Stamping.Stamped(5, 902_114)),
+                                        1))
                         .errors(NOT_AUTHORISED),
                 (_, request) -> service.plans.syncStamps(cluster(request.secret()), request.taken()));
         methods.inMemory(

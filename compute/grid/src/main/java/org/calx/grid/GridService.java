@@ -60,6 +60,7 @@ import org.calx.grid.state.JobSecrets;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.service.Erasure;
+import org.calx.service.Outage;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.account.HeldCashMove;
@@ -230,6 +231,11 @@ final class GridService implements AccountFacts.DefersGains, Service, AutoClosea
         cardDesk.onActive();
         unclaimedDesk.onActive();
         forwards.refresh();
+    }
+
+    @Override
+    public void onOutage(Transaction transaction, Outage outage) {
+        OutageDeadlines.postpone(grid, transaction, outage);
     }
 
     @Override

@@ -63,8 +63,10 @@ record SavedFolders(Grid grid) {
     }
 
     private boolean isDue(Account account, KeptFolder folder) {
-        long ageS = grid.nowS() - folder.savedS;
-        return ageS >= MAX_KEPT_S || ageS >= KEPT_S && !folder.isDeleted && grid.isActive(account.accountId);
+        return grid.nowS() >= grid.outages().endS(folder.savedS, MAX_KEPT_S)
+                || grid.nowS() >= grid.outages().endS(folder.savedS, KEPT_S)
+                        && !folder.isDeleted
+                        && grid.isActive(account.accountId);
     }
 
     /** A lease that renews has a warning of its own. */
@@ -252,7 +254,7 @@ record SavedFolders(Grid grid) {
                 .find(folder.leaseId)
                 .filter(grid.ownership::mayEnter)
                 .map(_ -> grid.diskFiles.buyerTicket(accountId, folder.space(), keyId));
-        long untilS = folder.savedS + KEPT_S;
+        long untilS = grid.outages().endS(folder.savedS, KEPT_S);
         return new Disks.SavedFolder(
                 folder.leaseId,
                 folder.folderId,

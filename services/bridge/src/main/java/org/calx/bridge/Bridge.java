@@ -25,6 +25,7 @@ import org.calx.bridge.api.Shapes.State;
 import org.calx.bridge.chain.Node;
 import org.calx.grid.client.Rpc;
 import org.calx.service.Erasure;
+import org.calx.service.Outage;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceMethods;
@@ -148,6 +149,16 @@ final class Bridge implements Service {
         runtime.transact(sql -> sql.update("DELETE FROM destination WHERE account = ?", accountId));
         return new Erasure(
                 List.of("registered addresses"), List.of("past transfers with their addresses, which the chain shows"));
+    }
+
+    /** A waiting period is the owner's time to remove a thief's address. */
+    @Override
+    public void onOutage(Transaction sql, Outage outage) {
+        Outage real = runtime.gaps().inRealTime(outage);
+        sql.update(
+                "UPDATE destination SET usable_s = usable_s + ? WHERE usable_s > ?",
+                real.toS() - real.fromS(),
+                real.fromS());
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.calx.finance.credit.Servicing;
 import org.calx.finance.credit.Title;
 import org.calx.finance.delivery.Deliveries;
 import org.calx.finance.delivery.Policies;
+import org.calx.finance.delivery.Receivable;
 import org.calx.finance.delivery.Receivables;
 import org.calx.finance.delivery.Swaps;
 import org.calx.finance.fund.FundTrader;
@@ -35,6 +36,7 @@ import org.calx.finance.state.Cash;
 import org.calx.finance.state.Settings;
 import org.calx.finance.units.UnitBids;
 import org.calx.finance.units.Units;
+import org.calx.service.Outage;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
@@ -57,9 +59,6 @@ final class FinanceService implements Service {
     /** Bounds the work on a venue whose clock runs fast. */
     private static final long MIN_ROUND_MS = 1_000;
 
-    /** A process that is not run for this long was stopped, and has served nobody. */
-    private static final long MAX_STALL_NS = TimeUnit.MINUTES.toNanos(1);
-
     /** Absent on a venue without a compute market. */
     final Optional<GridLink> gridLink;
 
@@ -75,10 +74,6 @@ final class FinanceService implements Service {
     private long roundMs;
     private boolean isRoundPrompted;
     private long roundVenueS;
-    private long workedNs;
-
-    /** Whether customers could not reach the service or the exchange at some time since the last round. */
-    private boolean wasDown = true;
 
     /**
      * Starts nothing yet.
@@ -161,10 +156,19 @@ final class FinanceService implements Service {
         traders.forEach(FundTrader::reset);
         gridLink.ifPresent(GridLink::reset);
         ledgerLink.reset();
-        wasDown = true;
+
         transact(books -> {
             new Funds(books).open();
             return null;
+        });
+    }
+
+    @Override
+    public void onOutage(Transaction sql, Outage outage) {
+        run(sql, books -> {
+            new Deadlines(books).postpone(outage);
+            books.open(Receivable.class).forEach(sale -> sale.overdueS = outage.postponeStart(sale.overdueS));
+            books.open(DefaultCase.class).forEach(open -> open.sinceS = outage.postponeStart(open.sinceS));
         });
     }
 
@@ -179,7 +183,7 @@ final class FinanceService implements Service {
         deliveries.onEvent(event, work -> run(sql, work));
 
         if (event instanceof ExchangeEvent.MarketPhaseChanged || event instanceof ExchangeEvent.AccountStatusSet) {
-            run(sql, books -> new Deadlines(books).advance(wasDown));
+            run(sql, books -> new Deadlines(books).advance(false));
         }
         if (event instanceof ExchangeEvent.CapacityCertified) {
             ledgerLink.onChange();
@@ -241,8 +245,6 @@ final class FinanceService implements Service {
 
     @Override
     public int doWork(long nowNs) {
-        wasDown |= nowNs - workedNs > MAX_STALL_NS || !runtime.isConnected();
-        workedNs = nowNs;
         int work = gridLink.map(GridLink::doWork).orElse(0)
                 + leaseLink.map(LeaseLink::doWork).orElse(0);
         for (FundTrader trader : traders) {
@@ -264,14 +266,14 @@ final class FinanceService implements Service {
         roundVenueS = venueS();
         isRoundPrompted = false;
         work += transact(this::round);
-        wasDown = false;
+
         return work;
     }
 
     /** Receivables come before loans, because those payments are no longer the borrower's. */
     private int round(Books books) {
         books.cash.retry();
-        new Deadlines(books).advance(wasDown);
+        new Deadlines(books).advance(false);
         gridLink.ifPresent(link -> link.refresh(books));
         ledgerLink.advance(books);
         new Receivables(books).advance();

@@ -111,7 +111,7 @@ final class Venue implements AutoCloseable {
         operator = clocked.exchange.client(1, 2, key);
         done(operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
         InstantSource clock = () -> Instant.ofEpochSecond(nowS);
-        finance = host(new FinanceProvider(clock, this::callGrid), FINANCE);
+        finance = host(new FinanceProvider(clock, this::callGrid), FINANCE).watchingGaps(clock);
         grid = host(new GridProvider(clock), GRID);
         for (int account = BORROWER; account <= FUND; account++) {
             done(operator.openAccount(account, "account " + account));

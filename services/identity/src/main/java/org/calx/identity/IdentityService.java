@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.AccountStatus;
 import org.calx.model.ApiKey;
 import org.calx.service.Erasure;
+import org.calx.service.Outage;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
@@ -82,6 +84,16 @@ final class IdentityService implements Service {
 
     SharedFacts.Groups sameFounder(SharedFacts.Accounts accounts) {
         return context.runtime.transact(transaction -> new Founders(context, users).sharing(transaction, accounts));
+    }
+
+    /** A waiting period is the owner's time to remove a thief's bank account. */
+    @Override
+    public void onOutage(Transaction sql, Outage outage) {
+        Outage real = context.runtime.gaps().inRealTime(outage);
+        sql.update(
+                "UPDATE bank_account SET usable_ms = usable_ms + ? WHERE usable_ms > ?",
+                TimeUnit.SECONDS.toMillis(real.toS() - real.fromS()),
+                TimeUnit.SECONDS.toMillis(real.fromS()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.calx.service.ServiceMethods.command;
 import static org.calx.service.ServiceMethods.query;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -205,7 +206,14 @@ record Recoveries(OwnAccess access, Confirmations confirmations) {
     private Optional<Long> readyMs(Transaction transaction, Users.User user) {
         return access.links
                 .of(transaction, user.id(), Purpose.STOP_WAIT)
-                .map(link -> link.createdMs() + rules().recoveryWait().toMillis());
+                .map(link -> link.createdMs()
+                        + access.context
+                                .runtime
+                                .gaps()
+                                .outages()
+                                .real()
+                                .prolong(Instant.ofEpochMilli(link.createdMs()), rules().recoveryWait())
+                                .toMillis());
     }
 
     private Recoverable startWait(Transaction transaction, Users.User user) {

@@ -51,8 +51,9 @@ public record DiskGrace(Grid grid) {
         if (instance == null || disk.pendingEndS > 0 || disk.endS - nowS > LAST_DAY_S) {
             return;
         }
-        if (isProtecting(instance)
-                || isEligible(instance) && (nowS - disk.endS > LATE_S || instance.storage.isWarnedLate)) {
+        boolean wasAway = nowS - disk.endS > LATE_S
+                || grid.outages().endS(disk.endS - LAST_DAY_S, LAST_DAY_S) - disk.endS > LATE_S;
+        if (isProtecting(instance) || isEligible(instance) && (wasAway || instance.storage.isWarnedLate)) {
             instance.storage.isWarnedLate = false;
             long endS = nowS + EXTENSION_S;
             grid.changed(instance).freeDiskS += endS - Math.max(nowS, disk.endS);

@@ -62,7 +62,7 @@ public final class FileStore implements DataHandler {
     private static final System.Logger LOG = System.getLogger(FileStore.class.getName());
     private static final Pattern PATH = Pattern.compile("(pieces|has)/([0-9a-f]{64})");
     private static final Duration FOLDERS_KEPT = Duration.ofDays(2);
-    private static final Duration OUTPUTS_KEPT = Duration.ofDays(30);
+    static final Duration OUTPUTS_KEPT = Duration.ofDays(30);
     private static final int HTTP_INSUFFICIENT_STORAGE = 507;
 
     private static final int STEP_BYTES = 256 << 10;

@@ -120,7 +120,7 @@ public final class Folders {
 
     /** Deletes the archives that are a day old, unless a job still needs them. */
     void prune() {
-        deleteUnused("time_s < ?", grid.nowS() - KEPT_S);
+        deleteUnused("time_s < ?", grid.outages().startS(grid.nowS(), KEPT_S));
     }
 
     private void deleteUnused(String condition, Object argument) {

@@ -52,7 +52,8 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
                     || !lease.offers.isEmpty()
                     || tunnels.isConnected(lease)) {
                 lease.usedS = nowS;
-            } else if (nowS - Math.max(lease.usedS, lease.startS) >= lease.idleLimitS && nowS < lease.endS) {
+            } else if (nowS >= grid.outages().endS(Math.max(lease.usedS, lease.startS), lease.idleLimitS)
+                    && nowS < lease.endS) {
                 grid.transact(() -> {
                     String reason =
                             "idle for " + Duration.ofSeconds(lease.idleLimitS).toMinutes() + " minutes";

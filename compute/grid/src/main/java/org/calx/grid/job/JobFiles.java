@@ -285,6 +285,10 @@ public record JobFiles(Grid grid, FileStore files) {
         grid.instances.open().stream()
                 .filter(instance -> instance.storage.copy != null)
                 .forEach(instance -> open.add(DiskFiles.spaceOf(instance)));
-        Thread.ofVirtual().start(() -> files.prune(busy, open, Environment.now()));
+        // Files do not age while their owners cannot fetch them.
+        long keptS = FileStore.OUTPUTS_KEPT.toSeconds();
+        long outageS =
+                grid.realS() - keptS - grid.runtime.gaps().outages().real().startS(grid.realS(), keptS);
+        Thread.ofVirtual().start(() -> files.prune(busy, open, Environment.now().minusSeconds(outageS)));
     }
 }

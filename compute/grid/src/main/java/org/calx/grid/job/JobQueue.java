@@ -121,7 +121,7 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
                 starts += obstacle.isEmpty() ? 1 : 0;
             }
             job.waitReason = obstacle.orElse(null);
-            if (job.isWaiting() && grid.nowS() - job.submittedS >= MAX_WAIT.toSeconds()) {
+            if (job.isWaiting() && grid.nowS() >= grid.outages().endS(job.submittedS, MAX_WAIT.toSeconds())) {
                 grid.finish(job, JobState.FAILED, "it waited for " + MAX_WAIT.toDays() + " days: " + job.waitReason);
             }
             if (job.isOpen()) {

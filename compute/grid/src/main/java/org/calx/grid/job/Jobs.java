@@ -193,7 +193,10 @@ public final class Jobs {
             return job.timeLimitS > 0 && grid.nowS() - job.startedS >= job.timeLimitS;
         }
         Lease lease = grid.leases.get(job.leaseId);
-        return hasLostSecrets(job) || lease != null && lease.fault != null && grid.nowS() - lease.faultS >= MAX_FAULT_S;
+        return hasLostSecrets(job)
+                || lease != null
+                        && lease.fault != null
+                        && grid.nowS() >= grid.outages().endS(lease.faultS, MAX_FAULT_S);
     }
 
     private void finish(Job job, JobState state, String message) {
@@ -391,7 +394,7 @@ public final class Jobs {
 
     /** Deletes old output and folders. */
     public void prune() {
-        grid.sql().update("DELETE FROM job_log WHERE time_s < ?", grid.nowS() - LOGS_KEPT_S);
+        grid.sql().update("DELETE FROM job_log WHERE time_s < ?", grid.outages().startS(grid.nowS(), LOGS_KEPT_S));
         folders.prune();
     }
 }

@@ -95,6 +95,8 @@ record Restarts(Grid grid) {
         // Access to a disk's files needs none of the GPUs that may have failed.
         return lease.current(grid.nowS()).stream()
                         .noneMatch(placement -> placement.units > 0 && placement.node.isDown())
-                && !(job.awaitsOutputs && job.isDelivering() && grid.nowS() - job.interruptedS < MAX_DELIVERY_S);
+                && !(job.awaitsOutputs
+                        && job.isDelivering()
+                        && grid.nowS() < grid.outages().endS(job.interruptedS, MAX_DELIVERY_S));
     }
 }

@@ -127,7 +127,13 @@ public final class Plans {
                         .filter(job -> !LeaseUse.isCrowdedOut(job, grid.leases.get(job.leaseId), nowS))
                         .flatMap(job -> secrets.apply(job).map(open -> order(job, open)).stream())
                         .toList());
-        long revision = 1 + Long.parseLong(Digests.hex(plan + " " + stamps(leases) + draws(cluster)), 0, DIGITS, 16);
+        long revision = 1
+                + Long.parseLong(
+                        Digests.hex(plan + " " + stamps(0, leases)
+                                + grid.runtime.gaps().lastLossNs() + draws(cluster)),
+                        0,
+                        DIGITS,
+                        16);
         return new Update(revision, nowS, Optional.of(plan).filter(_ -> revision != knownRevision));
     }
 
@@ -186,12 +192,14 @@ public final class Plans {
                 grid.transact(() -> grid.changed(job).attempt++);
             }
         }
-        return stamps(Stream.concat(cluster.leases.stream(), cluster.unreported.stream())
-                .distinct()
-                .toList());
+        return stamps(
+                cluster.reportSequence,
+                Stream.concat(cluster.leases.stream(), cluster.unreported.stream())
+                        .distinct()
+                        .toList());
     }
 
-    private static Stamping.ClusterStamps stamps(List<Lease> leases) {
+    private static Stamping.ClusterStamps stamps(long reportSequence, List<Lease> leases) {
         return new Stamping.ClusterStamps(
                 leases.stream()
                         .map(lease -> new Stamping.Stamped(lease.place(), lease.stamp))
@@ -200,7 +208,8 @@ public final class Plans {
                 leases.stream()
                         .flatMap(lease -> lease.jobs.stream())
                         .map(job -> new Stamping.Stamped(job.id, job.stamp))
-                        .toList());
+                        .toList(),
+                reportSequence);
     }
 
     /** @param place its leases, in the order of time */

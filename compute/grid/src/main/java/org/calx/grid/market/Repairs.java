@@ -58,7 +58,7 @@ public final class Repairs {
             }
         }
         boolean isBrief = lease.fault != null
-                && grid.nowS() - lease.faultS < FAULT_BEFORE_BUY_IN_S
+                && grid.nowS() < grid.outages().endS(lease.faultS, FAULT_BEFORE_BUY_IN_S)
                 && lease.current(grid.nowS()).stream().noneMatch(placement -> placement.node.isDown());
         if (whole || isBrief || lease.pendingEndS > 0) {
             return whole;

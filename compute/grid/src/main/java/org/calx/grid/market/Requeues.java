@@ -59,7 +59,9 @@ record Requeues(Grid grid, Leases leases) {
         if (!isQueued) {
             return false;
         }
-        if (job.isDelivering() && !grid.cluster(lease.clusterId).isSilent() && nowS - job.interruptedS < DELIVERY_S) {
+        if (job.isDelivering()
+                && !grid.cluster(lease.clusterId).isSilent()
+                && nowS < grid.outages().endS(job.interruptedS, DELIVERY_S)) {
             return true;
         }
         states.restart(job, job.message);

@@ -65,15 +65,20 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     private void followOutage(FirmContract contract, Lease lease, long fromS) {
         long dueUnitS = 0;
         long usedUnitS = 0;
+        long excusedUnitS = 0;
         for (Lease part : new ContractParts(grid, contract).open().toList()) {
             long startS = Math.max(fromS, part.startS);
             long endS = Math.min(lease.settledS, part.endS);
             if (startS < endS && part.state != LeaseState.PENDING) {
                 dueUnitS += part.units * (endS - startS);
                 usedUnitS += part.usedUnitS(startS, endS);
+                excusedUnitS += new ExcusedHours(grid).unitS(part, startS, endS);
             }
         }
-        if (2 * usedUnitS > dueUnitS) {
+        if (excusedUnitS > 0 && excusedUnitS == dueUnitS) {
+            return;
+        }
+        if (2 * usedUnitS > dueUnitS - excusedUnitS) {
             if (contract.cureDueS != 0 && lease.settledS > contract.outageS) {
                 grid.changed(contract).cureDueS = 0;
             }

@@ -24,12 +24,14 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
             return;
         }
         if (lease.feeMicros == 0
-                || lease.dispute == null && grid.nowS() > lease.feeS + grid.settings.disputeWindowS()) {
+                || lease.dispute == null
+                        && grid.nowS() > grid.outages().endS(lease.feeS, grid.settings.disputeWindowS())) {
             throw GridErrors.WRONG_STATE.because(
                     lease.feeMicros == 0
                             ? "lease " + lease.id + " has no fee that is still undecided"
                             : "the fee could be disputed until "
-                                    + Instant.ofEpochSecond(lease.feeS + grid.settings.disputeWindowS()));
+                                    + Instant.ofEpochSecond(
+                                            grid.outages().endS(lease.feeS, grid.settings.disputeWindowS())));
         }
         grid.note(lease, "disputed the fee of " + Amounts.decimal(lease.feeMicros) + ": " + reason);
         if (!lease.isOpen()) {

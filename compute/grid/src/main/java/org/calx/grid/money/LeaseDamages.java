@@ -26,7 +26,9 @@ record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
      * @param upheldRiseMicros empty unless a dispute has fixed the rise
      */
     void onSettled(Lease lease, long fromS, long lostUnitS, Optional<Long> upheldRiseMicros) {
-        long allLostUnitS = lease.units * (lease.settledS - lease.startS) - lease.billedUnitS;
+        long allLostUnitS = lease.units * (lease.settledS - lease.startS)
+                - lease.billedUnitS
+                - new ExcusedHours(grid).unitS(lease, lease.startS, lease.settledS);
         long unitS = Math.min(lostUnitS, allLostUnitS - lease.units * FREE_LOSS_S);
         if (unitS > 0) {
             upheldRiseMicros

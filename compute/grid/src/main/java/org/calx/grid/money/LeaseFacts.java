@@ -159,7 +159,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
 
     /** A dispute of a firm lease's fee can still turn its released hours into undelivered ones. */
     private boolean mayLoseFee(Lease lease) {
-        return lease.released != null && grid.nowS() <= lease.feeS + grid.settings.disputeWindowS();
+        return lease.released != null && grid.nowS() <= grid.outages().endS(lease.feeS, grid.settings.disputeWindowS());
     }
 
     /** The finance service stops asking about a settled lease, and would miss the deposit. */

@@ -69,13 +69,16 @@ public final class Metering {
             List<Lease> leases = places.computeIfAbsent(interval.leaseId(), id -> Stream.concat(
                             grid.leases.find(id).stream(), successors.getOrDefault(id, List.of()).stream())
                     .toList());
+            List<String> dropped = new ArrayList<>();
             List<String> reasons = leases.stream()
-                    .flatMap(lease -> apply(cluster, lease, interval).stream())
+                    .flatMap(lease -> apply(cluster, lease, interval, dropped).stream())
                     .toList();
             if (reasons.size() == leases.size()) {
                 rejected.add(new Rejection(
                         "lease " + interval.leaseId(),
                         leases.isEmpty() ? "there is no such lease" : reasons.getFirst()));
+            } else if (!dropped.isEmpty()) {
+                rejected.add(new Rejection("lease " + interval.leaseId(), dropped.getFirst()));
             }
         }
         places.values().forEach(leases -> leases.forEach(settlement::correct));
@@ -89,8 +92,8 @@ public final class Metering {
         return new Outcome(report.intervals().size() - rejected.size(), rejected);
     }
 
-    /** @return why the interval has no effect, if it has none */
-    private Optional<String> apply(Cluster cluster, Lease lease, Interval interval) {
+    /** Returns why the interval has no effect, if it has none. If only a part of it is left out, adds why to {@code dropped}. */
+    private Optional<String> apply(Cluster cluster, Lease lease, Interval interval, List<String> dropped) {
         if (interval.toS() > grid.nowS() + SKEW_S) {
             return Optional.of("the interval ends in the future; check the clock");
         }
@@ -105,11 +108,12 @@ public final class Metering {
                 // Drawn units are metered on the lease that pays for them.
                 for (long atS = fromS; atS < toS; atS = placement.drawEdgeAfterS(atS)) {
                     record(
-                            grid.changed(lease),
-                            placement,
-                            atS,
-                            Math.min(toS, placement.drawEdgeAfterS(atS)),
-                            Math.min(interval.units(), placement.boughtUnits(atS)));
+                                    grid.changed(lease),
+                                    placement,
+                                    atS,
+                                    Math.min(toS, placement.drawEdgeAfterS(atS)),
+                                    Math.min(interval.units(), placement.boughtUnits(atS)))
+                            .ifPresent(dropped::add);
                 }
                 interval.energyJ().ifPresent(joules -> addEnergy(lease, placement, cluster.region, interval, joules));
                 fault = Optional.empty();
@@ -118,8 +122,8 @@ public final class Metering {
         return fault;
     }
 
-    /** Complete time can only be lowered, and time in which the same agent called the node failed is never billed. */
-    private void record(Lease lease, Placement placement, long fromS, long toS, int units) {
+    /** Complete time can only be lowered, and time in which the same agent called the node failed is never billed. Returns what that leaves out. */
+    private Optional<String> record(Lease lease, Placement placement, long fromS, long toS, int units) {
         long frozenS = Math.max(Math.max(placement.completeS, lease.payableS), grid.reportCutoffS());
         placement.usage.lower(fromS, Math.min(toS, frozenS), units);
         placement.usage.set(Math.max(fromS, frozenS), toS, units);
@@ -131,6 +135,14 @@ public final class Metering {
             placement.node.outages.forEach(
                     outage -> placement.usage.set(Math.max(fromS, outage.fromS()), Math.min(toS, outage.toS()), 0));
         }
+        long droppedUnitS = units * (toS - fromS) - placement.usage.sum(fromS, toS);
+        if (droppedUnitS <= 0) {
+            return Optional.empty();
+        }
+        return Optional.of(droppedUnitS + " unit-seconds are left out: "
+                + (fromS < frozenS
+                        ? "time before " + Instant.ofEpochSecond(frozenS) + " is complete or past the report deadline"
+                        : "the node was reported as failed"));
     }
 
     /** Spreads an interval's energy evenly over its hours. */

@@ -143,8 +143,10 @@ public final class Settlement {
     }
 
     /** Lost time at the first price. The allowance is that of the whole lease, and a credit is never taken back. */
-    private static long creditMicros(Lease lease) {
-        long lostUnitS = lease.units * (lease.settledS - lease.startS) - lease.billedUnitS;
+    private long creditMicros(Lease lease) {
+        long lostUnitS = lease.units * (lease.settledS - lease.startS)
+                - lease.billedUnitS
+                - new ExcusedHours(grid).unitS(lease, lease.startS, lease.settledS);
         if (lease.origin == Lease.Origin.JOB) {
             // A job is not billed while it is fetched and started, and its buyer decides how long that takes.
             lostUnitS = Math.min(lostUnitS, failedUnitS(lease, lease.startS));
@@ -158,8 +160,9 @@ public final class Settlement {
     }
 
     /** What is missing of the time that has just been settled. Only failures count for a lease that need not run throughout. */
-    private static long lostUnitS(Lease lease, long fromS, long usedUnitS) {
-        long missingUnitS = Math.max(0, lease.units * (lease.settledS - fromS) - usedUnitS);
+    private long lostUnitS(Lease lease, long fromS, long usedUnitS) {
+        long excusedUnitS = new ExcusedHours(grid).unitS(lease, fromS, lease.settledS);
+        long missingUnitS = Math.max(0, lease.units * (lease.settledS - fromS) - usedUnitS - excusedUnitS);
         return lease.origin == Lease.Origin.JOB || lease.tier == Tier.SPOT
                 ? Math.min(missingUnitS, failedUnitS(lease, fromS))
                 : missingUnitS;

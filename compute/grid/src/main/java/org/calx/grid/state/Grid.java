@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.Renting.Activity;
@@ -36,6 +37,7 @@ import org.calx.service.CustomerCountries;
 import org.calx.service.NotActiveException;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
+import org.calx.service.internal.Outages;
 import org.calx.service.store.Transaction;
 
 /** The service's whole state, and the transactions that change it. */
@@ -174,22 +176,34 @@ public final class Grid {
         long nowS = nowS();
         // A fast clock skips all the time, so the cutoff lags instead of waiting for the skips to end.
         long agedS = clock.agedS(settings.silenceS());
-        return Math.max(0, (clock.hasSkippedWithin(settings.silenceS()) ? agedS : nowS) - settings.reportDeadlineS());
+        long untilS = clock.hasSkippedWithin(settings.silenceS()) ? agedS : nowS;
+        return Math.max(0, outages().startS(untilS, settings.reportDeadlineS()));
+    }
+
+    /** When customers and agents could not reach the service, in the time of leases. */
+    public Outages.Timeline outages() {
+        return runtime.gaps().outages().on(followsVenueClock());
     }
 
     /** Runs work in a transaction and stores the documents that it changed. If it fails, memory is restored from the store. */
     public <T> T transact(Supplier<T> work) {
+        return transact(null, work);
+    }
+
+    /** The same within a transaction of the runtime, unless that is null. */
+    public <T> T transact(Transaction open, Supplier<T> work) {
         nowS();
         try {
-            return runtime.transact(current -> {
+            Function<Transaction, T> storing = current -> {
                 transaction = current;
                 T result = work.get();
                 ownership.beforeCommit(changed);
                 changed.forEach(document -> tables.forEach(table -> table.save(document)));
                 return result;
-            });
+            };
+            return open == null ? runtime.transact(storing) : storing.apply(open);
         } catch (RuntimeException e) {
-            if (!changed.isEmpty() && !(e instanceof NotActiveException)) {
+            if (open == null && !changed.isEmpty() && !(e instanceof NotActiveException)) {
                 transaction = null;
                 changed.clear();
                 load();

@@ -126,7 +126,7 @@ public final class Ownership {
     /** Whether it has waited for an admin so long that it no longer renews. */
     public boolean isOverdue(Document document) {
         long sinceS = root(document).orphanedS;
-        return sinceS != 0 && grid.nowS() - sinceS >= GRACE_S;
+        return sinceS != 0 && grid.nowS() >= grid.outages().endS(sinceS, GRACE_S);
     }
 
     /** Makes the caller, if there is one, the maker of a numbered document when the transaction ends. */

@@ -384,7 +384,7 @@ final class Agent implements AutoCloseable {
             throw new ToolException("usage waits until the venue has confirmed the leases");
         }
         stamps.replaced().forEach(journal.meter()::forget);
-        journal.reportUsage(link, clock, this::save);
+        journal.reportUsage(link, clock, this::save, stamps::onConfirmed);
         usageS = nowS;
     }
 

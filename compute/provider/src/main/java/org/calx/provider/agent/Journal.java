@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.calx.grid.protocol.Usage;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
@@ -47,7 +48,7 @@ record Journal(
     }
 
     /** Sends all that is metered. {@code saving} stores this journal. */
-    void reportUsage(Link link, InstantSource time, Runnable saving) {
+    void reportUsage(Link link, InstantSource time, Runnable saving, Consumer<Usage.Report> onConfirmed) {
         while (true) {
             long sequence = Math.max(clock.sequence + 1, time.millis());
             Optional<Usage.Report> report = meter.next(sequence);
@@ -58,6 +59,7 @@ record Journal(
             // Time that was stated and then forgotten could not be corrected.
             saving.run();
             link.report(report.get());
+            onConfirmed.accept(report.get());
             meter.acknowledge(report.get());
         }
     }

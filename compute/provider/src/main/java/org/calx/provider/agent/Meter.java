@@ -146,19 +146,27 @@ record Meter(
         for (int at = intervals.size() - 1; at >= 0; at--) {
             Interval last = intervals.get(at);
             if (last.leaseId() == next.leaseId() && last.node().equals(next.node())) {
-                if (last.toS() != next.fromS()
-                        || last.units() != next.units()
-                        || last.energyJ().isPresent() != next.energyJ().isPresent()) {
+                Optional<Interval> joined = join(last, next);
+                if (joined.isEmpty()) {
                     break;
                 }
-                Optional<Long> energyJ =
-                        last.energyJ().map(joules -> joules + next.energyJ().orElseThrow());
-                intervals.set(
-                        at, new Interval(last.leaseId(), last.node(), last.fromS(), next.toS(), last.units(), energyJ));
+                intervals.set(at, joined.get());
                 return;
             }
         }
         intervals.add(next);
+    }
+
+    /** Two intervals of a lease and node as one, if the second continues the first. */
+    static Optional<Interval> join(Interval last, Interval next) {
+        if (last.toS() != next.fromS()
+                || last.units() != next.units()
+                || last.energyJ().isPresent() != next.energyJ().isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Long> energyJ =
+                last.energyJ().map(joules -> joules + next.energyJ().orElseThrow());
+        return Optional.of(new Interval(last.leaseId(), last.node(), last.fromS(), next.toS(), last.units(), energyJ));
     }
 
     /** The next batch. A lease is declared complete only with its last interval, since earlier time can then not be raised. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.calx.grid.client.RpcException;
+import org.calx.grid.protocol.Usage;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.Plan;
@@ -31,6 +32,7 @@ final class Stamps {
     private final Path file;
     private final Engine engine;
     private final Journal journal;
+    private final ConfirmedUsage confirmed;
     private final Set<Long> replaced = new HashSet<>();
     private final List<Stamping.TakenAttempt> taken = new ArrayList<>();
     private volatile Known known;
@@ -38,6 +40,7 @@ final class Stamps {
     Stamps(Path agentFolder, Engine engine, Journal journal) {
         this.engine = engine;
         this.journal = journal;
+        confirmed = new ConfirmedUsage(agentFolder);
         file = agentFolder.resolve("stamps.json");
         known = Disk.load(file, Known.class).orElse(new Known(Map.of(), Map.of()));
     }
@@ -50,6 +53,11 @@ final class Stamps {
     /** The id under which a lease's working folder is sent. */
     long idOfLease(long leaseId) {
         return Stamping.stampedId(leaseId, known.leases().getOrDefault(leaseId, 0));
+    }
+
+    /** Keeps a report that the venue has answered. */
+    void onConfirmed(Usage.Report report) {
+        confirmed.add(report, known.leases());
     }
 
     /** The leases in the engine whose numbers now mean others. */
@@ -72,6 +80,7 @@ final class Stamps {
             return plan;
         }
         Map<Long, Integer> leases = bindLeases(current.leases());
+        journal.meter().intervals().addAll(0, confirmed.takeLost(current));
         List<Assignment> admitted = plan.leases().stream()
                 .filter(lease -> leases.containsKey(lease.leaseId()) && !replaced.contains(lease.leaseId()))
                 .toList();

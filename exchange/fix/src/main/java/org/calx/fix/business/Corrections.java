@@ -65,7 +65,7 @@ final class Corrections {
 
     private void report(Correction correction, InstrumentView instrument, Side side, long sequence, long timestampNs) {
         String original = Reports.execId(correction.tradeId(), side);
-        String execId = "E" + Reports.execId(sequence, side);
+        String execId = desk.execIdPrefix() + Reports.execId(sequence, side);
         Order order = desk.orders().byExecId(original);
         if (order != null && order.symbol.equals(instrument.spec.symbol())) {
             restate(order, correction);

@@ -1,6 +1,7 @@
 package org.calx.fix.business;
 
 import java.util.List;
+import org.calx.api.event.ExchangeEvent.GapRecorded;
 import org.calx.fix.message.Fields;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Tag;
@@ -17,6 +18,17 @@ import org.calx.view.VenueMirror;
 record Desk(VenueMirror mirror, Sessions sessions, Orders orders) {
     Listings listings() {
         return mirror.listings();
+    }
+
+    /** Begins an ExecID that is made of an event's number. A log that has lost events uses their numbers again, so it names the gap. */
+    String execIdPrefix() {
+        List<GapRecorded> gaps = mirror.venue().gaps();
+        for (int at = gaps.size() - 1; at >= 0; at--) {
+            if (gaps.get(at).kind().losesEvents()) {
+                return "E" + gaps.get(at).gapId() + "-";
+            }
+        }
+        return "E";
     }
 
     /** The instrument in a message's Symbol. */

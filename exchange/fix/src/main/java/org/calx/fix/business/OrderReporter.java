@@ -62,7 +62,7 @@ final class OrderReporter {
     }
 
     private String eventId() {
-        return "E" + sequence;
+        return desk.execIdPrefix() + sequence;
     }
 
     private void accepted(Order order) {

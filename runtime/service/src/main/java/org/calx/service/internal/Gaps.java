@@ -40,6 +40,8 @@ public final class Gaps {
     private long keptNs;
     private boolean hasLoss;
     private long excusedNs;
+    private long lastLossNs;
+    private long aheadS;
     private long gatewaysPresentNs;
     private long gatewaysAbsentNs;
 
@@ -64,6 +66,11 @@ public final class Gaps {
         return outages;
     }
 
+    /** The outage that {@link Service#onOutage} has just been given, in real time. */
+    public Outage inRealTime(Outage outage) {
+        return new Outage(outage.fromS() - aheadS, outage.toS() - aheadS);
+    }
+
     /** The process has taken the store at an event of the log, and has not stored any event yet. */
     public void onTakeover(Transaction sql, long event) {
         takeoverEvent = event;
@@ -81,7 +88,7 @@ public final class Gaps {
             if (loss.toNs() == 0) {
                 begin(sql, loss.kind(), keptNs);
             } else {
-                sql.skipNumbersThrough(GapRules.lastDealNumber(loss.toNs()));
+                skipNumbers(sql, loss.toNs());
             }
         });
     }
@@ -120,9 +127,19 @@ public final class Gaps {
     private void begin(Transaction sql, GapKind kind, long fromNs) {
         long nowNs = Math.max(venue.logNowNs(), clocks.wallNs());
         Losses.save(sql, new Losses.Loss(kind, fromNs, nowNs));
-        sql.skipNumbersThrough(GapRules.lastDealNumber(nowNs));
+        skipNumbers(sql, nowNs);
         hasLoss = true;
         appliedGaps = null;
+    }
+
+    private void skipNumbers(Transaction sql, long lossNs) {
+        lastLossNs = lossNs;
+        sql.skipNumbersThrough(GapRules.lastDealNumber(lossNs));
+    }
+
+    /** When the service went on after its last loss, in nanoseconds since 1970-01-01; 0 without one. */
+    public long lastLossNs() {
+        return lastLossNs;
     }
 
     /** Call it in each cycle in which the service works, before the service. */
@@ -195,7 +212,7 @@ public final class Gaps {
         if (fromNs == 0 || toNs - fromNs <= GapRules.MIN_OUTAGE_NS) {
             return;
         }
-        long aheadS = seconds(venue.venue().venueTimeNs(toNs) - toNs);
+        aheadS = seconds(venue.venue().venueTimeNs(toNs) - toNs);
         runtime.transact(sql -> {
             for (Outage part : outages.add(sql, new Outage(seconds(fromNs), seconds(toNs)), aheadS)) {
                 service.onOutage(sql, new Outage(part.fromS() + aheadS, part.toS() + aheadS));

@@ -1,6 +1,7 @@
 package org.calx.service.internal;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.calx.service.Outage;
@@ -28,6 +29,12 @@ public final class Outages {
             return endS;
         }
 
+        /** A period with the outages that prolong it. */
+        public Duration prolong(Instant since, Duration period) {
+            long sinceS = since.getEpochSecond();
+            return period.plusSeconds(endS(sinceS, period.toSeconds()) - sinceS - period.toSeconds());
+        }
+
         /** When a period of so many seconds that ends now began, if outages do not count. */
         public long startS(long nowS, long periodS) {
             long startS = nowS - periodS;
@@ -36,13 +43,6 @@ public final class Outages {
             }
             return startS;
         }
-
-        /** The seconds of outage between two times. */
-        public long secondsBetween(long fromS, long toS) {
-            return outages.stream()
-                    .mapToLong(each -> each.secondsAfter(fromS) - each.secondsAfter(Math.max(fromS, toS)))
-                    .sum();
-        }
     }
 
     /** In log time, which is real time. */
@@ -50,9 +50,9 @@ public final class Outages {
         return new Timeline(inLogTime);
     }
 
-    /** On the venue's clock, which differs in a rehearsal. */
-    public Timeline venue() {
-        return new Timeline(inVenueTime);
+    /** In real time or on the venue's clock, which differs in a rehearsal. */
+    public Timeline on(boolean isVenueClock) {
+        return new Timeline(isVenueClock ? inVenueTime : inLogTime);
     }
 
     void load(Transaction sql) {

@@ -11,6 +11,7 @@ import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Market;
 import org.calx.model.MarketPhase;
+import org.calx.service.Outage;
 
 /** Stops a loan's grace period, cure periods, auction and time for draws while the venue keeps its borrower from acting. */
 public record Deadlines(Books books) {
@@ -28,7 +29,7 @@ public record Deadlines(Books books) {
     /**
      * Moves the deadlines that were blocked since the last call. Call it in each round, and whenever a status or a market's phase changes.
      *
-     * @param wasDown whether the service or the exchange has been unavailable since then
+     * @param wasDown whether every borrower was blocked since then, other than by an outage
      */
     public void advance(boolean wasDown) {
         List<Facility> loans = books.open(Facility.class);
@@ -54,6 +55,18 @@ public record Deadlines(Books books) {
                 blocks.haltedModels.add(loan.model());
             }
         }
+    }
+
+    /** Moves every loan's deadlines by an outage. */
+    public void postpone(Outage outage) {
+        Blocks blocks = books.find(Blocks.class, 1).orElseGet(Blocks::new);
+        for (Facility loan : books.open(Facility.class)) {
+            if (loan.state != LoanState.REQUESTED) {
+                postpone(loan, blocks, true, outage.secondsAfter(loan.fundedS));
+            }
+        }
+        // A stopped account would otherwise get the same time twice.
+        blocks.sinceS = outage.postponeStart(blocks.sinceS);
     }
 
     private void postpone(Facility loan, Blocks blocks, boolean wasDown, long elapsedS) {

@@ -101,7 +101,12 @@ public record Swaps(Books books) {
             } else if (swap.meteredGpuS != null) {
                 int lastDay = (int) swap.terms.lastDay().toEpochDay();
                 if (!finals(swap, lastDay, lastDay + FALLBACK_DAYS).isEmpty()
-                        || books.nowS >= swap.endS() + FALLBACK_DAYS * Books.DAY_S) {
+                        || books.nowS
+                                >= books.runtime
+                                        .gaps()
+                                        .outages()
+                                        .on(true)
+                                        .endS(swap.endS(), FALLBACK_DAYS * Books.DAY_S)) {
                     settle(swap, finals(swap, (int) swap.terms.firstDay().toEpochDay(), lastDay));
                 }
             }

@@ -7,11 +7,15 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
+import org.calx.api.client.EventFeed;
+import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.margin.ScenarioArray;
 import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketPhase;
+import org.calx.model.SenderRole;
 import org.calx.model.Side;
 import org.calx.operations.day.Liquidator;
 import org.calx.view.Detail;
@@ -84,6 +88,36 @@ class LiquidatorTest {
                         .missed())
                 .isTrue();
         assertThat(liquidator.doWork(SECOND_NS)).isOne();
+    }
+
+    @Test
+    void aCallGetsBackTheTimeInWhichNoGatewayServed() {
+        trade();
+        venue.done(venue.operator.registerSender(50, SenderRole.GATEWAY, 0));
+        ExchangeClient gateway = venue.exchange.client(50, 1);
+        VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
+        EventFeed feed = venue.exchange.feed(0);
+        LongPredicate isMissedAfterServing = seconds -> {
+            gateway.reportPresence(seconds * SECOND_NS);
+            gateway.poll();
+            venue.exchange.poll();
+            feed.poll(mirror, Integer.MAX_VALUE);
+            return mirror.accounts()
+                    .get(HOLDER)
+                    .call(Currency.USD)
+                    .orElseThrow()
+                    .missed();
+        };
+        venue.done(venue.operator.setMarginCallTime(600 * SECOND_NS));
+        venue.done(venue.operator.callMargin(HOLDER));
+        assertThat(isMissedAfterServing.test(0)).isFalse();
+
+        venue.pass(Duration.ofHours(1));
+        assertThat(isMissedAfterServing.test(0)).isFalse();
+        venue.pass(Duration.ofSeconds(599));
+        assertThat(isMissedAfterServing.test(599)).isFalse();
+        venue.pass(Duration.ofSeconds(2));
+        assertThat(isMissedAfterServing.test(2)).isTrue();
     }
 
     @Test

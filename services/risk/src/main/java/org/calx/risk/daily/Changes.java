@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.calx.service.Outage;
 import org.calx.service.store.EntityTable;
 import org.calx.service.store.Transaction;
 
@@ -36,6 +38,23 @@ final class Changes {
         live.clear();
         TABLE.select(sql, "state IN ('PROPOSED', 'ANNOUNCED', 'IN_FORCE') ORDER BY id")
                 .forEach(this::remember);
+    }
+
+    void postpone(Transaction sql, Outage outage) {
+        for (Change change : all(Change.State.ANNOUNCED)) {
+            long dueS = TimeUnit.NANOSECONDS.toSeconds(change.dueNs());
+            long lostS =
+                    dueS > outage.fromS() ? outage.secondsAfter(TimeUnit.NANOSECONDS.toSeconds(change.changedNs())) : 0;
+            if (lostS > 0) {
+                save(
+                        sql,
+                        change.decided(
+                                change.state(),
+                                change.dueNs() + TimeUnit.SECONDS.toNanos(lostS),
+                                change.changedNs(),
+                                change.decidedBy()));
+            }
+        }
     }
 
     /** The newest one in a live state. */

@@ -17,6 +17,7 @@ import org.calx.model.JournalKind;
 import org.calx.model.MarginCallStatus;
 import org.calx.model.RejectReason;
 import org.calx.service.Erasure;
+import org.calx.service.Outage;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceMethods;
@@ -70,6 +71,12 @@ final class RiskService implements Service {
     /** Venue time. */
     static long nowNs(VenueMirror venue) {
         return venue.venue().venueTimeNs(venue.logNowNs());
+    }
+
+    /** Members keep their whole notice of a change. */
+    @Override
+    public void onOutage(Transaction sql, Outage outage) {
+        changes.postpone(sql, outage);
     }
 
     @Override

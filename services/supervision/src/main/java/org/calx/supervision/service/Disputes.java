@@ -1,6 +1,7 @@
 package org.calx.supervision.service;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -138,7 +139,9 @@ final class Disputes {
                 complaint.id,
                 caller.accountId());
         if (id == 0) {
-            if (desk.journal().nowNs() - lastNs > TIME_TO_OPEN.toNanos()) {
+            Duration period =
+                    desk.runtime().gaps().outages().real().prolong(Instant.EPOCH.plusNanos(lastNs), TIME_TO_OPEN);
+            if (desk.journal().nowNs() - lastNs > period.toNanos()) {
                 throw Cases.WRONG_STATE.because("it is older than " + TIME_TO_OPEN.toDays() + " days");
             }
             id = transaction.nextId("dispute");

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
@@ -13,6 +14,7 @@ import org.calx.api.event.ExchangeEvent.CommandResult;
 import org.calx.api.event.ExchangeEvent.EventsRetained;
 import org.calx.api.event.ExchangeEvent.TimerFired;
 import org.calx.service.Erasure;
+import org.calx.service.Outage;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
@@ -97,6 +99,16 @@ final class Supervision implements Service {
         new CredentialMethods(desk, credentials).declare();
         Enforcement.declare(desk);
         api.allowWhileRestricted("open_dispute", "report_client_order");
+    }
+
+    /** Postpones the next step of each dispute. */
+    @Override
+    public void onOutage(Transaction sql, Outage outage) {
+        Outage real = runtime.gaps().inRealTime(outage);
+        sql.update(
+                "UPDATE dispute SET due_ns = due_ns + ? WHERE due_ns > ? AND state <> 'CLOSED'",
+                TimeUnit.SECONDS.toNanos(real.toS() - real.fromS()),
+                TimeUnit.SECONDS.toNanos(real.fromS()));
     }
 
     @Override

@@ -76,6 +76,12 @@ class RestoreDrillTest {
                     .contains("service-records", "COPY")
                     .doesNotContain("service-treasury");
             assertThat(answer).exists();
+            assertThat(venue.notices()).contains("numbers skip ahead");
+            // Alice and Bob, whom the backup lacks, had numbers of one digit.
+            assertThat(Calx.output("operate", "account", "open", "--name", "carol", "--dir", copy))
+                    .containsPattern("account \\d{4,} opened");
+            assertThat(Calx.output("operate", "apply", "--dry-run", "--dir", copy))
+                    .doesNotContain("capacity");
 
             assertThat(Calx.output("go-live", copy)).contains("starting now: treasury", live + " is now a copy");
             Poll.slowlyUntil("the treasury takes the bank's file", () -> !Files.exists(answer));

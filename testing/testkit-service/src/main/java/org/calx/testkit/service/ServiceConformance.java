@@ -230,6 +230,21 @@ public abstract class ServiceConformance {
     }
 
     @Test
+    protected void anOutageIsLoggedAndTheStoryGoesOn() {
+        venue.hosted.watchingGaps(venue::now).restart();
+        new GapAudit(venue).requireLoggedOutage();
+        begin();
+        finish();
+        assertFinished();
+    }
+
+    @Test
+    protected void noNumberOfALostHistoryIsGivenOut() {
+        venue.hosted.watchingGaps(venue::now).restart();
+        new GapAudit(venue).requireNewNumbers(this::begin);
+    }
+
+    @Test
     protected void aCustomerLeavesOnlyWithoutObligationsAndIsErased() throws IOException {
         begin();
         if (venue.heldMicros(payerId()) > 0) {

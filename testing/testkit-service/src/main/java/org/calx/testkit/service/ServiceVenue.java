@@ -128,6 +128,15 @@ public final class ServiceVenue implements AutoCloseable {
         return result;
     }
 
+    /** Stops the service, and starts it again after some time. */
+    void stopFor(Duration time) {
+        hosted.close();
+        now = now.plus(time);
+        clocked.pass(time);
+        hosted.restart();
+        work();
+    }
+
     /** Lets time pass at once. */
     public void pass(Duration time) {
         now = now.plus(time);

@@ -56,5 +56,8 @@ public final class Stamping {
 
             @Field(
                     "Their open jobs. A `job_id` of `stamp * 2^40 + id` in a report, or in a request for a ticket, matches no other job.")
-            List<Stamped> jobs) {}
+            List<Stamped> jobs,
+
+            @Field("The last usage report that the venue has. Send the usage of later ones again.")
+            long reportSequence) {}
 }

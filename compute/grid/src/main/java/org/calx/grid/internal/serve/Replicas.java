@@ -116,7 +116,7 @@ final class Replicas {
             change(service, () -> retire(service, replica, "it was preempted"));
             return;
         }
-        if (lease != null && !job.hasRun && grid.nowS() - lease.startS >= MAX_START_S) {
+        if (lease != null && !job.hasRun && grid.nowS() >= grid.outages().endS(lease.startS, MAX_START_S)) {
             change(service, () -> fail(service, replica, "its provider has not started it within an hour"));
             return;
         }

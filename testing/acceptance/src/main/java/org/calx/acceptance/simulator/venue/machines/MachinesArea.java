@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
 import org.calx.acceptance.simulator.venue.story.Check;
-import org.calx.acceptance.simulator.venue.story.KnownFailure;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
@@ -109,11 +108,6 @@ public final class MachinesArea implements Area {
 
     private static void each(Turn turn, Stream<JsonNode> things, String method, String key) {
         things.forEach(thing -> turn.customer().api().attempt(GRID + method, "'%s': %s", key, thing.get(key)));
-    }
-
-    @Override
-    public List<KnownFailure> knownFailures() {
-        return MachinesFailures.ALL;
     }
 
     @Override

@@ -1,0 +1,98 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.SELLER;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.ContractApi.ContractPricing;
+import org.calx.grid.internal.ContractApi.FirmContractView;
+import org.calx.grid.protocol.Health;
+import org.calx.grid.protocol.Usage;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The compute market is away while its provider delivers. */
+class OutageTest extends ContractTestBase {
+    @BeforeEach
+    void watch() {
+        market.grid.watchingGaps(() -> Instant.ofEpochSecond(market.nowS));
+        market.restart();
+        fix("2.50");
+    }
+
+    private void stopFor(long seconds) {
+        market.work();
+        market.grid.close();
+        market.nowS += seconds;
+        market.venue.pass(Duration.ofSeconds(seconds));
+        market.restart();
+    }
+
+    @Test
+    void aLeaseThatEndsDuringAWeeksOutageIsPaidInFull() {
+        market.rent(ALICE, Market.h100(8, 120, Tier.STANDARD));
+        market.pass(60);
+        stopFor(170 * HOUR);
+        market.settle();
+        assertThat(gain(SELLER)).isEqualByComparingTo("2400"); // 960 GPU-hours at 2.50
+    }
+
+    @Test
+    void aContractsProviderOwesNothingAfterAWeeksOutage() {
+        sign(2, ContractPricing.FIXED, "2.50");
+        passUntil(START_S + DAY);
+        stopFor(170 * HOUR);
+        passUntil(START_S + 61 * DAY);
+        assertThat(contract().damages()).isZero();
+        assertThat(gain(SELLER)).isEqualByComparingTo("28320"); // 59 days are 11,328 GPU-hours
+    }
+
+    @Test
+    void aMonthThatTheVenueCouldNotStartCostsNoDamages() {
+        sign(2, ContractPricing.FIXED, "2.50");
+        stopFor(START_S + 3 * DAY - market.nowS);
+        cluster.report(
+                List.of(),
+                List.of(new Usage.Complete(
+                        contract().months().getFirst().leaseId().orElseThrow(), market.nowS)));
+        market.work();
+        market.pass(HOUR);
+        assertThat(contract().cureDueS()).isEmpty();
+        assertThat(contract().damages()).isZero();
+        assertThat(gain(SELLER)).isZero();
+    }
+
+    @Test
+    void aFailedMachineIsNotExcusedButItsCurePeriodWaits() {
+        sign(2, ContractPricing.FIXED, "2.50");
+        passUntil(START_S + DAY);
+        cluster.set("n1", Health.NodeState.FAILED);
+        passUntil(() -> contract().cureDueS().isPresent());
+        FirmContractView before = contract();
+        stopFor(5 * DAY);
+        market.restart();
+        market.settle();
+        assertThat(contract().cureDueS()).contains(before.cureDueS().orElseThrow() + 5 * DAY);
+        // 960 GPU-hours at the min credit, a tenth of 2.50.
+        assertThat(contract().damages().subtract(before.damages())).isGreaterThanOrEqualTo(new BigDecimal("240"));
+    }
+
+    @Test
+    void timeThatIsReportedTooLateIsAnsweredAsRejected() {
+        long startS = market.nowS;
+        long leaseId = market.rent(ALICE, Market.h100(8, 120, Tier.STANDARD)).leaseId();
+        market.skip(30 * HOUR);
+        var outcome = cluster.report(
+                List.of(new Usage.Interval(leaseId, "n1", startS, startS + 10 * HOUR, 8, Optional.empty())), List.of());
+        assertThat(outcome.accepted()).isZero();
+        assertThat(outcome.rejected().getFirst().reason())
+                .startsWith("172800 unit-seconds are left out"); // 6 hours of 8 GPUs
+    }
+}
