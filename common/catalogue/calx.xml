@@ -346,6 +346,7 @@
             <validValue name="SET_GOVERNANCE" description="Sets the quorum, time lock and bounds of changes.">66</validValue>
             <validValue name="COLLECT_DEBTS" description="Holds cash of a restricted or frozen account, to pay its existing debts.">67</validValue>
             <validValue name="EXCHANGE_FOR_PHYSICAL" description="Clears an exchange for physical between two accounts at the latest fixing.">68</validValue>
+            <validValue name="REQUEST_WITHDRAWAL" description="Requests a withdrawal that its account has scheduled.">69</validValue>
         </enum>
         <enum name="ParameterStatus" encodingType="uint8" description="What became of a staged set of margin parameters.">
             <validValue name="APPROVED" description="Two operators have ordered it: it waits for its date.">0</validValue>
@@ -464,6 +465,7 @@
             <validValue name="DELIVERY_DAMAGES" description="Difference to the index and penalty for hours that were not delivered or not taken.">22</validValue>
             <validValue name="HOLD" description="Cash that a service holds for an account, or releases.">23</validValue>
             <validValue name="HOLD_PAYMENT" description="Held cash that a service pays to another account.">24</validValue>
+            <validValue name="ROUNDING" description="The fraction of a minor unit that an account has or owes when it closes.">25</validValue>
         </enum>
         <enum name="MarginCallStatus" encodingType="uint8" description="What became of a margin call.">
             <validValue name="ISSUED" description="The account has to pay in, or to trade, until the deadline.">0</validValue>

@@ -32,17 +32,18 @@ class PrivilegedCommandsTest {
             Set.of("ListOption", "ListQuarter", "ListYear", "ListSpread", "ListPerpetual");
 
     /** Privileges that no operator command with default values uses, and the command line for each. */
-    private static final Map<Privilege, String> OTHERS = Map.of(
-            Privilege.OPEN_VENUE, "operate apply",
-            Privilege.SET_MARK, "operate mark",
-            Privilege.CLOSE_ACCOUNT, "operate account",
-            Privilege.SET_RISK_ARRAY, "operate mark",
-            Privilege.PULL_KILL_SWITCH, "operate kill-switch",
-            Privilege.LIFT_KILL_SWITCH, "operate kill-switch",
-            Privilege.HALT_MARKET, "operate halt",
-            Privilege.WITHDRAW_PROPOSAL, "operate withdraw",
-            Privilege.COLLECT_DEBTS, "operate apply",
-            Privilege.REGISTER_PARTICIPANT, "operate submit");
+    private static final Map<Privilege, String> OTHERS = Map.ofEntries(
+            Map.entry(Privilege.OPEN_VENUE, "operate apply"),
+            Map.entry(Privilege.SET_MARK, "operate mark"),
+            Map.entry(Privilege.CLOSE_ACCOUNT, "operate account"),
+            Map.entry(Privilege.SET_RISK_ARRAY, "operate mark"),
+            Map.entry(Privilege.PULL_KILL_SWITCH, "operate kill-switch"),
+            Map.entry(Privilege.LIFT_KILL_SWITCH, "operate kill-switch"),
+            Map.entry(Privilege.HALT_MARKET, "operate halt"),
+            Map.entry(Privilege.WITHDRAW_PROPOSAL, "operate withdraw"),
+            Map.entry(Privilege.COLLECT_DEBTS, "operate apply"),
+Map.entry(Privilege.REQUEST_WITHDRAWAL, "operate apply"),
+            Map.entry(Privilege.REGISTER_PARTICIPANT, "operate submit"));
 
     @Test
     void submitKnowsEveryOperatorMessageOfTheCatalogue() throws IOException {

@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
             BuyerCommands.DisputeCommand.class,
             AcceptCommand.class,
             BuyerCommands.BudgetCommand.class,
-            BuyerCommands.BillCommand.class,
+            BillingCommand.class, BuyerCommands.BillCommand.class,
             PapersCommand.class,
             UsageProofCommands.ProveUsageCommand.class,
             UsageProofCommands.VerifyUsageCommand.class,

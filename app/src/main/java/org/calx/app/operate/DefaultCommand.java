@@ -95,8 +95,8 @@ final class DefaultCommand implements Runnable {
                             description = "USD, EUR or CNY (default: USD).")
                     Currency currency,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
-        long micros = OptionNumbers.micros("--amount", amount);
-        OrderOutput output = new OrderOutput("capital set", json);
+        long micros = OptionNumbers.bankMicros("--amount", currency, OptionNumbers.micros("--amount", amount));
+OrderOutput output = new OrderOutput("capital set", json);
         return OneOrder.send(
                 given, "capital", output, operator -> operator.client().setHouseCapital(currency, micros));
     }

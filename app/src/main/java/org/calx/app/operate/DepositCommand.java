@@ -47,7 +47,7 @@ final class DepositCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        long micros = OptionNumbers.positiveMicros("--amount", amount);
+        long micros = OptionNumbers.bankMicros("--amount", currency, OptionNumbers.positiveMicros("--amount", amount));
         String money = OptionNumbers.money(micros) + " " + currency;
         if (reference != null && !reference.matches("[ -~]{1,64}")) {
             throw new UserError(ExitCode.USAGE, "--reference must be 1 to 64 printable ASCII characters");

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.model.Currency;
 import org.calx.model.Decimals;
 
 /** Numbers of options as the exchange counts them, exactly. */
@@ -34,7 +35,16 @@ public final class OptionNumbers {
         return micros(option, amount);
     }
 
-    /** Micros as an amount with at least two decimals. */
+    /**
+ * Returns an amount in micros that goes through a bank.
+ *
+ * @throws UserError if it has a fraction of a minor unit
+ */
+static long bankMicros(String option, Currency currency, long micros) {
+if (micros % currency.minorUnitMicros() != 0) { throw new UserError(ExitCode.USAGE, option + " must be whole cents, since no bank moves " + money(micros) + " " + currency); }
+return micros; }
+
+/** Micros as an amount with at least two decimals. */
     static String money(long micros) {
         return Decimals.format(micros, MICRO_DIGITS, 2);
     }

@@ -4,7 +4,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
 import org.calx.app.operate.OperatorOptions.Reply;
+import org.calx.model.Currency;
 import org.calx.model.OperatorCommand;
+import org.calx.model.ProtocolVersion;
 import org.calx.venue.CommandJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,6 +43,16 @@ final class SubmitCommand implements Callable<Integer> {
         }
         OperatorCommand command = CommandJson.read(name, values);
         return venue.run(
-                operator -> OperatorOptions.submit(operator, command, new Reply(name + " done", Map.of("done", 1))));
-    }
+                operator -> {
+// Before this version, only a withdrawal of the last fraction lets an account close.
+if (operator.venue().venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number()) { requireWholeCents(command); }
+return OperatorOptions.submit(operator, command, new Reply(name + " done", Map.of("done", 1))); }); }
+
+private static void requireWholeCents(OperatorCommand command) {
+String field = "amountMicros";
+switch (command) {
+case OperatorCommand.Withdraw c -> OptionNumbers.bankMicros(field, c.currency(), c.amountMicros());
+case OperatorCommand.Deposit c -> OptionNumbers.bankMicros(field, c.currency(), c.amountMicros());
+case OperatorCommand.SetHouseCapital(Currency currency, long micros) -> OptionNumbers.bankMicros(field, currency, micros);
+default -> {} } }
 }

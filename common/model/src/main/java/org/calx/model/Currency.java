@@ -20,4 +20,10 @@ public enum Currency {
     public static int count() {
         return VALUES.length;
     }
+
+/** The smallest amount that a bank moves, in micros. By ISO 4217 all these currencies have two decimals. */
+public long minorUnitMicros() { return switch (this) { case USD, EUR, CNY -> MICROS / 100; }; }
+
+/** An amount in micros, rounded down to whole minor units. */
+public long floorToMinorUnit(long micros) { return micros - Math.floorMod(micros, minorUnitMicros()); }
 }

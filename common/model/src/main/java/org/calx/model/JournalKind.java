@@ -67,7 +67,9 @@ public enum JournalKind {
     /** Cash that a service holds for an account, or releases. */
     HOLD,
     /** Held cash that a service pays to another account. */
-    HOLD_PAYMENT;
+    HOLD_PAYMENT,
+/** The fraction of a minor unit that an account has or owes when it closes. */
+ROUNDING;
 
     private static final JournalKind[] VALUES = values();
 

@@ -266,7 +266,7 @@ final class Transactions {
                     case INTEREST -> Kind.INTEREST;
                     case AUCTION_PAYMENT -> Kind.TAKEOVER;
                     case COLLATERAL, COLLATERAL_TAKEN -> Kind.COLLATERAL;
-                    case TRANSFER, COMMISSION, MEMBER_GUARANTEE, HOLD, HOLD_PAYMENT -> Kind.TRANSFER;
+                    case TRANSFER, COMMISSION, MEMBER_GUARANTEE, HOLD, HOLD_PAYMENT, ROUNDING -> Kind.TRANSFER;
                     case ESCROW, DELIVERY_PAYMENT, DELIVERY_DAMAGES -> Kind.DELIVERY;
                     case TRADING_FEE, PREMIUM, HOUSE_CAPITAL -> Kind.OTHER;
                     case null -> Kind.OTHER;

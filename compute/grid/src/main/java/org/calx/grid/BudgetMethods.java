@@ -3,9 +3,15 @@ package org.calx.grid;
 import static org.calx.service.ServiceMethods.list;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Billing.SetUserBudget;
 import org.calx.grid.api.Billing.UserSpending;
+import org.calx.grid.internal.CostApi.CostLine;
+import org.calx.grid.internal.CostApi.CostMonth;
+import org.calx.grid.internal.CostApi.Costs;
+import org.calx.grid.internal.CostApi.GetCosts;
+import org.calx.grid.money.Bills;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Grid;
 import org.calx.service.ServiceMethods;
@@ -14,8 +20,8 @@ import org.calx.service.method.Access;
 import org.calx.service.method.NoParams;
 import org.calx.service.method.ServiceApi;
 
-/** The budgets of an account's users. Only the identity service knows who may set one, so admins call that. */
-record BudgetMethods(Grid grid, ServiceMethods<Grid> methods) {
+/** The costs and budgets of an account's users. Only the identity service knows who may set a budget, so admins call that. */
+record BudgetMethods(Grid grid, Bills bills, ServiceMethods<Grid> methods) {
     void declare(ServiceApi api) {
         UserBudgets budgets = new UserBudgets(grid);
         Optional<BigDecimal> amount = Optional.of(BigDecimal.valueOf(500));
@@ -27,7 +33,10 @@ record BudgetMethods(Grid grid, ServiceMethods<Grid> methods) {
                         new NoParams(),
                         new UserSpending(8, amount, BigDecimal.ZERO, Examples.TOTAL)),
                 (caller, _) -> budgets.list(grid.account(caller.accountId())));
-        SharedFacts.USER_BUDGET.serve(
+        CostLine line = new CostLine("trainer", "Instance", Optional.of(8), "usage", "H100", BigDecimal.TEN, Examples.TOTAL);
+CostMonth month = new CostMonth("2027-01", Examples.TOTAL);
+methods.stored(ServiceMethods.query("get_costs", Access.READ, "Returns a month's costs by workload and person, with each fee on its own line.", new GetCosts(Optional.of(month.month())), new Costs(month.month(), "USD", Examples.TOTAL, List.of(line), List.of(month))), (caller, request) -> bills.costs(caller.accountId(), request.month()));
+SharedFacts.USER_BUDGET.serve(
                 api,
                 budget -> grid.transact(() -> {
                     budgets.set(new SetUserBudget(budget.accountId(), budget.userId(), budget.amount()));

@@ -7,11 +7,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.grid.internal.card.CardSettings;
 import org.calx.grid.internal.card.CardWorker;
 import org.calx.grid.internal.card.Cards;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
+import org.calx.model.AccountStatus;
 import org.calx.service.Problem;
 import org.calx.service.ServiceMethods.Transactions;
 import org.calx.service.method.DataHandler.Reply;
@@ -39,7 +41,10 @@ record CardDesk(Grid grid, Cards cards, Optional<CardWorker> worker) {
         worker.ifPresent(each -> each.onActive());
     }
 
-    int doWork() {
+    void onEvent(ExchangeEvent event) {
+if (event instanceof ExchangeEvent.AccountStatusSet set && set.status() == AccountStatus.CLOSED) { worker.ifPresent(each -> each.onAccountClosed()); } }
+
+int doWork() {
         return worker.isPresent() ? worker.get().doWork() : 0;
     }
 

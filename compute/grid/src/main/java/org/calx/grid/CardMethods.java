@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.CardCredit.LineKind;
+import org.calx.grid.internal.card.CardApi.CardCase;
+import org.calx.grid.internal.card.CardApi.CardCaseKind;
 import org.calx.grid.internal.card.CardApi.CardCreditView;
 import org.calx.grid.internal.card.CardApi.CardLine;
 import org.calx.grid.internal.card.CardApi.CardLinePage;
 import org.calx.grid.internal.card.CardApi.CardPaymentPage;
 import org.calx.grid.internal.card.CardApi.CardPaymentState;
 import org.calx.grid.internal.card.CardApi.CardPaymentView;
+import org.calx.grid.internal.card.CardApi.DecideFraudWarning;
 import org.calx.grid.internal.card.CardApi.GetCardActivity;
 import org.calx.grid.internal.card.CardApi.PayByCard;
 import org.calx.grid.internal.card.CardApi.RefundCardCredit;
@@ -71,8 +74,7 @@ record CardMethods(Cards cards, ServiceMethods<Grid> methods) {
             Optional.empty());
 
     void declare() {
-        declareQueries();
-        methods.stored(
+        declareQueries(); declareCases(); methods.stored(
                 command(
                                 "pay_by_card",
                                 Access.TRADE,
@@ -120,10 +122,15 @@ record CardMethods(Cards cards, ServiceMethods<Grid> methods) {
                                 new WriteOffCardDebt(12),
                                 CREDIT)
                         .errors(WRONG_STATE),
-                (_, request) -> cards.writeOff(request.accountId()));
+                (_, request) -> cards.cases().writeOff(request.accountId()));
     }
 
-    private void declareQueries() {
+    private void declareCases() {
+methods.stored(ServiceMethods.list("get_card_cases", Access.OPERATOR, "Lists fraud warnings, open chargebacks, card debts and closed accounts' unreturned credit.", new NoParams(), new CardCase(CardCaseKind.CHARGEBACK, 12, Optional.of(3L), Optional.of("pi_3Nx"), "USD", AMOUNT)), (_, _) -> cards.cases().list());
+methods.stored(command("decide_fraud_warning", Access.OPERATOR, "Refunds a payment that its card's bank has reported, or frees the customer's credit.", new DecideFraudWarning(3, true), CREDIT).errors(WRONG_STATE), (_, decision) -> cards.cases().decide(decision));
+}
+
+private void declareQueries() {
         methods.stored(
                 query(
                         "get_card_credit",

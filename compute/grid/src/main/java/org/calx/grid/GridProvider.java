@@ -12,6 +12,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.instance.Templates;
+import org.calx.grid.internal.CardJournal;
 import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.DefaultImages;
 import org.calx.grid.internal.MeteredTotals;
@@ -43,6 +44,7 @@ import org.calx.service.internal.ComputeFacts.Capacities;
 import org.calx.service.internal.ComputeFacts.Capacity;
 import org.calx.service.internal.CountryRegister;
 import org.calx.service.internal.FactClient;
+import org.calx.service.internal.MoneyFacts;
 import org.calx.service.internal.Papers;
 import org.calx.service.internal.PartyRegister;
 import org.calx.service.internal.SharedFacts;
@@ -188,7 +190,7 @@ public final class GridProvider implements ServiceProvider {
         new ConversionMethods(service, methods).declare();
         new HedgeRequestMethods(service.grid, service.hedgeRequests, methods).declare();
         new ContractMethods(service.tenders, methods).declare();
-        new BudgetMethods(service.grid, methods).declare(api);
+        new BudgetMethods(service.grid, service.bills, methods).declare(api);
         new ChartMethods(service, methods).declare();
         new CreditMethods(service, methods).declare();
         new CardMethods(service.cardDesk.cards(), methods).declare();
@@ -273,7 +275,9 @@ public final class GridProvider implements ServiceProvider {
                         api,
                         _ -> new SharedFacts.Accounts(
                                 grid.runtime.shares().levels().cardPayers()));
-        SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
+        MoneyFacts.CARD_TOTALS.serveFromStore(api, grid.runtime, (sql, from) -> new CardJournal(sql, grid.settings.currency()).totals(from.day()));
+MoneyFacts.CARD_DAYS.serveFromStore(api, grid.runtime, (sql, query) -> new CardJournal(sql, grid.settings.currency()).days(query));
+SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
         SharedFacts.GRADED_NODES.serve(api, query -> grid.transact(() -> new GradeFacts(grid).answer(query)));
         SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
         SharedFacts.RENTED_STAKE.serve(api, _ -> grid.transact(() -> new RentedStake(grid).total()));

@@ -67,11 +67,12 @@ import org.calx.service.account.HeldCashMove;
 import org.calx.service.account.Holdings;
 import org.calx.service.account.PaymentPurpose;
 import org.calx.service.internal.AccountFacts;
+import org.calx.service.internal.MoneyFacts;
 import org.calx.service.store.Transaction;
 import org.calx.support.internal.due.DueWork;
 
 /** Puts the parts of the service together, and runs their timed work. */
-final class GridService implements AccountFacts.DefersGains, Service, AutoCloseable {
+final class GridService implements AccountFacts.DefersGains, MoneyFacts.HasMoney, Service, AutoCloseable {
     private static final long FORWARDS_EVERY_S = 10;
     private static final long FILES_EVERY_S = 60;
 
@@ -204,6 +205,9 @@ final class GridService implements AccountFacts.DefersGains, Service, AutoClosea
     }
 
     @Override
+public List<MoneyFacts.Part> moneyParts(int accountId) { return grid.transact(() -> new Overview(grid).moneyParts(accountId)); }
+
+@Override
     public Holdings holdings(int accountId) {
         return grid.transact(() -> new Overview(grid).holdings(accountId));
     }
@@ -246,6 +250,7 @@ final class GridService implements AccountFacts.DefersGains, Service, AutoClosea
     @Override
     public void onEvent(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {
         grid.owners.onEvent(transaction, timestampNs, event);
+cardDesk.onEvent(event);
         if (event instanceof ExchangeEvent.AccountAssigned) {
             grid.relations.invalidate();
         }

@@ -78,7 +78,7 @@ class CardLossesTest {
         cards.work();
         cards.stripe.failRefund(bad);
         cards.pass(POLL_S);
-        assertThat(market.grid.service.obligations(ALICE).toString()).contains("card credit of 20.00");
+        assertThat(cards.credit(ALICE)).isEqualByComparingTo("70");
 
         cards.refund(ALICE, "20");
         cards.pass(Duration.ofDays(10).toSeconds());

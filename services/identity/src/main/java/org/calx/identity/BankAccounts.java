@@ -272,7 +272,8 @@ final class BankAccounts {
         BankAccount known = find(transaction, accountId, address)
                 .orElseThrow(() -> Errors.NOT_FOUND.because("the account has no such bank account"));
         transaction.update("UPDATE bank_account SET registered = ? WHERE id = ?", false, known.id());
-        if (known.registered()) {
+        new Payouts(context, this).endFor(transaction, known.id());
+if (known.registered()) {
             Notice notice = Notice.of(Notice.Topic.ACCESS).about(known.id()).inState("bank_account_removed");
             Notices.add(
                     context.runtime, transaction, accountId, "removed " + known.id() + " " + context.nowMs(), notice);
@@ -280,7 +281,7 @@ final class BankAccounts {
         return new BankAccount(known.id(), known.address(), false, known.usableAt(), known.blocked());
     }
 
-    private BankAccount destination(Transaction transaction, Caller caller, String address) {
+    BankAccount destination(Transaction transaction, Caller caller, String address) {
         Optional<BankAccount> known = find(transaction, caller.accountId(), address);
         if (known.filter(BankAccount::blocked).isPresent()) {
             throw Errors.NOT_REGISTERED.because(BLOCKED);

@@ -5,23 +5,28 @@ import static org.calx.service.ServiceMethods.query;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.AccountStatus;
 import org.calx.model.ApiKey;
 import org.calx.model.Currency;
+import org.calx.model.DeliveryStatus;
 import org.calx.model.Privilege;
+import org.calx.model.ProtocolVersion;
 import org.calx.service.ServiceMethods;
 import org.calx.service.internal.AccountFacts;
 import org.calx.service.internal.AccountFacts.OfAccount;
 import org.calx.service.internal.FactClient;
+import org.calx.service.internal.TaxFacts;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.Caller;
@@ -31,13 +36,9 @@ import org.calx.service.store.Transaction;
 import org.calx.view.AccountView;
 import org.calx.view.VenueMirror;
 
-/**
- * Lets a customer close their own account once nothing is left in it. The exchange has the last word on that.
- *
- * @param services what answers for each other service that runs, by its name
- */
-record Closures(OwnAccess access, Proofs proofs, Map<String, FactClient<OfAccount, List<String>>> services) {
-    private static final String CLOSE_ACCOUNT = "close_account";
+/** Lets a customer close their own account once nothing is left in it. The exchange has the last word on that. */
+record Closures(OwnAccess access, Proofs proofs, Peers peers) {
+private static final String CLOSE_ACCOUNT = "close_account";
     /** Less than a gateway waits for the whole answer. */
     private static final long TIMEOUT_MS = 3_000;
 
@@ -52,9 +53,7 @@ record Closures(OwnAccess access, Proofs proofs, Map<String, FactClient<OfAccoun
         POSITION,
         COLLATERAL,
         HELD_CASH,
-        SERVICE,
-        OPERATOR
-    }
+        SERVICE, OPERATOR, UNSETTLED, GUARANTEE, DELIVERY }
 
     record Obligation(
             @Field("What it is; only the venue can end `operator`.")
@@ -66,11 +65,18 @@ record Closures(OwnAccess access, Proofs proofs, Map<String, FactClient<OfAccoun
     record Closing(
             @Field("What must be withdrawn or ended first.") List<Obligation> obligations) {}
 
-    static Map<String, FactClient<OfAccount, List<String>>> services(ConfigFile config) {
+    /**
+ * The other services that run.
+ *
+ * @param obligations by the service's name
+ * @param papers those that issue invoices
+ */
+record Peers(Map<String, FactClient<OfAccount, List<String>>> obligations, List<FactClient<TaxFacts.Leaver, TaxFacts.Documents>> papers) {
+static Peers of(ConfigFile config) {
         Map<String, FactClient<OfAccount, List<String>>> running = new TreeMap<>();
         AccountFacts.allObligations()
                 .forEach(fact -> FactClient.of(config, fact).ifPresent(client -> running.put(fact.owner(), client)));
-        return running;
+        return new Peers(running, TaxFacts.LAST_PAPERS.stream().flatMap(fact -> FactClient.of(config, fact).stream()).toList()); }
     }
 
     void declare(ServiceMethods<Transaction> methods) {
@@ -86,7 +92,7 @@ record Closures(OwnAccess access, Proofs proofs, Map<String, FactClient<OfAccoun
         methods.blocking(
                 CredentialChanges.proven(
                         CLOSE_ACCOUNT,
-                        "Permanently closes the caller's empty account, which ends all its keys and sessions.",
+                        "Permanently closes the caller's account, which ends its keys and sessions. It returns card credit, and mails the last invoices.",
                         new Proofs.Proven(Proofs.EXAMPLE),
                         "ok"),
                 (caller, request) -> close(caller, request.proof()));
@@ -102,23 +108,32 @@ record Closures(OwnAccess access, Proofs proofs, Map<String, FactClient<OfAccoun
                             .collect(Collectors.joining(", ")));
         }
         Users.User closer = proofs.change(caller, CLOSE_ACCOUNT, proof, (_, user) -> user);
-        access.context.sendAndWait(client -> client.setAccountStatus(caller.accountId(), AccountStatus.CLOSED));
+        Map<String, String> papers = lastPapers(caller.accountId(), closer);
+access.context.sendAndWait(client -> client.setAccountStatus(caller.accountId(), AccountStatus.CLOSED));
         return access.context.transactAndWait(transaction -> {
-            SecurityMail.Content closed = new SecurityMail.Content(SecurityLetter.CLOSED, closer.username());
-            access.users
-                    .ofAccount(transaction, caller.accountId())
-                    .forEach(user -> access.mail.send(transaction, user.username(), closed));
-            return "ok";
-        });
-    }
+            for (Users.User user : access.users.ofAccount(transaction, caller.accountId())) {
+Map<String, String> files = (user.scopes() & ApiKey.MANAGE) != 0 && UserNotices.isConfirmed(transaction, user) ? papers : Map.of();
+access.mail.send(transaction, user.username(), new SecurityMail.Content(SecurityLetter.CLOSED, closer.username(), "", 0, files)); }
+return "ok"; }); }
 
-    private List<Obligation> obligations(Caller caller) {
+/** Has all that is still open invoiced, and returns the files by name. The account stays open unless every service answers. */
+private Map<String, String> lastPapers(int accountId, Users.User closer) {
+Letters.Language language = access.context.transactAndWait(transaction -> UserNotices.language(transaction, closer.id())).orElse(Letters.Language.EN);
+TaxFacts.Leaver leaver = new TaxFacts.Leaver(accountId, language.name().toLowerCase(Locale.ROOT));
+Map<String, String> files = new TreeMap<>();
+for (var service : peers.papers) {
+service.await(leaver).orElseThrow(() -> ApiError.SERVICE_UNAVAILABLE.because("the last invoices cannot be issued now; try again")).documents().forEach(paper -> {
+files.put(paper.number() + ".html", paper.html());
+paper.ubl().ifPresent(ubl -> files.put(paper.number() + ".xml", ubl)); }); }
+return files; }
+
+private List<Obligation> obligations(Caller caller) {
         List<Obligation> open = access.context.transactAndWait(transaction -> {
             requireInCharge(transaction, access.user(transaction, caller));
             return atExchange(access.context.account(caller.accountId()));
         });
         Map<String, CompletableFuture<Optional<List<String>>>> answers = new TreeMap<>();
-        services.forEach((name, service) -> answers.put(
+        peers.obligations.forEach((name, service) -> answers.put(
                 name,
                 Waits.completeOnTimeout(
                         service.read(new OfAccount(caller.accountId()), Environment.nanoTime()),
@@ -147,11 +162,15 @@ record Closures(OwnAccess access, Proofs proofs, Map<String, FactClient<OfAccoun
         VenueMirror venue = access.context.runtime.venue();
         List<Obligation> open = new ArrayList<>();
         for (Currency currency : Currency.values()) {
-            if (account.balanceMicros(currency) != 0) {
-                open.add(new Obligation(ObligationKind.CASH, amount(account.balanceMicros(currency), currency)));
-            }
-        }
-        venue.payments().waiting().stream()
+            // The exchange books the fraction of a cent when the account closes.
+long micros = account.balanceMicros(currency);
+boolean rounds = venue.venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number();
+micros -= rounds ? micros % currency.minorUnitMicros() : 0;
+if (micros != 0) { open.add(new Obligation(ObligationKind.CASH, amount(micros, currency))); }
+if (account.floatingMicros(currency) != 0) { open.add(new Obligation(ObligationKind.UNSETTLED, amount(account.floatingMicros(currency), currency))); }
+}
+open.addAll(commitments(venue, account));
+venue.payments().waiting().stream()
                 .filter(withdrawal -> withdrawal.accountId() == account.accountId)
                 .forEach(withdrawal -> open.add(new Obligation(
                         ObligationKind.WITHDRAWAL, amount(withdrawal.amountMicros(), withdrawal.currency()))));
@@ -173,7 +192,19 @@ record Closures(OwnAccess access, Proofs proofs, Map<String, FactClient<OfAccoun
         return open;
     }
 
-    private static String amount(long micros, Currency currency) {
+    /** What can still bring an account without money a payment or a debt. */
+private static List<Obligation> commitments(VenueMirror venue, AccountView account) {
+int accountId = account.accountId;
+List<Obligation> open = new ArrayList<>();
+account.cover().guarantees().stream().filter(guarantee -> guarantee.guarantorId() == accountId).forEach(guarantee -> open.add(new Obligation(ObligationKind.GUARANTEE, "account " + guarantee.accountId())));
+venue.obligations().deliveries().values().stream().filter(delivery -> binds(delivery, accountId)).forEach(delivery -> open.add(new Obligation(ObligationKind.DELIVERY, "delivery " + delivery.deliveryId())));
+return open; }
+
+private static boolean binds(ExchangeEvent.DeliveryChanged delivery, int accountId) {
+boolean isRunning = delivery.status() == DeliveryStatus.RUNNING;
+return delivery.sellerAccountId() == accountId && (isRunning || delivery.escrowMicros() > 0) || delivery.buyerAccountId() == accountId && isRunning; }
+
+private static String amount(long micros, Currency currency) {
         return BigDecimal.valueOf(micros, MICROS_SCALE).stripTrailingZeros().toPlainString() + " " + currency;
     }
 }

@@ -35,7 +35,7 @@ public final class IdentityProvider implements ServiceProvider {
 
     @Override
     public Set<Privilege> privileges() {
-        return Set.of(Privilege.OPEN_ACCOUNT, Privilege.REGISTER_API_KEY, Privilege.CLOSE_ACCOUNT);
+        return Set.of(Privilege.OPEN_ACCOUNT, Privilege.REGISTER_API_KEY, Privilege.CLOSE_ACCOUNT, Privilege.REQUEST_WITHDRAWAL);
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class IdentityProvider implements ServiceProvider {
                 MailQueue.MIGRATION,
                 UserNotices.MIGRATION,
                 Teams.MIGRATION,
-                Leavers.MIGRATION + Founders.MIGRATION);
+                Leavers.MIGRATION + Founders.MIGRATION, Payouts.MIGRATION);
     }
 
     @Override
@@ -114,7 +114,7 @@ public final class IdentityProvider implements ServiceProvider {
                 Settings.read(config),
                 Environment.clock(),
                 FactClient.of(config, SharedFacts.USER_BUDGET),
-                Closures.services(config));
+                Closures.Peers.of(config));
     }
 
     @Override

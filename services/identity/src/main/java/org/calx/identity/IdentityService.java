@@ -1,6 +1,7 @@
 package org.calx.identity;
 
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +39,9 @@ final class IdentityService implements Service {
     private final Letters letters;
     private final Openings openings;
     private final DeviceLogins deviceLogins;
-    private long prunedMs;
+    private final Payouts payouts;
+private LocalDate paidDate;
+private long prunedMs;
     private boolean isSweepDue;
 
     /** @param clock wall time, for codes, sessions and waiting periods; they protect people, so a venue's faster clock must not shorten them */
@@ -48,7 +51,7 @@ final class IdentityService implements Service {
             Settings settings,
             InstantSource clock,
             Optional<FactClient<UserBudget, String>> grid,
-            Map<String, FactClient<OfAccount, List<String>>> obligations) {
+            Closures.Peers peers) {
         context = new Context(runtime, settings, clock);
         users = new Users(context);
         sessions = new Sessions(context, users);
@@ -60,9 +63,11 @@ final class IdentityService implements Service {
         customers = new Customers(context, bankAccounts, users, admin, confirmations);
         openings = new Openings(context, users, customers, new AccountRows(context));
         OwnAccess access = new OwnAccess(context, users, sessions, letters, openings);
-        access.declare(api, confirmations, obligations);
+        access.declare(api, confirmations, peers);
         sessions.declare(api);
         bankAccounts.declare(api);
+payouts = new Payouts(context, bankAccounts);
+payouts.declare(api);
         ColleagueBudgets budgets = new ColleagueBudgets(grid);
         Enrolments enrolments = new Enrolments(openings, confirmations, budgets);
         new SignUps(context, enrolments, confirmations).declare(api);
@@ -134,8 +139,17 @@ final class IdentityService implements Service {
 
     @Override
     public int doWork(long nowNs) {
-        return letters.queue.doWork() + tidy();
-    }
+        return letters.queue.doWork() + tidy() + payOut(); }
+
+private int payOut() {
+LocalDate today = payouts.today();
+if (today.equals(paidDate)) { return 0; }
+int work = context.runtime.transact(payouts::requestDue);
+paidDate = work == 0 ? today : null;
+return work; }
+
+@Override
+public void onResult(Transaction transaction, String tag, ExchangeEvent.CommandResult result) { payouts.onResult(transaction, tag, result.reason()); }
 
     private int tidy() {
         if (isSweepDue) {

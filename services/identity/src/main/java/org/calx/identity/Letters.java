@@ -2,6 +2,7 @@ package org.calx.identity;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import org.calx.service.Problem;
 import org.calx.service.Secrets;
@@ -106,12 +107,15 @@ final class Letters implements MailQueue.Owner {
      * @param name by which it can be cancelled; no personal data
      * @param lifetime after which it is deleted unsent, no longer than that of its link
      */
-    void send(Transaction transaction, Mail mail, String name, int accountId, Duration lifetime) {
+    void send(Transaction transaction, Mail mail, String name, int accountId, Duration lifetime) { send(transaction, mail, name, accountId, lifetime, Map.of()); }
+
+/** The same with attachments, by their names. */
+void send(Transaction transaction, Mail mail, String name, int accountId, Duration lifetime, Map<String, String> files) {
         long expiresMs = context.nowMs() + lifetime.toMillis();
         queue.add(
                 transaction,
                 new MailQueue.Envelope(Secrets.randomHex(ID_BYTES), name, accountId, true, expiresMs),
-                mail);
+                mail, files);
     }
 
     @Override

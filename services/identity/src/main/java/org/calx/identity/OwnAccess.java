@@ -63,7 +63,7 @@ final class OwnAccess {
     }
 
     void declare(
-            ServiceApi api, Confirmations confirmations, Map<String, FactClient<OfAccount, List<String>>> obligations) {
+            ServiceApi api, Confirmations confirmations, Closures.Peers peers) {
         ServiceMethods<Transaction> methods = new ServiceMethods<>(context.runtime, api, context.runtime::transact);
         Proofs proofs = new Proofs(this);
         new SignIns(this).declare(api);
@@ -72,7 +72,7 @@ final class OwnAccess {
         new CredentialChanges(this, proofs).declare(methods);
         new AddressChanges(this, proofs, confirmations).declare(methods);
         new Recoveries(this, confirmations).declare(methods);
-        new Closures(this, proofs, obligations).declare(methods);
+        new Closures(this, proofs, peers).declare(methods);
     }
 
     /**

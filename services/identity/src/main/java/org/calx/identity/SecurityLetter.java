@@ -121,9 +121,11 @@ enum SecurityLetter {
     CLOSED("""
         Your account at %1$s is closed
         %4$s has closed the account. Its keys and sign-ins no longer work.
+        Any card credit goes back to its cards. Those who managed the account find its last invoices attached.
         """, """
         您在 %1$s 的账户已注销
         %4$s 已注销该账户，其密钥和登录均已失效。
+        银行卡余额将退回原卡。账户管理人员可在附件中查看最后的发票。
         """);
 
     /** The body of a letter that has only a subject. */

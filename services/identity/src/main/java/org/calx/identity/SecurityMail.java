@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,8 +27,11 @@ record SecurityMail(Context context, Letters letters) {
      * What a letter says.
      *
      * @param fragment what follows the page's address in its link
+     * @param files its attachments, by their names
      */
-    record Content(SecurityLetter letter, String username, String fragment, long timeMs) {
+    record Content(SecurityLetter letter, String username, String fragment, long timeMs, Map<String, String> files) {
+Content(SecurityLetter letter, String username, String fragment, long timeMs) { this(letter, username, fragment, timeMs, Map.of()); }
+
         Content(SecurityLetter letter, String username) {
             this(letter, username, "#recover", 0);
         }
@@ -84,7 +88,7 @@ record SecurityMail(Context context, Letters letters) {
                 texts.stream().map(text -> text[0]).collect(Collectors.joining(" / ")),
                 texts.stream().map(text -> text[1]).collect(Collectors.joining("\n")));
         int accountId = reader.map(Users.User::accountId).orElse(0);
-        letters.send(transaction, mail, content.letter().name(), accountId, lifetime(content));
+        letters.send(transaction, mail, content.letter().name(), accountId, lifetime(content), content.files());
     }
 
     /** No mail outlasts its link. */

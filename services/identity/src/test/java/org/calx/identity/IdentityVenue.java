@@ -2,6 +2,7 @@ package org.calx.identity;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,7 @@ import org.calx.service.Standby;
 import org.calx.service.internal.ComputeFacts.UserBudget;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.SharedFacts;
+import org.calx.service.internal.TaxFacts;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.ApiServer;
@@ -108,8 +111,7 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
                 api,
                 Settings.read(config),
                 clock,
-                Optional.of(new FactClient<>(SharedFacts.USER_BUDGET, this::setBudget)),
-                Map.of());
+                Optional.of(new FactClient<>(SharedFacts.USER_BUDGET, this::setBudget)), new Closures.Peers(Map.of(), List.of(new FactClient<>(TaxFacts.LAST_PAPERS.getFirst(), (_, _) -> lastPapers()))));
         runtime.start(service, store);
         thread = Thread.ofPlatform().start(() -> {
             while (!stopping) {
@@ -273,4 +275,8 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
         CloseHelper.quietCloseAll(open);
         super.close();
     }
+
+private static CompletableFuture<JsonNode> lastPapers() {
+TaxFacts.Document invoice = new TaxFacts.Document("RENT-000001", "Invoice", "2027-01", LocalDate.EPOCH, "USD", BigDecimal.ZERO, BigDecimal.TEN, "<p>Größe</p>", Optional.of("<Invoice/>"));
+return CompletableFuture.completedFuture(ApiJson.MAPPER.valueToTree(new TaxFacts.Documents(List.of(invoice)))); }
 }

@@ -181,7 +181,7 @@ class OwnAccessTest {
         Person trader = venue.person("staying@lab.example", "trader", account);
         TestClient client = venue.client(admin.session());
         String close = PRIVATE + "close_account";
-        venue.done(venue.operator.deposit(account, Currency.USD, 1_500_000));
+        venue.done(venue.operator.deposit(account, Currency.USD, 1_506_314));
         assertThat(error(venue.client(trader.session()).call(close, "{" + stage.proof(trader) + "}")))
                 .isEqualTo("admin_needed");
         awaitObligations(client, "[{'kind':'cash','detail':'1.5 USD'}]");
@@ -196,7 +196,7 @@ class OwnAccessTest {
 
         // Its connection ends with the session, and waits only a second for the answer.
         client.send(json("'jsonrpc':'2.0','id':0,'method':'%s','params':{%s}", close, stage.proof(admin)));
-        stage.mailed(trader.name(), "is closed");
+        assertThat(stage.mailed(trader.name(), "is closed").text()).contains("RENT-000001.html: <p>Größe</p>", "RENT-000001.xml: <Invoice/>");
         assertThat(venue.staff()
                         .result(PRIVATE + "get_customers", json("'account_id':%d", account))
                         .at("/0/status")

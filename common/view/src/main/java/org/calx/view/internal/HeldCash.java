@@ -19,8 +19,11 @@ public record HeldCash(
         /** The face amount of one kind of collateral. */
         PLEDGED,
         /** The escrow of one delivery, which has the money of both its sides. */
-        ESCROWED
-    }
+        ESCROWED,
+/** Free card credit; below zero, a debt. */
+CARD_CREDIT,
+/** Card credit that is held for leases. */
+CARD_HELD }
 
     /** What happened to it. */
     public enum Kind {
@@ -32,8 +35,7 @@ public record HeldCash(
         RETURN,
         INCREASE,
         DECREASE,
-        SEIZURE
-    }
+        SEIZURE, DEPOSIT, REFUND, CHARGEBACK, WRITE_OFF, ROUNDING, FEE }
 
     /**
      * One change.

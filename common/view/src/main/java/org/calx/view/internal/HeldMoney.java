@@ -2,6 +2,7 @@ package org.calx.view.internal;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a statement shows beside an account's cash.
@@ -12,6 +13,9 @@ import java.util.Map;
 public record HeldMoney(List<HeldCash> parts, List<ServiceMove> moves, Map<Long, Purpose> purposes) {
     /** Nothing beside cash. */
     public static final HeldMoney NONE = new HeldMoney(List.of(), List.of(), Map.of());
+
+/** The same with more tables. */
+public HeldMoney with(List<HeldCash> more) { return new HeldMoney(Stream.concat(parts.stream(), more.stream()).toList(), moves, purposes); }
 
     /**
      * A journal entry that a service has ordered.

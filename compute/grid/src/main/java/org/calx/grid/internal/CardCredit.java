@@ -6,11 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.MoneyFacts.CardTotal;
+import org.calx.view.MarketView;
 
 /**
  * What accounts have paid by card and not spent. It is never cash at the exchange: rent that it pays is held in, and paid from, the
@@ -54,7 +57,10 @@ public final class CardCredit {
         CHARGEBACK,
         CHARGEBACK_WON,
         WRITTEN_OFF,
-        HELD,
+/** Credit of a closed account that the operator has paid in another way. */
+PAID_OUT,
+/** The fraction of a cent that was left at closing. */
+ROUNDING, HELD,
         RELEASED,
         PAID,
         RECEIVED,
@@ -136,8 +142,27 @@ public final class CardCredit {
 
     /** What an account can spend of its credit now. */
     public long usableMicros(int accountId) {
-        return cardAccountId == 0 ? 0 : Math.max(0, freeMicros(accountId));
-    }
+        return cardAccountId == 0 || isFrozen(accountId) ? 0 : Math.max(0, freeMicros(accountId)); }
+
+/** Whether a fraud warning keeps an account's credit from being spent or refunded. */
+public boolean isFrozen(int accountId) { return grid.sql().number("SELECT COUNT(*) FROM card_freeze WHERE account = ?", accountId) > 0; }
+
+/** Sets whether a payment freezes its account's credit, and returns whether that is a change. */
+public boolean setFrozen(int accountId, long paymentId, boolean freezes) {
+String change = freezes ? "INSERT INTO card_freeze VALUES (?, ?) ON CONFLICT DO NOTHING" : "DELETE FROM card_freeze WHERE account = ? AND payment = ?";
+return grid.sql().update(change, accountId, paymentId) > 0; }
+
+/** The accounts that have free credit or a debt, by number. */
+public List<Integer> withBalance() { return grid.sql().query("SELECT account FROM card_credit WHERE micros <> 0 ORDER BY account", row -> row.getInt(1)); }
+
+/** Records a fee that the processor has charged the venue; a negative one was returned. */
+public void bookFee(long micros) { if (micros != 0) { journal().add(new CardTotal(businessDay(), "FEE", micros, 0)); } }
+
+private CardJournal journal() { return new CardJournal(grid.sql(), grid.settings.currency()); }
+
+/** The date for which the ledger's entries count too. */
+private long businessDay() {
+return grid.runtime.venue().listings().markets().stream().mapToLong(MarketView::businessDay).filter(day -> day > 0).max().orElse(TimeUnit.SECONDS.toDays(grid.nowS())); }
 
     /** @throws org.calx.service.method.ApiException if the account has spent card money that was taken back */
     public void requireNoDebt(int accountId) {
@@ -194,9 +219,7 @@ public final class CardCredit {
     /** Why a buyer's credit has not paid a hold that the exchange rejected, as a further sentence; empty if it has no credit. */
     public String whyNotPaid(Lease lease, long micros) {
         long freeMicros = usableMicros(lease.accountId);
-        if (freeMicros == 0) {
-            return "";
-        }
+        if (freeMicros == 0) { return isFrozen(lease.accountId) ? " Card credit is frozen after a fraud warning; contact the venue." : ""; }
         return " Card credit "
                 + obstacle(lease)
                         .orElse(
@@ -280,18 +303,19 @@ public final class CardCredit {
                         "INSERT INTO card_credit VALUES (?, ?) ON CONFLICT (account) DO UPDATE SET micros = card_credit.micros + excluded.micros",
                         accountId,
                         micros);
-        grid.sql()
+        long balanceMicros = freeMicros(accountId);
+long day = businessDay();
+journal().add(new CardTotal(day, kind.name(), micros, Math.min(0, balanceMicros) - Math.min(0, balanceMicros - micros)));
+grid.sql()
                 .update(
-                        "INSERT INTO card_line VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        "INSERT INTO card_line VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                         grid.sql().nextId("card_line"),
                         accountId,
                         grid.nowS(),
                         kind.name(),
                         micros,
                         heldMicros,
-                        freeMicros(accountId),
-                        reference,
-                        purpose == null ? "" : purpose);
+                        balanceMicros, reference, purpose == null ? "" : purpose, day);
     }
 
     private static long leaseId(PaymentPurpose purpose) {

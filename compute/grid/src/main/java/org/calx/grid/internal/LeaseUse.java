@@ -21,7 +21,10 @@ public final class LeaseUse {
     /** The lease that has taken its working folder over; 0 for none. */
     public long heirId;
 
-    /** When the first lease of its place began. */
+    /** The job that it was rented for, by whose name bills know it; 0 for none. */
+public long jobId;
+
+/** When the first lease of its place began. */
     public long placeStartS;
 
     /** The end before which its holder has been warned that its working folder is wiped. */

@@ -88,8 +88,8 @@ public final class Jobs {
                     .map(id -> usable(leases.held(accountId, id)))
                     .orElseGet(() -> leases.rent(
                             accountId, job.requestId, request.resources().orElseThrow(), Lease.Origin.JOB));
-            place(job, lease);
-            return grid.jobs.add(job);
+            place(grid.jobs.add(job), lease);
+return job;
         });
     }
 
@@ -113,6 +113,7 @@ public final class Jobs {
     void place(Job job, Lease lease) {
         grid.bars.require(lease, job.accountId);
         job.leaseId = lease.id;
+if (lease.origin == Lease.Origin.JOB && lease.use.jobId == 0) { grid.changed(lease).use.jobId = job.id; }
         job.explain(
                 lease,
                 LeaseUse.isCrowdedOut(job, lease, grid.nowS())

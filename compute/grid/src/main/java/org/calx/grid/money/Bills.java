@@ -21,6 +21,8 @@ import org.calx.grid.api.Billing.RentalTrade;
 import org.calx.grid.api.Billing.Spending;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.BilledWorkload;
+import org.calx.grid.internal.CostApi.Costs;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.Rentals;
@@ -237,12 +239,17 @@ public final class Bills {
         return new Bill(
                 charges.stream()
                         .flatMap(charge -> focus.rows(charge, grid.cluster(charge.clusterId()), grid.vat).stream()
-                                .map(row -> "Usage".equals(row.get("ChargeCategory")) ? withHedge(charge, row) : row))
+                                .map(BilledWorkload.of(grid, charge.leaseId())::addTo).map(row -> "Usage".equals(row.get("ChargeCategory")) ? withHedge(charge, row) : row))
                         .toList(),
                 request.paging().after(charges, Charge::id));
     }
 
-    private Map<String, String> withHedge(Charge charge, Map<String, String> row) {
+    /** A month's costs by workload and person. Internal: not a supported API. */
+public Costs costs(int accountId, Optional<String> month) {
+YearMonth thisMonth = YearMonth.from(Instant.ofEpochSecond(grid.nowS()).atZone(billZone()));
+return new CostReport(grid, this, accountId).of(month.map(Bills::month).orElse(thisMonth), thisMonth); }
+
+private Map<String, String> withHedge(Charge charge, Map<String, String> row) {
         grid.sql()
                 .first(
                         "SELECT all_in_micros FROM traded_lease WHERE lease = ? AND all_in_micros IS NOT NULL",

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.internal.CardCredit;
+import org.calx.grid.internal.CardJournal;
 import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.LinkedDebts;
 import org.calx.grid.internal.Owners;
@@ -149,7 +150,7 @@ public final class Schema {
             Papers.MIGRATION,
             UsageMonths.MIGRATION,
             Papers.SERIES_MIGRATION,
-            Owners.MIGRATION + Unclaimed.MIGRATION);
+            Owners.MIGRATION + Unclaimed.MIGRATION, CardJournal.MIGRATION);
 
     private Schema() {}
 }

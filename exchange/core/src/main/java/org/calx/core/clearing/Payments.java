@@ -102,7 +102,16 @@ public final class Payments {
         return reason;
     }
 
-    /** The number of the last withdrawal that was asked for. */
+    /** Brings a closing account's cash to zero. The caller has checked that it is less than a minor unit in each currency. */
+public void bookRemainders(int accountId) {
+for (Currency currency : Currency.values()) {
+long micros = ledger.balanceMicros(accountId, currency);
+if (micros != 0) {
+ledger.postSigned(JournalKind.ROUNDING, HouseAccount.ROUNDING, accountId, currency, -micros);
+funds.notePaid(accountId, currency, -micros);
+}}}
+
+/** The number of the last withdrawal that was asked for. */
     public long lastId() {
         return withdrawals.lastId();
     }

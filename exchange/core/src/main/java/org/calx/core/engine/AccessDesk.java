@@ -74,7 +74,8 @@ final class AccessDesk {
         if (status == AccountStatus.CLOSED && (!isEmpty(accountId) || hasObligations(accountId))) {
             return RejectReason.ACCOUNT_NOT_EMPTY;
         }
-        venue.trading.killSwitches().setStatus(accountId, status);
+        if (status == AccountStatus.CLOSED) { venue.clearing.payments().bookRemainders(accountId); }
+venue.trading.killSwitches().setStatus(accountId, status);
         if (status == AccountStatus.CLOSED) {
             venue.apiKeys.of(accountId).forEach(this::revoke);
         } else if (status != AccountStatus.ACTIVE) {
@@ -93,7 +94,8 @@ final class AccessDesk {
     private boolean isEmpty(int accountId) {
         Clearing clearing = venue.clearing;
         for (Currency currency : Currency.values()) {
-            if (clearing.balanceMicros(accountId, currency) != 0
+            long maxRemainderMicros = venue.protocol.has(ProtocolVersion.KEPT_PROMISES) ? currency.minorUnitMicros() - 1 : 0;
+if (Math.abs(clearing.balanceMicros(accountId, currency)) > maxRemainderMicros
                     || clearing.defaultFund().contributionMicros(accountId, currency) != 0) {
                 return false;
             }

@@ -4,6 +4,7 @@ import org.calx.core.event.ExchangeEvents;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.Privilege;
+import org.calx.model.PrivilegeSet;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 
@@ -78,7 +79,16 @@ final class CommandEnvelope {
         return begin(header) && isAllowed(sender.isOf(accountId));
     }
 
-    /** Takes in a command that cancels an account's orders. @return whether to carry it out */
+    /** Takes in a command of an account's owner, or of a service that was granted a privilege, and returns whether to carry it out. */
+boolean beginOwnOrGranted(CommandHeader header, int accountId, Privilege needed) {
+if (!begin(header)) { return false; }
+if (sender.isOf(accountId)) { return true; }
+PrivilegeSet granted = senders.grants().of(senderId);
+privilege = granted != null && granted.contains(needed) ? needed : null;
+return isAllowed(privilege != null);
+}
+
+/** Takes in a command that cancels an account's orders. @return whether to carry it out */
     boolean beginCancel(CommandHeader header, int accountId) {
         return begin(header) && isAllowed(sender.mayCancelFor(accountId));
     }

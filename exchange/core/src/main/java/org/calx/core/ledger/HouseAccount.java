@@ -11,8 +11,8 @@ public final class HouseAccount {
     /** Fees earned. */
     public static final int FEES = -3;
 
-    /** Residues of rounding. No rule in force leaves one: {@code docs/rulebook/settlement.md} says why. */
-    public static final int ROUNDING = -4;
+    /** The fractions of a minor unit that accounts had when they closed. */
+public static final int ROUNDING = -4;
 
     /** The house's own money against defaults. */
     public static final int CAPITAL = -5;

@@ -23,6 +23,7 @@ import org.calx.service.internal.AccountFacts.Movement;
 import org.calx.service.internal.AccountFacts.Moves;
 import org.calx.service.internal.AccountFacts.OfAccount;
 import org.calx.service.internal.FactClient;
+import org.calx.service.internal.MoneyFacts;
 import org.calx.service.internal.PaymentLinks;
 import org.calx.service.internal.PaymentLinks.Link;
 import org.calx.service.method.ServiceApi;
@@ -87,7 +88,10 @@ public final class AccountQuestions {
         return ask(new FactClient<>(facts.deferredGains(), peer), new OfAccount(accountId));
     }
 
-    /** One for each movement; see {@link Service#purpose}. */
+    /** See {@link AccountFacts#moneyParts}. */
+public CompletableFuture<List<MoneyFacts.Part>> moneyParts(int accountId) { return ask(new FactClient<>(facts.moneyParts(), peer), new OfAccount(accountId)); }
+
+/** One for each movement; see {@link Service#purpose}. */
     public CompletableFuture<List<PaymentPurpose>> purposes(int accountId, List<HeldCashMove> moves) {
         return purposes(accountId, moves, List.of());
     }
@@ -136,7 +140,8 @@ public final class AccountQuestions {
                                 sql -> IntStream.range(0, of.moves().size())
                                         .mapToObj(index -> purpose(service, sql, of, index))
                                         .toList()));
-        facts.links().serve(api, of -> runtime.transact(sql -> links(service, sql, of.movements())));
+        facts.moneyParts().serve(api, of -> service instanceof MoneyFacts.HasMoney owner ? owner.moneyParts(of.accountId()) : MoneyFacts.loansAndUnits(service.holdings(of.accountId())));
+facts.links().serve(api, of -> runtime.transact(sql -> links(service, sql, of.movements())));
         facts.contacts().serve(api, of -> service.contacts(of.accountId()).stream()
                 .map(person -> new Addressee(person.personId(), person.email(), service.language(person)))
                 .toList());

@@ -99,7 +99,7 @@ public record AccountFacts(String owner) {
     /** The facts behind an owner's declaration, in a fixed order. */
     Stream<Fact<?, ?>> of(Set<AccountFact> declared) {
         return declared.stream().sorted().flatMap(fact -> switch (fact) {
-            case HOLDINGS -> Stream.of(holdings(), deferredGains());
+            case HOLDINGS -> Stream.of(holdings(), deferredGains(), moneyParts());
             case PURPOSES -> Stream.of(purposes(), links(), linksForStatements());
             case NOTICES -> Stream.of(notices());
             case CONTACTS -> Stream.of(contacts());
@@ -117,7 +117,10 @@ public record AccountFacts(String owner) {
         return list("deferred_gains", HOME, Fact.query(owner, "calx_deferred_gains"), ACCOUNT, DeferredGain.class);
     }
 
-    /** What keeps an account open at the owner. Every service answers it. */
+    /** What the owner knows of an account's money beyond the ledger. */
+public Fact<OfAccount, List<MoneyFacts.Part>> moneyParts() { return list("money_parts", HOME, Fact.query(owner, "calx_money_parts"), ACCOUNT, MoneyFacts.Part.class); }
+
+/** What keeps an account open at the owner. Every service answers it. */
     public Fact<OfAccount, List<String>> obligations() {
         String name = owner + "_obligations";
         return new Fact<>(

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -101,13 +102,20 @@ public final class Mailer {
     }
 
     /** The same with the first part of its {@code Message-ID}, by which mailboxes recognise a repeat. @param id letters, digits, - and _ */
-    public void send(Mail mail, String id) throws IOException {
+    public void send(Mail mail, String id) throws IOException { send(mail, id, Map.of()); }
+
+/**
+ * The same with attachments.
+ *
+ * @param files HTML and XML texts, by their files' names
+ */
+public void send(Mail mail, String id, Map<String, String> files) throws IOException {
         if (Environment.isSimulated()) {
             Environment.transport(MailTransport.class).orElseThrow().deliver(mail.to(), mail.text());
             return;
         }
         try {
-            new Conversation().send(mail, id);
+            new Conversation().send(mail, id, files);
         } catch (RecipientRejectedException | RecipientDeferredException e) {
             throw e;
         } catch (IOException | GeneralSecurityException e) {
@@ -127,14 +135,14 @@ public final class Mailer {
             client.setDefaultTimeout(TIMEOUT_MS);
         }
 
-        void send(Mail mail, String id) throws IOException, GeneralSecurityException {
+        void send(Mail mail, String id, Map<String, String> files) throws IOException, GeneralSecurityException {
             try {
                 open();
                 require(client.setSender(from), "the sender");
                 if (!client.addRecipient(mail.to())) {
                     throw rejection(mail.to());
                 }
-                boolean isTaken = client.sendShortMessageData(mail.render(from, Environment.now(), id));
+                boolean isTaken = client.sendShortMessageData(mail.render(from, Environment.now(), id, files));
                 if (!isTaken && RecipientReply.blamesAddress(client.getReplyString())) {
                     throw new RecipientDeferredException(client.getReplyCode());
                 }

@@ -20,7 +20,7 @@ record HeldWords(HeldMoney money, boolean isChinese) {
                     hedge line=套保额度,receivable price=价款,receivable payment=回款,premium=保费,collateral=担保品,\
                     claim=赔付,units=份额交易,creation=申购,redemption=赎回,distribution=分配,unit bid=份额出价,swap=互换,\
                     currency exchange=换汇,currency quote=换汇报价,currency deal=换汇交易,loan=贷款,receivable=应收款,\
-                    policy=保单,fund=基金,offer=卖单,pool=资产池,lock=锁定""".split(","))
+                    policy=保单,fund=基金,offer=卖单,pool=资产池,lock=锁定,refund=退款,chargeback=拒付,write_off=核销,rounding=尾差""".split(","))
             .map(pair -> pair.split("="))
             .collect(Collectors.toUnmodifiableMap(pair -> pair[0], pair -> pair[1]));
 
@@ -33,7 +33,9 @@ record HeldWords(HeldMoney money, boolean isChinese) {
                 switch (part.place()) {
                     case HELD -> isChinese ? "服务冻结资金 %s" : "%s held by services";
                     case PENDING -> isChinese ? "在途出金 %s" : "%s in pending withdrawals";
-                    case PLEDGED -> isChinese ? "担保品 %2$s %1$s" : "%s of collateral %s";
+                    case CARD_CREDIT -> isChinese ? "银行卡余额 %s" : "%s of card credit";
+case CARD_HELD -> isChinese ? "租约冻结的银行卡余额 %s" : "%s of card credit held for leases";
+case PLEDGED -> isChinese ? "担保品 %2$s %1$s" : "%s of collateral %s";
                     case ESCROWED -> isChinese ? "交割 %2$s 双方托管资金 %1$s" : "%s in escrow for both sides of delivery %s";
                 };
         return form.formatted(part.currency(), part.name());
@@ -44,7 +46,7 @@ record HeldWords(HeldMoney money, boolean isChinese) {
         return switch (part.place()) {
             case HELD -> purpose(line.journalId()).orElse(text("reference") + " " + line.reference());
             case PENDING -> text("withdrawal") + " " + line.reference();
-            case PLEDGED, ESCROWED -> "";
+            case PLEDGED, ESCROWED, CARD_CREDIT, CARD_HELD -> "";
         };
     }
 

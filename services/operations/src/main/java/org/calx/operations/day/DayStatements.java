@@ -4,12 +4,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.EventsMissingException;
@@ -20,6 +22,7 @@ import org.calx.operations.OperatorError;
 import org.calx.support.internal.due.DueWork;
 import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
+import org.calx.view.internal.HeldCash;
 import org.calx.view.internal.HeldMoney;
 import org.calx.view.records.ClearingDetails;
 import org.calx.view.records.Statement;
@@ -51,7 +54,9 @@ public final class DayStatements implements DayStep.Gate {
 
     private Path spillFolder = Path.of(System.getProperty("java.io.tmpdir"));
 
-    /** Takes each statement with all that belongs to it. */
+    private IntFunction<Map<Integer, List<HeldCash>>> outsideLedger = _ -> Map.of();
+
+/** Takes each statement with all that belongs to it. */
     @FunctionalInterface
     public interface Keeper {
         /** A later statement replaces the same account's and date's. */
@@ -129,7 +134,15 @@ public final class DayStatements implements DayStep.Gate {
         return this;
     }
 
-    private long neededForTotals(long last) {
+    /**
+ * Adds money that the log does not know.
+ *
+ * @param ofDay gives each account's tables for a date
+ * @return this
+ */
+public DayStatements including(IntFunction<Map<Integer, List<HeldCash>>> ofDay) { outsideLedger = ofDay; return this; }
+
+private long neededForTotals(long last) {
         return totals.days().stream()
                 .flatMap(day -> totals.readerFrom(day, day + 1, last).stream())
                 .findFirst()
@@ -144,8 +157,9 @@ public final class DayStatements implements DayStep.Gate {
 
     private StatementReader keep(int day, long last) {
         try (StatementReader reader = readFromTotals(day, last).orElseGet(() -> read(day, last))) {
-            reader.finishEach(statement -> {
-                HeldMoney held = reader.heldMoney(statement);
+            Map<Integer, List<HeldCash>> outside = outsideLedger.apply(day);
+reader.finishEach(statement -> {
+                HeldMoney held = reader.heldMoney(statement).with(outside.getOrDefault(statement.account().accountId, List.of()));
                 if (!statement.cash().isEmpty()
                         || !held.parts().isEmpty()
                         || !statement.defaultFund().isEmpty()

@@ -3,6 +3,7 @@ package org.calx.operations.internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -15,7 +16,9 @@ import org.calx.service.internal.AccountFacts;
 import org.calx.service.internal.AccountFacts.Movement;
 import org.calx.service.internal.AccountFacts.Movements;
 import org.calx.service.internal.FactClient;
+import org.calx.service.internal.MoneyFacts;
 import org.calx.service.internal.PaymentLinks.Link;
+import org.calx.view.internal.HeldCash;
 import org.calx.view.internal.HeldMoney;
 import org.calx.view.internal.HeldMoney.Purpose;
 import org.calx.view.internal.HeldMoney.ServiceMove;
@@ -25,12 +28,15 @@ public final class PaymentNames {
     private static final int MAX_MOVES_PER_CALL = 200;
 
     private final List<FactClient<Movements, List<Link>>> services;
+private final Optional<CardStatements> cards;
 
-    /** The log names a service by its sender, which is known once the service has recognised a payment. */
+/** The log names a service by its sender, which is known once the service has recognised a payment. */
     private final Map<Integer, FactClient<Movements, List<Link>>> bySender = new ConcurrentHashMap<>();
 
     /** Asks these services. */
-    public PaymentNames(List<FactClient<Movements, List<Link>>> services) {
+    public PaymentNames(List<FactClient<Movements, List<Link>>> services) { this(services, Optional.empty()); }
+
+private PaymentNames(List<FactClient<Movements, List<Link>>> services, Optional<CardStatements> cards) { this.cards = cards;
         this.services = List.copyOf(services);
     }
 
@@ -41,9 +47,10 @@ public final class PaymentNames {
      */
     public static PaymentNames of(ConfigFile file) {
         return new PaymentNames(AccountFacts.ownersOf(AccountFact.PURPOSES).stream()
-                .flatMap(owner -> FactClient.of(file, new AccountFacts(owner).linksForStatements()).stream())
-                .toList());
-    }
+                .flatMap(owner -> FactClient.of(file, new AccountFacts(owner).linksForStatements()).stream()).toList(), FactClient.of(file, MoneyFacts.CARD_DAYS).map(CardStatements::new)); }
+
+/** See {@link CardStatements#of}; empty without a compute market. */
+public Map<Integer, List<HeldCash>> cardCredit(int day) { return cards.map(each -> each.of(day)).orElse(Map.of()); }
 
     /** The same money with the purposes that services know. It blocks. */
     public HeldMoney addTo(HeldMoney money) {

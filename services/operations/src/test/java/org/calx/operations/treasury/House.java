@@ -18,8 +18,10 @@ import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
 import org.calx.model.PaymentReference;
 import org.calx.model.PrivilegeSet;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
+import org.calx.model.VenueLimits;
 import org.calx.operations.treasury.Shapes.Liquidity;
 import org.calx.operations.treasury.Shapes.Release;
 import org.calx.service.ServiceRuntime;
@@ -48,9 +50,9 @@ final class House implements AutoCloseable {
     private static final int GATEWAY = 21;
 
     Instant now = Instant.parse("2027-01-15T12:00:00Z");
-    final ClockedVenue venue = new ClockedVenue(now, LocalDate.of(2027, 1, 15));
+    final ClockedVenue venue;
     final VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
-    final ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
+    final ExchangeClient gateway;
     final Path folder;
     final Settings settings;
     final SimulatedBanks banks;
@@ -60,7 +62,11 @@ final class House implements AutoCloseable {
     private final TreasuryProvider provider = new TreasuryProvider(() -> now);
     private final HostedService hosted;
 
-    House(Path folder) throws IOException {
+    House(Path folder) throws IOException { this(folder, ProtocolVersion.newest()); }
+
+House(Path folder, ProtocolVersion protocol) throws IOException {
+venue = new ClockedVenue(now, LocalDate.of(2027, 1, 15), VenueLimits.defaults(), protocol.number());
+gateway = venue.exchange.client(GATEWAY, 1);
         this.folder = folder;
         Path config = Files.writeString(folder.resolve("treasury.conf"), CONFIG);
         settings = Settings.of(ConfigFile.read(config, provider.configKeys()), "");

@@ -19,6 +19,7 @@ import org.calx.app.bank.TreasuryItems;
 import org.calx.app.ops.Metrics;
 import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.operations.treasury.Shapes.OfWithdrawal;
 import org.calx.operations.treasury.Shapes.Release;
@@ -291,9 +292,6 @@ class TreasuryTest {
         long other = house.request(Currency.MICROS, IBAN);
         assertThatThrownBy(() -> house.call("release", new Release(other, "x", "GB82WEST12345698765432")))
                 .hasMessageContaining("not the one that the owner has given");
-        long fraction = house.request(1_000_001, IBAN);
-        assertThatThrownBy(() -> house.call("release", new Release(fraction, "x", IBAN)))
-                .hasMessageContaining("whole cents");
         long id = house.withdraw(1_000);
         house.venue.done(house.venue.operator.setAccountStatus(ACCOUNT, AccountStatus.FROZEN));
         house.pass(2);
@@ -373,4 +371,10 @@ class TreasuryTest {
         assertThat(banks.balanceMicros("cheap") + banks.balanceMicros("dear")).isEqualTo(interestMicros);
         assertReconciled();
     }
+
+@Test
+void aFractionThatAnEarlierProtocolHasAcceptedReachesNoBank(@TempDir Path other) throws IOException {
+try (House earlier = new House(other, ProtocolVersion.THIN_VENUE)) {
+long fraction = earlier.request(1_000_001, IBAN);
+assertThatThrownBy(() -> earlier.call("release", new Release(fraction, "x", IBAN))).hasMessageContaining("whole cents"); } }
 }

@@ -1,7 +1,9 @@
 package org.calx.records.home;
 
 import java.math.BigDecimal;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
@@ -9,6 +11,7 @@ import org.calx.model.Currency;
 import org.calx.model.WithdrawalStatus;
 import org.calx.records.home.Summary.TotalDay;
 import org.calx.records.home.Summary.Wealth;
+import org.calx.service.internal.MoneyFacts.PartKind;
 import org.calx.support.Money;
 import org.calx.view.AccountView;
 import org.calx.view.CollateralView;
@@ -40,26 +43,38 @@ record Balances(VenueMirror venue, AccountView account, Currency currency) {
                 .sum();
     }
 
-    private long setAsideMicros() {
-        long withdrawingMicros = venue.payments().newestFirst(account.accountId).stream()
-                .filter(asked -> asked.currency() == currency && asked.status() == WithdrawalStatus.REQUESTED)
+    private long setAsideMicros() { return withdrawingMicros() + securityMicros(); }
+
+private long withdrawingMicros() { return venue.payments().newestFirst(account.accountId).stream().filter(asked -> asked.currency() == currency && asked.status() == WithdrawalStatus.REQUESTED)
                 .mapToLong(WithdrawalView::amountMicros)
                 .sum();
-        long pledgedMicros = account.collateral().holdings().values().stream()
+        }
+
+private long securityMicros() {
+long pledgedMicros = account.collateral().holdings().values().stream()
                 .filter(held ->
                         held.kind().terms().isCash() && held.kind().terms().asset() == currency)
                 .mapToLong(CollateralView.Holding::faceMicros)
                 .sum();
-        return withdrawingMicros + pledgedMicros + account.fundPartMicros(currency);
+        return pledgedMicros + account.fundPartMicros(currency);
     }
 
-    Wealth wealth(Settings settings, List<TotalDay> history) {
+    /** Stress margin uses up what is free, but its shortfall is not owed. */
+private long marginMicros() { return Math.max(account.requirementMicros(currency), Math.min(Withdrawable.stressMicros(account, currency), account.coverMicros(currency))); }
+
+/** The parts that add up to {@link #totalMicros}. */
+Map<PartKind, Long> partsMicros(Settings settings) {
+long marginMicros = marginMicros();
+return new EnumMap<>(Map.of(PartKind.FREE_CASH, account.equityMicros(currency) - marginMicros, PartKind.MARGIN, marginMicros,
+PartKind.HELD_FOR_COMPUTE, heldMicros(agent -> agent == settings.gridSender()), PartKind.HELD_FOR_FINANCE, heldMicros(agent -> agent == settings.financeSender()),
+PartKind.HELD_FOR_OTHER, heldMicros(agent -> agent != settings.gridSender() && agent != settings.financeSender()),
+PartKind.SECURITY, securityMicros(), PartKind.WITHDRAWING, withdrawingMicros(), PartKind.OPTIONS, account.optionValueMicros(currency)));
+}
+
+Wealth wealth(Settings settings, List<TotalDay> history) {
         long equityMicros = account.equityMicros(currency);
-        // Stress margin uses up what is free, but its shortfall is not owed.
-        long marginMicros = Math.max(
-                account.requirementMicros(currency),
-                Math.min(Withdrawable.stressMicros(account, currency), account.coverMicros(currency)));
-        return new Wealth(
+        long marginMicros = marginMicros();
+return new Wealth(
                 currency.name(),
                 decimal(totalMicros()),
                 decimal(equityMicros),

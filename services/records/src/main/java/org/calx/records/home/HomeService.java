@@ -37,7 +37,8 @@ final class HomeService implements Service {
         sources = new Sources(context, router);
         ServiceMethods<Transaction> methods = new ServiceMethods<>(context.runtime(), api, context.runtime()::transact);
         new Summaries(context).declare(methods);
-        worth.declare(methods);
+        new MoneyViews(context).declare(methods);
+worth.declare(methods);
         Notifications.declare(methods);
         new TargetMethods(context, router).declare(methods);
     }

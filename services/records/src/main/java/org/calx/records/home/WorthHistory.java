@@ -7,12 +7,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.calx.model.AccountStatus;
 import org.calx.service.ServiceMethods;
 import org.calx.service.account.AccountFact;
 import org.calx.service.account.Holdings;
+import org.calx.service.internal.MoneyFacts.Part;
+import org.calx.service.internal.MoneyFacts.PartKind;
 import org.calx.service.method.Access;
 import org.calx.service.method.Field;
 import org.calx.service.method.NoParams;
@@ -20,7 +23,7 @@ import org.calx.service.store.Transaction;
 import org.calx.view.VenueMirror;
 
 /**
- * Stores every account's total with its loans and fund units after a settlement. Accounts are asked about one at a time, and the ledger is
+ * Stores every account's whole money after a settlement. Accounts are asked about one at a time, and the ledger is
  * read when the answer comes, so that a purchase in between is not counted twice.
  */
 final class WorthHistory {
@@ -29,13 +32,13 @@ final class WorthHistory {
             finance_micros BIGINT NOT NULL, PRIMARY KEY (account, currency, day));
         """;
 
-    private static final String FINANCE = "finance";
+    private static final Set<PartKind> FINANCE = Set.of(PartKind.FUND_UNITS, PartKind.LENT, PartKind.BORROWED);
     private static final long RETRY_MS = 10_000;
-    private static final int MICRO_DIGITS = 6;
+    
 
     private final Context context;
     private final SequencedSet<Integer> due = new LinkedHashSet<>();
-    private CompletableFuture<Holdings> answer;
+    private CompletableFuture<MoneyViews.Answers> answer;
     private int askedAccountId;
     private long failedMs;
 
@@ -43,7 +46,7 @@ final class WorthHistory {
             @Field("The currency.") String currency,
             @Field("The business date.") LocalDate date,
 
-            @Field("The `total` of `get_summary` on that date, plus the next field.")
+            @Field("The `total` of `get_money` on that date, which includes the next field.")
             BigDecimal total,
 
             @Field("Fund units at their last NAV and active loans that the account has funded, less what it owes.")
@@ -61,7 +64,7 @@ final class WorthHistory {
                         "get_total_history",
                         Access.READ,
                         "Lists the account's total with loans and fund units after each of the last 400 business"
-                                + " dates, oldest first. A date on which the finance service did not answer is missing.",
+                                + " dates, oldest first. A date on which a service did not answer is missing.",
                         new NoParams(),
                         example),
                 (sql, caller, _) -> days(sql, caller.accountId()));
@@ -82,48 +85,45 @@ final class WorthHistory {
                 EquityHistory.MAX_DAYS);
     }
 
-    /** Begins a round over the accounts that have had money. */
+    /** Begins a round over the accounts that are open. */
     void sampleAll() {
         VenueMirror venue = context.runtime().venue();
         venue.accounts().all().stream()
                 .filter(account -> account.status() != AccountStatus.CLOSED
-                        && !Balances.of(venue, account).isEmpty())
+                        )
                 .forEach(account -> due.add(account.accountId));
     }
 
     int doWork() {
         if (answer == null && !due.isEmpty() && Math.abs(context.nowMs() - failedMs) >= RETRY_MS) {
             askedAccountId = due.removeFirst();
-            var finance = context.owners(AccountFact.HOLDINGS).get(FINANCE);
-            answer = finance == null
-                    ? CompletableFuture.completedFuture(Holdings.NONE)
-                    : context.waking(finance.holdings(askedAccountId));
-        }
+            answer = context.waking(new MoneyViews(context).ask(askedAccountId));}
         if (answer == null || !answer.isDone()) {
             return 0;
         }
-        Holdings holdings = answer.exceptionally(_ -> null).join();
+        MoneyViews.Answers answers = answer.join();
         answer = null;
-        if (holdings == null) {
+        if (!answers.unavailable().isEmpty()) {
             failedMs = context.nowMs();
             due.add(askedAccountId);
         } else {
-            store(holdings);
+            store(answers);
         }
         return 1;
     }
 
-    private void store(Holdings holdings) {
+    private void store(MoneyViews.Answers answers) {
         VenueMirror venue = context.runtime().venue();
         int day = EquityHistory.today(venue);
         List<Object[]> rows = new ArrayList<>();
         venue.accounts().find(askedAccountId).stream()
-                .flatMap(account -> Balances.of(venue, account).stream())
+                .flatMap(account -> answers.balances(venue, account).stream())
                 .forEach(balances -> {
                     String currency = balances.currency().name();
-                    long financeMicros = financeMicros(holdings, currency);
+                    long financeMicros = answers.in(balances.currency()).filter(part -> FINANCE.contains(part.kind())).mapToLong(Part::micros).sum();
+long addedMicros = answers.in(balances.currency()).mapToLong(Part::micros).sum();
                     rows.add(new Object[] {
-                        askedAccountId, currency, day, balances.totalMicros() + financeMicros, financeMicros
+                        askedAccountId, currency, day, balances.totalMicros() + addedMicros, financeMicros
                     });
                 });
         context.runtime().transact(sql -> {
@@ -135,23 +135,4 @@ final class WorthHistory {
         });
     }
 
-    /** A defaulted loan is still owed, but its lender cannot count on it. A tranche has no price. */
-    private static long financeMicros(Holdings holdings, String currency) {
-        Stream<BigDecimal> units = holdings.units().stream()
-                .filter(held -> held.currency().equals(currency))
-                .flatMap(held -> held.value().stream());
-        Stream<BigDecimal> loans = holdings.loans().stream()
-                .filter(loan -> loan.currency().equals(currency))
-                .map(loan -> switch (loan.role() + " " + loan.state()) {
-                    case "lender active" -> loan.outstanding();
-                    case "borrower active", "borrower defaulted" ->
-                        loan.outstanding().negate();
-                    default -> BigDecimal.ZERO;
-                });
-        return Stream.concat(units, loans)
-                .reduce(BigDecimal.ZERO, BigDecimal::add)
-                .setScale(MICRO_DIGITS, RoundingMode.HALF_UP)
-                .unscaledValue()
-                .longValueExact();
-    }
 }

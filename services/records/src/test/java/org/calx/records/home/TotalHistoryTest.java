@@ -23,12 +23,14 @@ import org.calx.service.account.AccountQuestions;
 import org.calx.service.account.Holdings;
 import org.calx.service.account.Holdings.HeldUnits;
 import org.calx.service.account.Holdings.OpenLoan;
+import org.calx.service.internal.MoneyFacts;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.testkit.service.HostedService;
 import org.calx.testkit.venue.ClockedVenue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The total with loans and fund units, against a stand-in for the finance service. */
 class TotalHistoryTest {
@@ -51,7 +53,7 @@ class TotalHistoryTest {
         venue.done(venue.operator.deposit(CUSTOMER, Currency.USD, 1_000 * Currency.MICROS));
         Peer finance = (_, _) -> holdings == null
                 ? CompletableFuture.failedFuture(new IllegalStateException("down"))
-                : CompletableFuture.completedFuture(ApiJson.MAPPER.valueToTree(holdings));
+                : CompletableFuture.completedFuture(ApiJson.MAPPER.valueToTree(MoneyFacts.loansAndUnits(holdings)));
         HomeProvider provider = new HomeProvider(
                 () -> now, Map.of("finance", new AccountQuestions("finance", finance, Set.of(AccountFact.HOLDINGS))));
         try (HostedService hosted = new HostedService(
@@ -81,6 +83,9 @@ class TotalHistoryTest {
             holdings = invested;
             work();
             assertThat(history()).endsWith("2027-01-20 1000 350");
+JsonNode money = home.call("private/home.get_money", Caller.account(CUSTOMER, "key"), ApiJson.MAPPER.createObjectNode());
+assertThat(money.get("balances").valueStream().map(each -> each.get("total").asInt())).as("euros count although the account has no cash in them").containsExactly(1_000, 40);
+assertThat(money.at("/balances/0/parts").valueStream().map(part -> part.get("kind").asString() + " " + part.get("amount").asInt())).containsExactly("free_cash 650", "fund_units 250", "lent 300", "borrowed -200");
         }
     }
 
@@ -111,8 +116,7 @@ class TotalHistoryTest {
                         "private/home.get_total_history",
                         Caller.account(CUSTOMER, "key"),
                         ApiJson.MAPPER.createObjectNode())
-                .valueStream()
-                .map(day -> day.get("date").asString() + " " + day.get("total").asInt() + " "
+                .valueStream().filter(day -> "USD".equals(day.get("currency").asString())).map(day -> day.get("date").asString() + " " + day.get("total").asInt() + " "
                         + day.get("loans_and_units").asInt())
                 .toList();
     }

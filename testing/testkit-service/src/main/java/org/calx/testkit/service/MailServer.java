@@ -1,12 +1,15 @@
 package org.calx.testkit.service;
 
+import jakarta.mail.BodyPart;
 import jakarta.mail.MessagingException;
+import jakarta.mail.Multipart;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -84,10 +87,19 @@ public final class MailServer implements AutoCloseable {
                 .insertReceivedHeaders(false);
     }
 
-    private static Received read(String from, String to, byte[] data) {
+    /** Attachments follow the text, each as its name, a colon and its content. */
+private static String text(Object content) throws IOException, MessagingException {
+if (!(content instanceof Multipart parts)) { return (String) content; }
+StringBuilder text = new StringBuilder((String) parts.getBodyPart(0).getContent());
+for (int index = 1; index < parts.getCount(); index++) {
+BodyPart file = parts.getBodyPart(index);
+text.append('\n').append(file.getFileName()).append(": ").append(new String(file.getInputStream().readAllBytes(), StandardCharsets.UTF_8)); }
+return text.toString(); }
+
+private static Received read(String from, String to, byte[] data) {
         try {
             MimeMessage message = new MimeMessage((Session) null, new ByteArrayInputStream(data));
-            return new Received(from, to, message.getSubject(), (String) message.getContent());
+            return new Received(from, to, message.getSubject(), text(message.getContent()));
         } catch (IOException | MessagingException e) {
             throw new IllegalStateException(e);
         }

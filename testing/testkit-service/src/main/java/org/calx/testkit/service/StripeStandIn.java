@@ -111,7 +111,13 @@ public final class StripeStandIn implements AutoCloseable {
         objects.dispute(intentId, amount, status);
     }
 
-    /** Sets why saved cards are declined, such as {@code authentication_required}; null if they pay. */
+    /** The card's bank reports a payment as fraud, before any dispute. */
+public synchronized void warnOfFraud(String intentId) { objects.warnOfFraud(intentId); }
+
+/** All fees so far: 2.9 % and 30 minor units of each charge, and 1,500 for a dispute. */
+public synchronized long fees() { return objects.all("balance_transaction", _ -> true).stream().mapToLong(entry -> entry.path("fee").asLong()).sum(); }
+
+/** Sets why saved cards are declined, such as {@code authentication_required}; null if they pay. */
     public synchronized void declineWith(String declineCode) {
         objects.declineCode = declineCode;
     }
@@ -219,7 +225,7 @@ public final class StripeStandIn implements AutoCloseable {
 
     private ObjectNode get(String path, Map<String, String> query) {
         String last = path.substring(path.lastIndexOf('/') + 1);
-        return switch (path.replaceFirst("/(pi|cs)_\\w+", "/ID")) {
+        return switch (path.replaceFirst("/(pi|cs|txn)_\\w+", "/ID")) {
             case "checkout/sessions/ID" -> objects.session(last);
             case "payment_intents/ID" -> {
                 ObjectNode intent = objects.get(last).deepCopy();
@@ -230,7 +236,9 @@ public final class StripeStandIn implements AutoCloseable {
                         : intent;
             }
             case "refunds" -> page(path, objects.ofIntent("refund", query.get("payment_intent")), query);
-            case "disputes" -> page(path, objects.ofIntent("dispute", query.get("payment_intent")), query);
+            case "balance_transactions/ID" -> objects.get(last);
+case "radar/early_fraud_warnings" -> page(path, objects.ofIntent("radar.early_fraud_warning", query.get("payment_intent")), query);
+case "disputes" -> page(path, objects.ofIntent("dispute", query.get("payment_intent")), query);
             case "events" ->
                 page(
                         path,

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
 import org.calx.service.ServiceProvider.OwnAccount;
+import org.calx.service.internal.MoneyFacts;
 import org.calx.support.internal.proxy.ProxySetting;
 
 /**
@@ -84,7 +85,7 @@ public record CardSettings(
         }
         int accountId = file.whole(prefix + "cards.account", MIN_ACCOUNT, Integer.MAX_VALUE);
         return List.of(new OwnAccount(
-                "card account", accountId, file.whole(prefix + "cards.sender", 1, Integer.MAX_VALUE, accountId)));
+                MoneyFacts.CARD_ACCOUNT_NAME, accountId, file.whole(prefix + "cards.sender", 1, Integer.MAX_VALUE, accountId)));
     }
 
     private static String secret(ConfigFile config, String key, String pattern, String start) {

@@ -82,7 +82,8 @@ public final class Cards {
             if (payments.stream().anyMatch(each -> each.hasOpenDispute)) {
                 throw GridErrors.WRONG_STATE.because("the account cannot pay by card while a chargeback is open");
             }
-            obstacle(payments, micros).ifPresent(text -> {
+            requireNotFrozen(accountId);
+obstacle(payments, micros).ifPresent(text -> {
                 throw GridErrors.LIMIT_REACHED.because(text);
             });
             CardPayment payment = newPayment(accountId, micros);
@@ -95,7 +96,12 @@ public final class Cards {
         return CardPayment.TABLE.find(host.sql(), id).orElseThrow().view();
     }
 
-    long requireMin(String name, long micros) {
+    void requireNotFrozen(int accountId) { if (credit.isFrozen(accountId)) { throw GridErrors.WRONG_STATE.because("card credit is frozen, because a card's bank has reported fraud; contact the venue"); } }
+
+/** What operators decide, and what becomes of a closed account's credit. */
+public CardCases cases() { return new CardCases(host, this); }
+
+long requireMin(String name, long micros) {
         if (micros < settings().minMicros()) {
             throw ApiException.invalid(
                     name, "must be at least " + Amounts.decimal(settings().minMicros()));
@@ -176,7 +182,8 @@ public final class Cards {
         settings();
         Requests.once(host.sql(), accountId, "card " + request.requestId(), "refund_card_credit", () -> {
             List<CardPayment> payments = paymentsOf(accountId);
-            long maxMicros = refundableMicros(accountId, payments);
+            requireNotFrozen(accountId);
+long maxMicros = refundableMicros(accountId, payments);
             long leftMicros = request.amount()
                     .map(amount -> unit.parameterMicros("amount", amount))
                     .orElse(maxMicros);
@@ -200,17 +207,19 @@ public final class Cards {
     }
 
     private long refund(CardPayment payment, long micros, boolean isPartial) {
-        if (micros > 0) {
-            if (payment.refunds.size() >= MAX_REFUNDS_PER_PAYMENT * (isPartial ? 1 : 2)) {
+        if (micros > 0 && payment.refunds.size() >= MAX_REFUNDS_PER_PAYMENT * (isPartial ? 1 : 2)) {
                 throw GridErrors.LIMIT_REACHED.because("payment " + payment.id
                         + " has been refunded too often; ask for all of the credit, or contact the venue");
             }
-            String token = Secrets.randomHex(TOKEN_BYTES);
+            queueRefund(payment, micros);
+return micros; }
+
+/** Takes an amount off the credit, and has it sent to a payment's card. */
+void queueRefund(CardPayment payment, long micros) { if (micros > 0) {
+String token = Secrets.randomHex(TOKEN_BYTES);
             topUps.notify(payment.accountId, token, "refund", micros);
             payment.refunds.put(token, new CardPayment.Refund(micros, true, false));
-            credit.book(payment.accountId, LineKind.REFUND, -micros, schedule(payment).id);
-        }
-        return micros;
+            credit.book(payment.accountId, LineKind.REFUND, -micros, schedule(payment).id); }
     }
 
     long refundableMicros(int accountId) {
@@ -220,35 +229,7 @@ public final class Cards {
     private long refundableMicros(int accountId, List<CardPayment> payments) {
         long paidMicros =
                 payments.stream().mapToLong(CardPayment::refundableMicros).sum();
-        return Math.clamp(unit.floorMicros(credit.freeMicros(accountId)), 0, paidMicros);
-    }
-
-    /**
-     * Gives up an account's debt. No cash moves, since the card account has already paid the providers. For a closed account with
-     * credit, it records that the operator has paid that in another way.
-     *
-     * @throws ApiException if there is no debt, or its amount can still change
-     */
-    public CardCreditView writeOff(int accountId) {
-        long debtMicros = -credit.freeMicros(accountId);
-        if (host.cardCredit().closedWithFailedRefund().contains(accountId)) {
-            credit.book(accountId, LineKind.WRITTEN_OFF, debtMicros, 0);
-            return view(accountId);
-        }
-        if (debtMicros <= 0) {
-            throw GridErrors.WRONG_STATE.because("account " + accountId + " has no card debt");
-        }
-        // What returns after a write-off would be credit that the customer could spend.
-        if (credit.heldMicros(accountId) > 0) {
-            throw GridErrors.WRONG_STATE.because(
-                    "credit that is held for leases may still reduce the debt; wait until they are settled");
-        }
-        if (paymentsOf(accountId).stream().anyMatch(payment -> payment.hasOpenDispute)) {
-            throw GridErrors.WRONG_STATE.because("an open chargeback may still reduce the debt; wait for its outcome");
-        }
-        credit.book(accountId, LineKind.WRITTEN_OFF, debtMicros, 0);
-        topUps.notify(accountId, Secrets.randomHex(TOKEN_BYTES), LineKind.WRITTEN_OFF.name(), debtMicros);
-        return view(accountId);
+        return credit.isFrozen(accountId) ? 0 : Math.clamp(unit.floorMicros(credit.freeMicros(accountId)), 0, paidMicros);
     }
 
     /** Sets automatic top-up, or ends it if there is no rule. @throws ApiException if no card is saved */
@@ -328,19 +309,15 @@ public final class Cards {
         return new CardLinePage(lines, request.paging().after(lines, CardLine::lineId));
     }
 
-    /** What keeps an account from closing. Credit that no card can take back does not, nor what one has rejected: the operator pays that. */
-    public List<String> obligations(int accountId) {
-        List<CardPayment> payments = paymentsOf(accountId);
-        List<String> found = new ArrayList<>();
-        long refundableMicros = refundableMicros(
-                accountId,
-                payments.stream().filter(payment -> !payment.hasFailedRefund()).toList());
-        // A closed account cannot ask for a refund, so one that has failed since must not block its erasure.
-        if (refundableMicros > 0 && !host.runtime().makers().people().isClosed(accountId)) {
-            found.add("card credit of " + Amounts.decimal(refundableMicros) + ", which must be refunded");
-        }
-        if (credit.freeMicros(accountId) < 0) {
-            found.add("a card debt of " + Amounts.decimal(-credit.freeMicros(accountId)));
+    /** What keeps an account from closing. Credit does not while the venue takes cards, since closing returns it. */
+public List<String> obligations(int accountId) {
+List<CardPayment> payments = paymentsOf(accountId);
+List<String> found = new ArrayList<>();
+long refundableMicros = refundableMicros(accountId, payments);
+boolean isOpen = !host.runtime().makers().people().isClosed(accountId);
+if (isOpen && settings.isEmpty() && refundableMicros > 0) { found.add("card credit of " + Amounts.decimal(refundableMicros) + ", which must be refunded"); }
+if (credit.freeMicros(accountId) <= -unit.stepMicros()) {
+found.add("a card debt of " + Amounts.decimal(-credit.freeMicros(accountId)));
         }
         payments.stream()
                 .filter(payment -> payment.isUnfinished() || payment.hasUnsentRefund() || payment.hasOpenDispute)

@@ -21,7 +21,7 @@ final class StripeEvents {
             "checkout.session.completed",
             "payment_intent.succeeded",
             "payment_intent.payment_failed",
-            "refund.created",
+            "charge.updated", "radar.early_fraud_warning.created", "refund.created",
             "refund.updated",
             "refund.failed",
             "charge.dispute.created",

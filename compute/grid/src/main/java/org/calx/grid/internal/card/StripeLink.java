@@ -92,7 +92,8 @@ final class StripeLink {
         if (now.state == CardPaymentState.PAID) {
             readDisputes(now);
             readRefunds(payment, now);
-            sendRefunds(payment, now);
+            new StripeCharges(stripe, unit).read(now);
+sendRefunds(payment, now);
         }
         if (payment.detachesCard) {
             detach(payment.methodId);
@@ -227,7 +228,8 @@ final class StripeLink {
             Optional<Charge.PaymentMethodDetails.Card> paying = Optional.ofNullable(intent.getLatestChargeObject())
                     .map(Charge::getPaymentMethodDetails)
                     .map(Charge.PaymentMethodDetails::getCard);
-            now.cardName =
+            now.balanceEntryId = Optional.ofNullable(intent.getLatestChargeObject()).map(Charge::getBalanceTransaction).orElse(null);
+now.cardName =
                     paying.map(card -> card.getBrand() + " " + card.getLast4()).orElse("card");
             now.fingerprint =
                     paying.map(Charge.PaymentMethodDetails.Card::getFingerprint).orElse(null);
@@ -281,6 +283,7 @@ final class StripeLink {
             long micros =
                     unit.code().equals(dispute.getCurrency()) ? unit.toMicros(dispute.getAmount()) : now.receivedMicros;
             now.hasOpenDispute |= isOpen;
+new StripeCharges(stripe, unit).addFees(now, dispute.getBalanceTransactions(), micros);
             // A change of the exchange rate can make a dispute larger than its charge.
             now.disputedMicros = Math.min(now.receivedMicros, now.disputedMicros + (hasTaken ? micros : 0));
         }
@@ -309,16 +312,16 @@ final class StripeLink {
             if (!asked.getValue().isSent() && !now.refunds.containsKey(asked.getKey())) {
                 now.refunds.put(
                         asked.getKey(),
-                        refund(now.intentId, asked.getKey(), asked.getValue().micros()));
+                        refund(payment, asked.getKey(), asked.getValue().micros()));
             }
         }
     }
 
-    private CardPayment.Refund refund(String intentId, String token, long micros) throws StripeException {
+    private CardPayment.Refund refund(CardPayment payment, String token, long micros) throws StripeException {
         RefundCreateParams refund = RefundCreateParams.builder()
-                .setPaymentIntent(intentId)
+                .setPaymentIntent(payment.intentId)
                 .setAmount(unit.toStripe(micros))
-                .setReason(RefundCreateParams.Reason.REQUESTED_BY_CUSTOMER)
+                .setReason(payment.warning == CardPayment.FraudWarning.REFUNDED ? RefundCreateParams.Reason.FRAUDULENT : RefundCreateParams.Reason.REQUESTED_BY_CUSTOMER)
                 .putMetadata(TOKEN, token)
                 .build();
         try {

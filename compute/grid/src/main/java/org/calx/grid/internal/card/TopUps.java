@@ -68,7 +68,8 @@ record TopUps(CardHost host, Cards cards) {
             stop(accountId, null);
             return;
         }
-        long amountMicros = cards.requireMin(
+        cards.requireNotFrozen(accountId);
+long amountMicros = cards.requireMin(
                 "amount", cards.unit().parameterMicros("amount", rule.get().amount()));
         SavedCard card = find(accountId)
                 .orElseThrow(

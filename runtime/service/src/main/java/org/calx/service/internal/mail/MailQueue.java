@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -93,7 +94,10 @@ public final class MailQueue {
 
     private record Queued(String messageId, String name, String recipient, byte[] body, int attempts, long expiresMs) {}
 
-    private record Attempt(Queued mail, CompletableFuture<Optional<IOException>> failure) {}
+    /** @param files null in mail that an earlier release has queued */
+record Body(String to, String subject, String text, Map<String, String> files) {}
+
+private record Attempt(Queued mail, CompletableFuture<Optional<IOException>> failure) {}
 
     /**
      * A queue in the service's store.
@@ -109,7 +113,11 @@ public final class MailQueue {
     }
 
     /** Stores a mail, unless one with its message id waits. */
-    public void add(Transaction sql, Envelope envelope, Mail mail) {
+    public void add(Transaction sql, Envelope envelope, Mail mail) { add(sql, envelope, mail, Map.of()); }
+
+/** The same with attachments, by their names. */
+public void add(Transaction sql, Envelope envelope, Mail mail, Map<String, String> files) {
+Body body = new Body(mail.to(), mail.subject(), mail.text(), files);
         sql.update(
                 "INSERT INTO mail_queue VALUES (?, ?, ?, ?, ?, ?, ?, 0, 0, ?) ON CONFLICT DO NOTHING",
                 envelope.messageId(),
@@ -117,7 +125,7 @@ public final class MailQueue {
                 envelope.name(),
                 envelope.accountId(),
                 recipient(sql, mail.to()),
-                owner.vault(sql).seal("mail " + envelope.messageId(), ApiJson.MAPPER.writeValueAsString(mail)),
+                owner.vault(sql).seal("mail " + envelope.messageId(), ApiJson.MAPPER.writeValueAsString(body)),
                 envelope.isUrgent(),
                 envelope.expiresMs());
         dueMs = 0;
@@ -221,8 +229,8 @@ public final class MailQueue {
             dueMs = 0;
             return;
         }
-        Mail mail = ApiJson.MAPPER.readValue(
-                owner.vault(sql).open("mail " + queued.messageId(), queued.body()), Mail.class);
+        Body mail = ApiJson.MAPPER.readValue(
+                owner.vault(sql).open("mail " + queued.messageId(), queued.body()), Body.class);
         postpone(sql, queued);
         sql.afterCommit(() -> {
             CompletableFuture<Optional<IOException>> failure =
@@ -233,9 +241,9 @@ public final class MailQueue {
         });
     }
 
-    private Optional<IOException> send(Mail mail, String messageId) {
+    private Optional<IOException> send(Body mail, String messageId) {
         try {
-            mailer.orElseThrow().send(mail, messageId);
+            mailer.orElseThrow().send(new Mail(mail.to(), mail.subject(), mail.text()), messageId, Objects.requireNonNullElse(mail.files(), Map.of()));
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(e);

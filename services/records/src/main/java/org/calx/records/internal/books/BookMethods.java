@@ -71,7 +71,8 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
                         "Returns a month's trial balance, income statement and journal.",
                         MONTH,
                         BOOKS),
-                (journal, _, request) -> new Reports(journal).month(month(request)));
+                (journal, _, request) -> { keeper.cards().update(journal, month(request));
+return new Reports(journal).month(month(request)); });
         methods.stored(
                 list(
                         "get_client_money",
@@ -142,7 +143,8 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
             throw ApiException.invalid(
                     "month", "has not ended; the business date is " + LocalDate.ofEpochDay(keeper.today()));
         }
-        journal.sql().update("INSERT INTO book_close VALUES (?, ?) ON CONFLICT DO NOTHING", lastDay, caller.name());
+        keeper.cards().update(journal, month(request));
+journal.sql().update("INSERT INTO book_close VALUES (?, ?) ON CONFLICT DO NOTHING", lastDay, caller.name());
         return new Reports(journal).month(month(request));
     }
 

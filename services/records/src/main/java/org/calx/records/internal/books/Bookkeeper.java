@@ -13,6 +13,8 @@ import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.service.Problem;
 import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.FactClient;
+import org.calx.service.internal.MoneyFacts;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
@@ -47,6 +49,7 @@ public final class Bookkeeper {
 
     private final ServiceRuntime runtime;
     private final BankFolder bank;
+private final CardBooks cards;
     private VenueMirror venue;
     private Postings postings;
     private boolean isLookDue;
@@ -57,6 +60,7 @@ public final class Bookkeeper {
     public Bookkeeper(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         this.runtime = runtime;
         bank = bankFolder(config);
+cards = new CardBooks(FactClient.of(config, MoneyFacts.CARD_TOTALS));
         new BookMethods(this, new ServiceMethods<>(runtime, api, this::transact)).declare();
     }
 
@@ -122,7 +126,9 @@ public final class Bookkeeper {
         return problems;
     }
 
-    Senders senders() {
+    CardBooks cards() { return cards; }
+
+Senders senders() {
         return venue.senders();
     }
 

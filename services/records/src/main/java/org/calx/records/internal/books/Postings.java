@@ -11,6 +11,7 @@ import org.calx.model.FundPart;
 import org.calx.model.JournalKind;
 import org.calx.records.internal.books.Journal.Leg;
 import org.calx.records.internal.books.Journal.Source;
+import org.calx.service.internal.MoneyFacts;
 import org.calx.service.store.Transaction;
 import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
@@ -125,9 +126,10 @@ final class Postings {
     }
 
     /** @param kind null for a balance */
-    private static Chart chart(int ledgerId, boolean isNegative, JournalKind kind) {
+    private Chart chart(int ledgerId, boolean isNegative, JournalKind kind) {
         if (ledgerId > 0) {
-            return isNegative ? Chart.CUSTOMER_DEBTS : Chart.CASH;
+            if (isNegative) { return Chart.CUSTOMER_DEBTS; }
+return venue.accounts().find(ledgerId).filter(account -> MoneyFacts.CARD_ACCOUNT_NAME.equals(account.name)).isPresent() ? Chart.CARD_ACCOUNT : Chart.CASH;
         }
         if (FundPart.is(ledgerId)) {
             return Chart.DEFAULT_FUND;

@@ -4,6 +4,7 @@ import static org.calx.acceptance.simulator.venue.story.Rows.sum;
 import static org.calx.acceptance.simulator.venue.story.Rows.where;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
@@ -26,7 +27,7 @@ record BalanceCheck(World world, Ledger ledger, Activity activity, Differences d
                     "withdrawal",
                     "the amount of withdrawal " + call.result().get("id"),
                     call.result().get("amount"),
-                    call.params().get("amount").asDecimal());
+                    call.params().get("amount").asDecimal().setScale(2, RoundingMode.DOWN));
         }
     }
 
@@ -54,7 +55,8 @@ record BalanceCheck(World world, Ledger ledger, Activity activity, Differences d
         differences.compare("activity", customer + "'s held cash", sum(activity.of(customer), "held"), ledger.held(id));
         for (JsonNode home :
                 inCurrency(customer.api().read("private/home.get_summary", "").get("balances"))) {
-            differences.compare("home", customer + "'s cash", home.get("cash"), ledger.cash(id));
+            checkMoneyView(customer, home);
+differences.compare("home", customer + "'s cash", home.get("cash"), ledger.cash(id));
             differences.compare("home", customer + "'s held cash", home.get("held"), ledger.held(id));
             differences.compare(
                     "home",
@@ -72,7 +74,14 @@ record BalanceCheck(World world, Ledger ledger, Activity activity, Differences d
         }
     }
 
-    private void checkBooks() {
+    /** Beyond the ledger's total, the view has only card credit, loans, units and claims. */
+private void checkMoneyView(Customer customer, JsonNode home) {
+JsonNode money = inCurrency(customer.api().read("private/home.get_money", "").get("balances")).getFirst();
+BigDecimal card = total(customer.api().read("private/grid.get_card_credit", ""), "credit", "held");
+BigDecimal claims = sum(money.get("parts").valueStream().filter(where("kind", "fund_units", "lent", "borrowed", "unpaid_claims")), "amount");
+differences.compare("home", "all of " + customer + "'s money", money.get("total"), total(home, "total").add(card).add(claims)); }
+
+private void checkBooks() {
         JsonNode clientMoney = inCurrency(world.staff().read("private/records.get_client_money", ""))
                 .getFirst();
         BigDecimal bank = ledger.cash(HouseAccount.BANK).negate();

@@ -86,15 +86,11 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
         if (closing.isOk()) {
             onClosed(customer);
         } else {
-            BigDecimal cash = customer.money("balance");
-            boolean isFraction =
-                    cash.signum() > 0 && cash.setScale(2, RoundingMode.DOWN).signum() == 0;
             world.violate(
                     Promise.WAY_OUT,
                     "cannot-close",
                     customer + " owes nothing and has withdrawn all, but: "
-                            + closing.error().getMessage(),
-                    isFraction ? Bank.FRACTION : "whole-cents");
+                            + closing.error().getMessage());
         }
     }
 

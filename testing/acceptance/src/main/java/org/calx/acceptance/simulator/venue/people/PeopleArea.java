@@ -170,10 +170,6 @@ public final class PeopleArea implements Area {
     public List<KnownFailure> knownFailures() {
         return List.of(
                 KnownFailure.of(
-                        "Less than a cent, which no bank can pay, keeps an account from closing",
-                        "cannot-close",
-                        Bank.FRACTION),
-                KnownFailure.of(
                         "A removed user can sign in again after the identity store has lost commits",
                         "access-returns",
                         "sign-in",

@@ -19,9 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The venue's bank account, and the operator's work with it. The bank remembers, whatever happens to the venue. */
 public final class Bank {
-    /** The circumstance of an amount that no bank can move. */
-    public static final String FRACTION = "fraction-of-a-cent";
-
     /** The check that a restored account still has what the bank has paid it. */
     public static final String PAID_TWICE = "payout-forgotten";
 
@@ -52,8 +49,7 @@ public final class Bank {
                 world.violate(
                         Promise.MONEY_IS_EXPLAINED,
                         "bank-cannot-pay",
-                        "the bank is asked to pay " + amount + " for withdrawal " + id,
-                        FRACTION);
+                        "the bank is asked to pay " + amount + " for withdrawal " + id);
                 world.operate("withdrawals", "--return", id);
             } else if (!withdrawal.get("stopped").asBoolean()) {
                 world.customer(withdrawal.get("accountId").asInt())
