@@ -141,7 +141,7 @@ export async function admin(user, stage) {
   await user.ask('Create key');
   await user.ask('Revoke and cancel all');
 
-  await choose(user, 'Bank accounts');
+  await user.go('billing/withdraw');
   await user.ask('Register a bank account', {
     'IBAN or account details': 'DE02120300000000202051',
     'Six-digit code': await code(),
@@ -158,8 +158,15 @@ export async function admin(user, stage) {
   await user.see('this session');
   await user.look('sessions');
   await user.ask('End');
-  await choose(user, 'Bank accounts');
+  await user.go('billing/withdraw');
   for (const [amount, state] of Object.entries({ '100.00': 'cancelled', '200.00': 'paid', '300.00': 'returned' }))
     await user.see(state, user.row(amount));
-  await user.look('banks');
+  await user.ask('Schedule payouts');
+await user.see('Each Monday', user.panel('Scheduled payouts'));
+await user.ask('Withdraw all', {}, { reviewed: true });
+await user.row('4,800.00').waitFor();
+await user.look('banks');
+await user.go('billing');
+await user.see('Being withdrawn');
+await user.look('billing');
 }

@@ -166,16 +166,13 @@ async function refundAndClose(user, stage) {
   assert.ok(billed > 0 && billed < 7.2, `billed ${billed}`);
 
   await user.go('security/close');
-  await user.page.getByRole('link', { name: 'Card credit' }).click();
-  await user.ask('Refund');
-  await user.see('Refund to the card');
-  await user.go('security/close');
   await user.see('Nothing is left');
   await user.ask('Close the account');
   await user.see('The account is closed');
   await eventually(() => assert.rejects(stage.callOnce(key, 'private/grid.get_spending')));
-  const refund = JSON.parse(await stage.ask('stripe')).findLast(({ type }) => type.startsWith('refund.'));
-  assert.equal(refund.data.object.amount, Math.floor((PAID_CENTS * 1e4 - Math.round(billed * 1e6)) / 1e4));
+  await eventually(async () => {
+const refund = JSON.parse(await stage.ask('stripe')).findLast(({ type }) => type.startsWith('refund.'));
+  assert.equal(refund.data.object.amount, Math.floor((PAID_CENTS * 1e4 - Math.round(billed * 1e6)) / 1e4)); });
 }
 
 /** An account's whole life without an operator, and a paying customer's work, while a crowd holds all that it can get. */

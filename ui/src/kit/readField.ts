@@ -21,7 +21,9 @@ const READERS = {
   /** A sum of money, in which `5,000` is five thousand. The page writes decimals with a point, so `1.125` is not guessed. */
   amount: readAmount,
   /** Money that enters or leaves the venue. `5,000` could be five or five thousand, and is not guessed. */
-  transfer: readUnambiguous,
+  tokens: readUnambiguous,
+/** The same through a bank, which moves only whole cents. */
+transfer: (text: string) => { const amount = readUnambiguous(text); return amount !== null && Number(amount.toFixed(2)) === amount ? amount : null; },
   signed: withSign(readDecimal),
   signedAmount: withSign(readAmount),
 };

@@ -1,7 +1,6 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import SetupPage from '../../src/screens/operate/SetupPage';
-import { HomeView } from '../../src/sections/home/HomeView';
 import InboxPage from '../../src/screens/operate/InboxPage';
 import { show } from './showWithAnswers';
 
@@ -32,7 +31,7 @@ it('the inbox lists what waits in each service, and decides a dispute', async ()
         { account_id: 4, admission: 'waiting', clusters: [] },
         { account_id: 5, admission: 'admitted', clusters: [] },
       ],
-      get_contested_leases: [{ lease_id: 7, provider: 'rack', notes: [{ text: 'It was down.' }] }],
+      get_card_cases: [], get_contested_leases: [{ lease_id: 7, provider: 'rack', notes: [{ text: 'It was down.' }] }],
     },
     ['operator'],
   );
@@ -50,7 +49,7 @@ it('the inbox approves a sweep, and then asks for its transfer', async () => {
   const sweep = (sweep_id: number, state: string) => ({
     ...{ sweep_id, state, amount: 800, currency: 'USD', reference: `CALXS00000000${sweep_id}` },
   });
-  const none = { get_proposals: [], get_provider_accounts: [], get_contested_leases: [] };
+  const none = { get_proposals: [], get_provider_accounts: [], get_card_cases: [], get_contested_leases: [] };
   const get_sweeps = [sweep(3, 'proposed'), sweep(2, 'approved'), sweep(1, 'paid')];
   const answers = { ...none, get_readiness: { checks: [], problems: [] }, get_sweeps };
   const call = show(InboxPage, answers, ['operator'], { records: true }, { senderId: 2, role: 'operator' });
@@ -63,26 +62,11 @@ it('the inbox approves a sweep, and then asks for its transfer', async () => {
   await waitFor(() => expect(call).toHaveBeenCalledWith('private/records.approve_sweep', { sweep_id: 3, signature }));
 });
 
-it('buying units, lending and borrowing leave the total on Home as it was', async () => {
-  // Of 1,000, 250 went into units and 300 into a loan, and 200 were borrowed.
-  const cash = { total: 650, equity: 650, free: 650, margin: 0, options: 0, set_aside: 0, history: [] };
-  const loan = (loan_id: number, role: string, state: string, outstanding: number) => ({
-    ...{ loan_id, role, state, outstanding, currency: 'USD' },
-  });
-  show(HomeView, {
-    get_summary: {
-      balances: [{ currency: 'USD', ...cash, held_for_compute: 0, held_for_finance: 0, held_for_other: 0 }],
-      loans: [
-        loan(1, 'lender', 'active', 300),
-        loan(2, 'borrower', 'active', 200),
-        loan(3, 'borrower', 'requested', 90),
-      ],
-      units: [
-        { symbol: 'H100-1X', units: 10, currency: 'USD', value: 250, investing: 0 },
-        { symbol: 'BASE-1X', units: 1, currency: 'EUR', value: 40, investing: 0 },
-      ],
-      ...{ positions: [], position_count: 0, leases: [], jobs: [], month: [], attention: [], unavailable: [] },
-    },
-  });
-  expect((await screen.findByText('Total', { selector: 'dt' })).parentElement!.textContent).toContain('1,000.00');
+it('the inbox refunds a payment that is reported as fraud', async () => {
+const none = { get_proposals: [], get_provider_accounts: [], get_contested_leases: [] };
+const get_card_cases = [{ kind: 'fraud_warning', account_id: 4, payment_id: 9, currency: 'USD', amount: 50 }];
+const call = show(InboxPage, { ...none, get_readiness: { checks: [], problems: [] }, get_card_cases }, ['operator']);
+fireEvent.click(await screen.findByRole('button', { name: 'Refund' }));
+fireEvent.submit(screen.getByRole('form'));
+await waitFor(() => expect(call).toHaveBeenCalledWith('private/grid.decide_fraud_warning', { payment_id: 9, refund: true }));
 });

@@ -7,10 +7,10 @@ import { NotificationsView } from '../../src/sections/notifications/Notification
 import { show } from './showWithAnswers';
 
 it('Home links what is due, and does not call the lists of a silent service empty', async () => {
-  const parts = { equity: 900, margin: 200, free: 700, held_for_compute: 100, held_for_finance: 0, held_for_other: 0 };
-  const summary: Summary = {
-    balances: [{ currency: 'USD', total: 1000, ...parts, options: 0, set_aside: 0, history: [] }],
-    positions: [],
+  const parts = [{ kind: 'free_cash', amount: 0 }, { kind: 'card_credit', amount: 50 }];
+const get_money = { balances: [{ currency: 'USD', total: 50, parts }], unavailable: [] };
+const summary: Summary = {
+date: '2027-01-15', balances: [],positions: [],
     position_count: 0,
     leases: [],
     jobs: [],
@@ -20,9 +20,10 @@ it('Home links what is due, and does not call the lists of a silent service empt
     attention: [{ kind: 'lease_ending', id: 7, currency: 'USD', due_s: 1, left_s: 600 }],
     unavailable: ['finance'],
   };
-  show(HomeView, { get_summary: summary });
+  show(HomeView, { get_summary: summary, get_money }, ['read'], { home: true });
   expect((await screen.findByText('End of lease 7')).getAttribute('href')).toBe('#compute/leases/7');
-  expect(screen.getByText('Free').parentElement!.textContent).toContain('700.00');
+  expect((await screen.findByText('Card credit')).parentElement!.textContent).toContain('50.00');
+expect(screen.queryByText(/no money yet/)).toBeNull();
   expect(screen.queryByText(/^Finance: no answer/)).not.toBeNull();
   expect(screen.queryByText(/You have no loans/)).toBeNull();
 });

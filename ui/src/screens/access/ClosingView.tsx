@@ -1,6 +1,8 @@
-import { Ask, Body, LinkButton, List, Loaded, Note, usePolled } from '../../kit';
+import { Ask, Body, LinkButton, List, Loaded, Note, requestId, usePolled } from '../../kit';
+import { useVisitor } from '../../sections/useVisitor';
 import { keepSignIn } from '../../services/account/signInLinks';
-import { useExchange } from '../../services/context';
+import { useExchange, useSettings } from '../../services/context';
+import { save } from '../shared/save';
 import { useCredentialTexts } from './credentialTexts';
 import { useProof, type OwnCredentials } from './useProof';
 
@@ -10,7 +12,48 @@ const PAUSE_MS = 10_000;
 /** The compute market's words for what most accounts have left. */
 const LEASE = /^lease (\d+)$/;
 const CARD_CREDIT = /^card credit of ([\d.]+)/;
-const CARD = /^(a )?card /;
+
+/** What one call ends, by a service's words for it without the number. */
+const ENDINGS: Partial<Record<string, (id: number) => [method: string, params: object]>> = {
+cluster: (cluster_id) => ['grid.remove', { cluster_id }],
+job: (job_id) => ['grid.cancel_job', { job_id }],
+'lease order': (order_id) => ['grid.cancel_order', { order_id }],
+'basis quote': (quote_id) => ['grid.cancel_basis', { quote_id }],
+'a bond': () => ['grid.set_bond', { amount: 0 }],
+title: (title_id) => ['finance.retire_title', { title_id }],
+bid: (id) => ['finance.cancel_bid', { request_id: requestId(), id }],
+'currency quote': (id) => ['finance.cancel_currency_quote', { request_id: requestId(), id }],
+};
+
+/** Where the rest is ended, by its kind and its words. */
+const PLACES: [RegExp, string][] = [
+[/^cash -|refunds to pay/, '#billing/pay'],
+[/^(cash|withdrawal) /, '#billing/withdraw'],
+[/^position /, '#trade'],
+[/^guarantee /, '#notices'],
+[/ card /, '#card'],
+[/ instance /, '#compute/instances'],
+[/ contract /, '#compute/contracts'],
+[/ served model /, '#compute/services'],
+[/ loan /, '#finance/loans'],
+[/ (units of|redemption|order for) /, '#finance/funds'],
+[/ (receivable|policy|swap|pool) /, '#finance'],
+];
+
+interface Paper { number: string; html: string; ubl?: string }
+
+/** Returns what saves the last invoices. It must run before the closing, which ends the session. */
+function useLastInvoices(): () => Promise<void> {
+const { api } = useExchange();
+const { services } = useVisitor();
+const { language } = useSettings();
+return async () => {
+for (const service of ['grid', 'records'].filter((name) => services?.[name] !== undefined)) {
+for (const { number, html, ubl } of await api.call<Paper[]>(`private/${service}.issue_open_papers`, { language })) {
+save(`${number}.html`, html, 'text/html');
+if (ubl) save(`${number}.xml`, ubl, 'application/xml');
+} } };
+}
 
 interface Obligation {
   kind: keyof ReturnType<typeof useCredentialTexts>['kinds'];
@@ -25,11 +68,13 @@ export function ClosingView() {
 
 function Obligations({ own }: { own: OwnCredentials }) {
   const texts = useCredentialTexts();
-  const { session } = useExchange();
+  const { api, session } = useExchange();
+const saveLastInvoices = useLastInvoices();
   const { fields, call, note } = useProof(own);
   const { value, error } = usePolled<{ obligations: Obligation[] }>('private/identity.get_closing', {}, PAUSE_MS);
   const close = async (values: Record<string, string>) => {
-    await call('close_account', values);
+    await saveLastInvoices();
+await call('close_account', values);
     keepSignIn({ isClosed: true });
     window.location.replace('#signin');
     session.signOut();
@@ -46,9 +91,11 @@ function Obligations({ own }: { own: OwnCredentials }) {
     );
     const leaseId = LEASE.exec(detail)?.[1];
     if (leaseId) return link(`#compute/leases/${leaseId}`, texts.toLease);
-    if (CARD.test(detail)) return link('#card', texts.toCard);
-    return kind === 'cash' && link('#security/banks', texts.toWithdrawals);
-  };
+    const ending = kind === 'service' && ENDINGS[detail.replace(/ \d+$/, '')]?.(Number(detail.split(' ').at(-1)));
+if (ending) return <Ask small label={texts.endIt} description={detail} onSubmit={() => api.call(`private/${ending[0]}`, ending[1])} />;
+const place = PLACES.find(([pattern]) => pattern.test(`${kind} ${detail}`))?.[1];
+return place && link(place, kind === 'cash' && !detail.startsWith('-') ? texts.toWithdrawals : texts.toLease);
+};
   return (
     <List<Obligation>
       title={texts.obligations}

@@ -65,31 +65,29 @@ export function OwnWithdrawals({ banks }: { banks: BankAccount[] }) {
   );
 }
 
+/** Rounds down, in integers: 0.29 * 100 is just below 29. */
+const wholeCents = (amount: number) => Math.floor(Math.round(amount * 1e6) / 1e4) / 100;
+
 function Request({ currency, addresses }: { currency: string; addresses: string[] }) {
   const texts = useTexts();
   const format = useFormat();
   const { api } = useExchange();
+  const summary = usePolled<{ available_withdrawal_funds: number }>('private/get_account_summary', { currency });
+  const available = wholeCents(summary.value?.available_withdrawal_funds ?? 0);
+  const description = `${texts.available(`${format.money(available)} ${currency}`)} ${texts.aboutWithdrawal}`;
+  const options = Object.fromEntries(addresses.map((each) => [each, each]));
+  const payTo = { name: 'address', label: texts.payTo, options, wide: true } as const;
+  const review = (amount: number, address: string) =>
+    Promise.resolve({
+      review: `${format.money(amount)} ${currency} → ${address}`,
+      proceed: () => api.call('private/withdraw', { currency, amount, address }),
+    });
   return (
-    <Ask
-      small
-      label={texts.requestWithdrawal}
-      description={texts.aboutWithdrawal}
-      disabled={addresses.length === 0}
-      fields={[
-        { name: 'amount', label: `${texts.amount} (${currency})`, number: 'transfer', wide: true },
-        {
-          name: 'address',
-          label: texts.payTo,
-          options: Object.fromEntries(addresses.map((each) => [each, each])),
-          wide: true,
-        },
-      ]}
-      onSubmit={({ amount, address }) =>
-        Promise.resolve({
-          review: `${format.money(Number(amount))} ${currency} → ${address}`,
-          proceed: () => api.call('private/withdraw', { currency, amount: Number(amount), address }),
-        })
-      }
-    />
+    <>
+    <Ask small label={texts.requestWithdrawal} description={description} disabled={addresses.length === 0}
+      fields={[{ name: 'amount', label: `${texts.amount} (${currency})`, number: 'transfer', wide: true }, payTo]}
+      onSubmit={({ amount, address }) => review(Number(amount), address)} />
+    <Ask small label={texts.withdrawAll} description={description} disabled={addresses.length === 0 || available === 0} fields={[payTo]} onSubmit={({ address }) => review(available, address)} />
+    </>
   );
 }

@@ -1,15 +1,13 @@
 import { useStore } from 'zustand';
-import { Ask, List, ONCE, Page, SignInFirst, Time, usePolled } from '../../kit';
+import { Ask, List,  Page, SignInFirst, Time, usePolled } from '../../kit';
 import { useRoute } from '../../sections/useRoute';
 import { useExchange } from '../../services/context';
-import { BankAccounts, type BankAccount } from './BankAccounts';
 import { ClosingView } from './ClosingView';
 import { CredentialsView } from './CredentialsView';
 import { useCredentialTexts } from './credentialTexts';
 import { KeysPanel } from './KeysPanel';
-import { OwnWithdrawals } from './OwnWithdrawals';
 import { useTexts } from './texts';
-import type { OwnCredentials } from './useProof';
+
 
 interface Session {
   id: string;
@@ -17,11 +15,11 @@ interface Session {
   address: string;
 }
 
-/** A customer's keys and bank accounts, a person's sessions and credentials, and closing the account. */
+/** A customer's keys, a person's sessions and credentials, and closing the account. */
 export function SecurityView() {
   const texts = useTexts();
   const words = useCredentialTexts();
-  const page = useRoute()[0] as 'keys' | 'banks' | 'sessions' | 'credentials' | 'close' | '';
+  const page = useRoute()[0] as 'keys' |  'sessions' | 'credentials' | 'close' | '';
   if (!page) {
     return (
       <Page title={texts.keys}>
@@ -39,39 +37,8 @@ export function SecurityView() {
   return (
     <Page title={texts[page]} lead={texts[`${page}Lead`]}>
       {page === 'keys' && <KeysPanel />}
-      {page === 'banks' && <OwnBankAccounts />}
       {page === 'sessions' && <Sessions />}
     </Page>
-  );
-}
-
-function OwnBankAccounts() {
-  const texts = useTexts();
-  const { api } = useExchange();
-  const banks = usePolled<BankAccount[]>('private/identity.get_bank_accounts');
-  const own = usePolled<OwnCredentials>('private/identity.get_credentials', {}, ONCE).value;
-  const code = { name: 'code', label: texts.code, inputMode: 'numeric', autoComplete: 'one-time-code' } as const;
-  const add = (
-    <Ask
-      small
-      primary
-      label={texts.addBank}
-      fields={[
-        { name: 'address', label: texts.address, maxLength: 64, wide: true },
-        ...(own?.passkeys.length ? [] : [code]),
-      ]}
-      onSubmit={(values) => api.call('private/identity.add_bank_account', { ...values, code: values.code ?? '' })}
-    />
-  );
-  return (
-    <>
-      <BankAccounts
-        answer={banks}
-        add={add}
-        onRemove={(address) => api.call('private/identity.remove_bank_account', { address })}
-      />
-      <OwnWithdrawals banks={banks.value ?? []} />
-    </>
   );
 }
 

@@ -1,5 +1,5 @@
 import { List, Loaded, Money, Note, usePolled } from '../../kit';
-import { Figures } from '../../sections/home/Figures';
+import { MoneyFigures, useMoney } from '../../sections/home/Figures';
 import type { Summary } from '../../sections/home/summary';
 import { useHomeTexts } from '../../sections/home/texts';
 import { useConsoleTexts } from './consoleTexts';
@@ -8,6 +8,7 @@ import { CONSOLE_PAUSE_MS } from './useReadiness';
 /** What a customer has in all services, as on the customer's own Home page. */
 export function CustomerSummary({ accountId }: { accountId: number }) {
   const home = useHomeTexts();
+const money = useMoney(accountId);
   const answer = usePolled<Summary>('private/home.get_customer_summary', { account_id: accountId }, CONSOLE_PAUSE_MS);
   return (
     <Loaded answer={answer}>
@@ -16,10 +17,8 @@ export function CustomerSummary({ accountId }: { accountId: number }) {
           {summary.unavailable.length > 0 && (
             <Note>{home.unavailable(summary.unavailable.map(home.word).join(', '))}</Note>
           )}
-          {summary.balances.map((wealth) => (
-            <Figures key={wealth.currency} wealth={wealth} summary={summary} />
-          ))}
-          <Items summary={summary} />
+          <MoneyFigures answer={money} />
+<Items summary={summary} />
         </>
       )}
     </Loaded>

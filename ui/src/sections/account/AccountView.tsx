@@ -2,20 +2,14 @@ import { useStore } from 'zustand';
 import {
   Badge,
   Body,
-  Code,
-  Columns,
-  Facts,
-  LinkButton,
-  Loaded,
-  Note,
-  ONCE,
+  Columns, LinkButton,
   Page,
   Panel,
   Row,
   usePolled,
 } from '../../kit';
 import { useExchange } from '../../services/context';
-import { CardSummary } from '../card/CardSummary';
+import { PayIn } from '../billing/PayIn';
 import { useCredit } from '../card/credit';
 import { useCardTexts } from '../card/texts';
 import { useVisitor } from '../useVisitor';
@@ -23,13 +17,6 @@ import { OrphansPanel } from './OrphansPanel';
 import { PeoplePanel } from './PeoplePanel';
 import { TeamsPanel } from './TeamsPanel';
 import { useAccountTexts } from './texts';
-
-interface Bank {
-  currency: string;
-  holder: string;
-  account: string;
-  bank?: string;
-}
 
 /** What a new customer does next, how to pay in, and the account's people. */
 export function AccountView() {
@@ -41,7 +28,7 @@ export function AccountView() {
         <Steps />
         <PayIn />
       </Columns>
-      <CardSummary />
+      
       <PeoplePanel />
     </Page>
   );
@@ -81,25 +68,3 @@ function Steps() {
   );
 }
 
-function PayIn() {
-  const texts = useAccountTexts();
-  return (
-    <Panel title={texts.payIn}>
-      <Loaded answer={usePolled<{ reference: string; banks: Bank[] }>('private/identity.get_pay_in', {}, ONCE)}>
-        {({ reference, banks }) => (
-          <Body>
-            <Note>{texts.quote}</Note>
-            <Code>{reference}</Code>
-            {banks.length === 0 && <Note>{texts.noBanks}</Note>}
-            {banks.map((bank) => (
-              <Facts
-                key={bank.currency}
-                items={(['currency', 'holder', 'account', 'bank'] as const).map((key) => [texts[key], bank[key]])}
-              />
-            ))}
-          </Body>
-        )}
-      </Loaded>
-    </Panel>
-  );
-}

@@ -3,10 +3,10 @@ import type { Section } from '../section';
 export default {
   order: 51,
   title: { en: 'Card', zh: '银行卡' },
-  group: 'account',
+  group: 'billing',
   service: 'grid',
   role: 'read',
-  // Most venues take no cards. Those that do link here from Home and from paying in.
+  // Most venues take no cards. Those that do link here from paying in.
   listed: () => false,
   load: async () => (await import('./CardView')).CardView,
 } satisfies Section;

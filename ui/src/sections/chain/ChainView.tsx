@@ -143,7 +143,7 @@ function Withdrawal({ info: { agent_id, chain_id, currency, account_daily_limit 
           {
             name: 'amount',
             label: `${texts.amount} (${currency})`,
-            number: 'transfer',
+            number: 'tokens',
             onChange: () => setId(requestId()),
           },
         ]}

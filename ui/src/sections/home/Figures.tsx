@@ -1,45 +1,38 @@
-import { Money, Stats } from '../../kit';
-import type { Summary, Wealth } from './summary';
+import { Loaded, Money, Note, Stats, usePolled, type Answer } from '../../kit';
+import { useVisitor } from '../useVisitor';
 import { useHomeTexts } from './texts';
 
-const sum = (values: number[]) => values.reduce((total, value) => total + value, 0);
+const PAUSE_MS = 5_000;
 
-/** The parts of the total that the ledger does not have. */
-export function financeOf(summary: Summary, currency: string) {
-  const loans = summary.loans.filter((loan) => loan.currency === currency && loan.state !== 'requested');
-  const held = summary.units.filter((each) => each.currency === currency);
-  // A defaulted loan is still owed, but its lender cannot count on it.
-  const lent = sum(loans.map((loan) => (loan.role === 'lender' && loan.state === 'active' ? loan.outstanding : 0)));
-  const owed = sum(loans.map((loan) => (loan.role === 'borrower' ? loan.outstanding : 0)));
-  const units = sum(held.map(({ value }) => value ?? 0));
-  return { held, lent, owed, units, net: units + lent - owed };
+export interface Balance { currency: string; total: number; withdrawable: number; parts: { kind: string; amount: number }[] }
+
+/** The result of `private/home.get_money`. */
+interface MoneyView { balances: Balance[]; unavailable: string[] }
+
+/** All of the account's money, or for an operator that of a customer; null at a venue without the service. */
+export function useMoney(customerId?: number): Answer<MoneyView> | null {
+  const isOffered = useVisitor().services?.home !== undefined;
+  const method = customerId === undefined ? 'private/home.get_money' : 'private/home.get_customer_money';
+  const answer = usePolled<MoneyView>(method, isOffered ? { account_id: customerId } : null, PAUSE_MS);
+  return isOffered ? answer : null;
 }
 
-/** The total, and then the parts that add up to it. */
-export function Figures({ wealth, summary }: { wealth: Wealth; summary: Summary }) {
+/** The total of each currency, or of one, and then the parts that add up to it. */
+export function MoneyFigures({ answer, only }: { answer: Answer<MoneyView> | null; only?: string }) {
   const texts = useHomeTexts();
-  const { currency } = wealth;
-  const { held, lent, owed, units, net } = financeOf(summary, currency);
-  const note = summary.unavailable.includes('finance')
-    ? texts.totalNote
-    : held.some((each) => each.units > 0 && each.value === undefined) && texts.withoutTranches;
-  const tile = (label: string, value: number) => ({ label, value: <Money value={value} currency={currency} /> });
-  const ifAny = (label: string, value: number) => value !== 0 && tile(label, value);
+  if (!answer) return null;
+  const tiles = ({ currency, total, parts }: Balance) => [
+    { label: texts.total, value: <Money value={total} currency={currency} /> },
+    ...parts.map(({ kind, amount }) => ({ label: texts.word(kind), value: <Money value={amount} currency={currency} />, note: texts.partNotes[kind] })),
+  ];
   return (
-    <Stats
-      items={[
-        { ...tile(texts.total, wealth.total + net), note },
-        tile(texts.free, wealth.free),
-        tile(texts.margin, wealth.margin),
-        tile(texts.heldForCompute, wealth.held_for_compute),
-        tile(texts.heldForFinance, wealth.held_for_finance),
-        ifAny(texts.heldForOther, wealth.held_for_other),
-        ifAny(texts.options, wealth.options),
-        ifAny(texts.setAside, wealth.set_aside),
-        ifAny(texts.inFunds, units),
-        ifAny(texts.lentOut, lent),
-        ifAny(texts.borrowed, -owed),
-      ]}
-    />
+    <Loaded answer={answer}>
+      {({ balances, unavailable }) => (
+        <>
+          {unavailable.length > 0 && <Note>{texts.moneyMissing(unavailable.map(texts.word).join(', '))}</Note>}
+          {balances.filter(({ currency }) => !only || currency === only).map((balance) => <Stats key={balance.currency} items={tiles(balance)} />)}
+        </>
+      )}
+    </Loaded>
   );
 }

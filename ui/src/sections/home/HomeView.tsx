@@ -15,11 +15,10 @@ import {
   Segmented,
   usePolled,
 } from '../../kit';
-import { CardSummary } from '../card/CardSummary';
-import { Figures, financeOf } from './Figures';
+import { MoneyFigures, useMoney, type Balance } from './Figures';
 import { totalHistory, type WorthDay } from './history';
 import { Holdings } from './Holdings';
-import type { Attention, Summary, Wealth } from './summary';
+import type { Attention, Summary } from './summary';
 import { useHomeTexts } from './texts';
 
 const PAUSE_MS = 5_000;
@@ -30,7 +29,8 @@ export function HomeView() {
   const texts = useHomeTexts();
   const answer = usePolled<Summary>('private/home.get_summary', {}, PAUSE_MS);
   const [chosen, choose] = useState('');
-  const balances = answer.value?.balances ?? [];
+  const money = useMoney();
+const balances = money?.value?.balances ?? [];
   const wealth = balances.find(({ currency }) => currency === chosen) ?? balances[0];
   const currencies = wealth && balances.length > 1 && (
     <Segmented
@@ -46,7 +46,7 @@ export function HomeView() {
       lead={
         answer.value?.attention.length === 0 && answer.value.unavailable.length === 0 ? texts.nothingDue : texts.lead
       }
-      actions={currencies}
+      actions={<>{currencies}<LinkButton href="#billing/pay">{texts.payIn}</LinkButton></>}
     >
       <Loaded answer={answer}>
         {(summary) => (
@@ -54,12 +54,11 @@ export function HomeView() {
             {summary.unavailable.length > 0 && (
               <Note>{texts.unavailable(summary.unavailable.map(texts.word).join(', '))}</Note>
             )}
-            {wealth && <Figures wealth={wealth} summary={summary} />}
+            <MoneyFigures answer={money} only={wealth?.currency} />
             <Columns>
               {summary.attention.length > 0 && <Needs items={summary.attention} />}
-              <History wealth={wealth} summary={summary} />
+              {money?.value && <History wealth={wealth} summary={summary} isWhole={money.value.unavailable.length === 0} />}
             </Columns>
-            <CardSummary />
             <Holdings summary={summary} />
           </>
         )}
@@ -68,19 +67,19 @@ export function HomeView() {
   );
 }
 
-function History({ wealth, summary }: { wealth?: Wealth; summary: Summary }) {
+function History({ wealth, summary, isWhole }: { wealth?: Balance; isWhole: boolean; summary: Summary }) {
   const texts = useHomeTexts();
   const stored = usePolled<WorthDay[]>('private/home.get_total_history', {}, HISTORY_PAUSE_MS).value;
-  const financeNow =
-    wealth && !summary.unavailable.includes('finance') ? financeOf(summary, wealth.currency).net : undefined;
-  const days = wealth ? totalHistory(wealth, Array.isArray(stored) ? stored : [], financeNow) : [];
-  const points = days.map(({ date, total }) => ({ x: Date.parse(date), y: total }));
+  const ledger = summary.balances.find(({ currency }) => currency === wealth?.currency);
+const history = ledger?.history ?? [{ date: summary.date, total: 0 }];
+const days = wealth ? totalHistory({ currency: wealth.currency, history }, Array.isArray(stored) ? stored : [], isWhole ? wealth.total - (ledger?.total ?? 0) : undefined) : [];
+const points = days.map(({ date, total }) => ({ x: Date.parse(date), y: total }));
   return (
     <Panel title={texts.history}>
       <Chart label={texts.history} height={200} series={[{ name: texts.total, kind: 'area', points }]} />
       {!wealth && (
         <Empty>
-          {texts.noMoney} <LinkButton href="#account">{texts.payIn}</LinkButton>
+          {texts.noMoney}
         </Empty>
       )}
     </Panel>

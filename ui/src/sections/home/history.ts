@@ -9,15 +9,17 @@ export interface WorthDay {
 }
 
 /**
- * The total with loans and fund units by date. A date for which those are unknown is left out, unless the account has had none.
+ * The total with card credit, loans and fund units by date. A date for which those are unknown is left out, unless the account has had none.
  *
- * @param financeNow their present value; undefined if the service does not answer
+ * @param beyondLedger their present value; undefined if a service does not answer
  */
-export function totalHistory({ currency, history }: Wealth, stored: WorthDay[], financeNow?: number) {
+export function totalHistory({ currency, history }: Pick<Wealth, 'currency' | 'history'>, stored: WorthDay[], beyondLedger?: number) {
   const days = stored.filter((day) => day.currency === currency);
-  if (!financeNow && days.every((day) => day.loans_and_units === 0)) return history;
+  const inLedger = new Map(history.slice(0, -1).map((day) => [day.date, day.total]));
+const isInLedger = (day: WorthDay) => day.loans_and_units === 0 && day.total === (inLedger.get(day.date) ?? day.total);
+if (!beyondLedger && days.every(isInLedger)) return history;
   const today = history.at(-1);
-  return today && financeNow !== undefined
-    ? [...days.filter(({ date }) => date < today.date), { date: today.date, total: today.total + financeNow }]
+  return today && beyondLedger !== undefined
+    ? [...days.filter(({ date }) => date < today.date), { date: today.date, total: today.total + beyondLedger }]
     : days;
 }

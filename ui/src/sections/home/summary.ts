@@ -1,14 +1,6 @@
 export interface Wealth {
   currency: string;
   total: number;
-  equity: number;
-  margin: number;
-  free: number;
-  held_for_compute: number;
-  held_for_finance: number;
-  held_for_other: number;
-  options: number;
-  set_aside: number;
   history: { date: string; total: number }[];
 }
 
@@ -23,7 +15,8 @@ export interface Attention {
 
 /** The result of `private/home.get_summary`. */
 export interface Summary {
-  balances: Wealth[];
+  date: string;
+balances: Wealth[];
   positions: { instrument_name: string; currency: string; lots: number; average_price: number; result: number }[];
   position_count: number;
   leases: {

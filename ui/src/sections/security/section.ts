@@ -10,11 +10,6 @@ export default {
       listed: ({ roles, isPerson }) =>
         roles.includes('manage') || (!!isPerson && (roles.includes('trade') || roles.includes('rent'))),
     },
-    banks: {
-      en: 'Bank accounts',
-      zh: '银行账户',
-      listed: ({ roles, isPerson }) => !!isPerson && roles.includes('withdraw'),
-    },
     sessions: { en: 'Sessions', zh: '会话', listed: ({ isPerson }) => !!isPerson },
     credentials: { en: 'Sign-in methods', zh: '登录方式', listed: ({ isPerson }) => !!isPerson },
     close: {

@@ -3,7 +3,7 @@ import type { Section } from '../section';
 export default {
   order: 60,
   title: { en: 'Statements', zh: '结算单' },
-  group: 'account',
+  group: 'billing',
   service: 'records',
   role: 'read',
   // The demo's days end without statements.

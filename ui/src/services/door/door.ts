@@ -13,13 +13,18 @@ const SETTINGS = 'calx.settings';
 /** Sections that have been renamed, whose links keep working. */
 const RENAMED: Partial<Record<string, string>> = { '#analytics': '#markets' };
 
+/** Pages that have moved to another section. */
+const MOVED: Partial<Record<string, string>> = { '#security/banks': '#billing/withdraw' };
+
+const partsOf = (fragment: string): string[] => (MOVED[fragment] ?? fragment).split('/');
+
 /** The door that an address names, as in `#trade` or `#compute/leases/7`. */
 export function doorOf(fragment: string): Door | null {
-  const [asked = ''] = fragment.split('/');
+  const [asked = ''] = partsOf(fragment);
   return DOORS.find((name) => `#${name}` === (RENAMED[asked] ?? asked)) ?? null;
 }
 
-const pathOf = (fragment: string): string[] => (doorOf(fragment) ? fragment.split('/').slice(1) : []);
+const pathOf = (fragment: string): string[] => (doorOf(fragment) ? partsOf(fragment).slice(1) : []);
 
 /** The door to open: the one in the address, else the one used last; newcomers learn first what the market is for. */
 export function firstDoor(fragment: string, stored: string | null, knowsPage: boolean): Door {

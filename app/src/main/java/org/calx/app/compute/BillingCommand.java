@@ -12,8 +12,8 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.cli.Terminal;
 import org.calx.grid.client.Rpc;
-import org.calx.grid.internal.CostApi.Costs;
-import org.calx.grid.internal.CostApi.GetCosts;
+import org.calx.grid.internal.CostApi.MonthlyCosts;
+import org.calx.grid.internal.CostApi.GetMonthlyCosts;
 import org.calx.model.Currency;
 import org.calx.service.method.ApiJson;
 import picocli.CommandLine.Command;
@@ -63,7 +63,7 @@ private String month;
 
 @Override
 void run() {
-Costs costs = rpc().call("private/grid.get_costs", new GetCosts(Optional.ofNullable(month)), Costs.class);
+MonthlyCosts costs = rpc().call("private/grid.get_monthly_costs", new GetMonthlyCosts(Optional.ofNullable(month)), MonthlyCosts.class);
 terminal().result(costs, () -> Terminal.table("WORKLOAD,TYPE,USER,ITEM,MODEL,HOURS,AMOUNT", costs.lines(), line -> List.of(line.workload(), line.type(), line.userId(), line.item().replace('_', ' '), line.model(), line.hours(), line.amount()))
 + "\nTotal for " + costs.month() + ", with tax: " + costs.total().toPlainString() + " " + costs.currency());
 }}

@@ -86,7 +86,7 @@ market.call(ALICE, "release", new LeaseId(1), JsonNode.class);
 market.settle(); market.settle();
 
 // 80 GPU-seconds cost 0.044444, and the fee is a fifth of the other 15.955556.
-JsonNode costs = market.call(ALICE, "get_costs", new NoParams(), JsonNode.class);
+JsonNode costs = market.call(ALICE, "get_monthly_costs", new NoParams(), JsonNode.class);
 assertThat(costs.get("lines").valueStream().map(line -> line.get("item").asString() + " " + line.get("amount"))).containsExactlyInAnyOrder("usage 0.044444", "release_fee 3.191111");
 assertThat(service().obligations(ALICE)).isEmpty();
 market.venue.done(market.venue.operator.withdraw(ALICE, Currency.USD, Amounts.micros("", Market.DEPOSIT)));

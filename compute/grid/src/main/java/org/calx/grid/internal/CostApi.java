@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.calx.service.method.Field;
 
 
-/** The parameters and results of {@code get_costs}. */
+/** The parameters and results of {@code get_monthly_costs}. */
 public final class CostApi {
 private CostApi() {}
 
 /** Names a month. */
-public record GetCosts(@Field(value = "A month such as 2027-01, as on invoices; by default this one.", max = 7) Optional<String> month) {}
+public record GetMonthlyCosts(@Field(value = "A month such as 2027-01, as on invoices; by default this one.", max = 7) Optional<String> month) {}
 
 /** What one person's workload was charged for one item. */
 public record CostLine(@Field("The name of the instance, service or job, or the number of the lease or contract.") String workload,
@@ -26,5 +26,5 @@ public record CostLine(@Field("The name of the instance, service or job, or the 
 public record CostMonth(@Field("Such as 2027-01.") String month, @Field("With tax.") BigDecimal amount) {}
 
 /** An account's costs of compute, whether cash or card credit has paid them. */
-public record Costs(@Field("The month of the lines.") String month, @Field("Of all amounts.") String currency, @Field("The sum of the lines.") BigDecimal total, @Field("By workload, person and item.") List<CostLine> lines, @Field("This month and the eleven before it, newest first.") List<CostMonth> months) {}
+public record MonthlyCosts(@Field("The month of the lines.") String month, @Field("Of all amounts.") String currency, @Field("The sum of the lines.") BigDecimal total, @Field("By workload, person and item.") List<CostLine> lines, @Field("This month and the eleven before it, newest first.") List<CostMonth> months) {}
 }

@@ -22,7 +22,7 @@ import org.calx.grid.api.Billing.Spending;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.BilledWorkload;
-import org.calx.grid.internal.CostApi.Costs;
+import org.calx.grid.internal.CostApi.MonthlyCosts;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.Rentals;
@@ -245,7 +245,7 @@ public final class Bills {
     }
 
     /** A month's costs by workload and person. Internal: not a supported API. */
-public Costs costs(int accountId, Optional<String> month) {
+public MonthlyCosts costs(int accountId, Optional<String> month) {
 YearMonth thisMonth = YearMonth.from(Instant.ofEpochSecond(grid.nowS()).atZone(billZone()));
 return new CostReport(grid, this, accountId).of(month.map(Bills::month).orElse(thisMonth), thisMonth); }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.calx.grid.internal.BilledWorkload;
 import org.calx.grid.internal.CostApi.CostLine;
 import org.calx.grid.internal.CostApi.CostMonth;
-import org.calx.grid.internal.CostApi.Costs;
+import org.calx.grid.internal.CostApi.MonthlyCosts;
 import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -29,12 +29,12 @@ private record Sum(long unitS, long micros) { Sum plus(Sum other) { return new S
 
 private record Row(long leaseId, Bills.Kind kind, String model, Sum sum) {}
 
-Costs of(YearMonth month, YearMonth thisMonth) {
+MonthlyCosts of(YearMonth month, YearMonth thisMonth) {
 List<Row> rows = grid.sql().query("SELECT lease, kind, model, SUM(unit_s), SUM(micros)" + OF_MONTH + " GROUP BY lease, kind, model ORDER BY MIN(id)",
 row -> new Row(row.getLong(1), Bills.Kind.valueOf(row.getString(2)), row.getString(3), new Sum(row.getLong(4), row.getLong(5))), accountId, bills.billStartS(month), bills.billStartS(month.plusMonths(1)));
 Map<Key, Sum> sums = new LinkedHashMap<>();
 rows.forEach(row -> sums.merge(new Key(BilledWorkload.of(grid, row.leaseId), item(row), row.model), row.sum, Sum::plus));
-return new Costs(month.toString(), grid.settings.currency().name(), total(month).amount(),
+return new MonthlyCosts(month.toString(), grid.settings.currency().name(), total(month).amount(),
 sums.entrySet().stream().map(sum -> line(sum.getKey(), sum.getValue())).sorted(Comparator.comparing(CostLine::workload)).toList(),
 Stream.iterate(thisMonth, later -> later.minusMonths(1)).limit(MONTHS).map(this::total).toList());
 }

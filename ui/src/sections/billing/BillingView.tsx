@@ -1,0 +1,26 @@
+import { Page } from '../../kit';
+import { CardSummary } from '../card/CardSummary';
+import { MoneyFigures, useMoney } from '../home/Figures';
+import { useRoute } from '../useRoute';
+import { useVisitor } from '../useVisitor';
+import { Costs } from './Costs';
+import { PayIn } from './PayIn';
+import { useBillingTexts } from './texts';
+import { Withdrawing } from './Withdrawing';
+
+/** The account's money, what it was spent on, and the ways in and out. */
+export function BillingView() {
+  const texts = useBillingTexts();
+  const page = useRoute()[0] as keyof typeof texts.pages;
+  const hasGrid = useVisitor().services?.grid !== undefined;
+  const money = useMoney();
+  return (
+    <Page {...texts.pages[page]}>
+      <MoneyFigures answer={money} />
+      {page === 'overview' && hasGrid && <Costs />}
+      {page === 'pay' && <PayIn />}
+      {page === 'pay' && <CardSummary />}
+      {page === 'withdraw' && <Withdrawing />}
+    </Page>
+  );
+}

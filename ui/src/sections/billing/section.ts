@@ -1,0 +1,13 @@
+import type { Section } from '../section';
+
+export default {
+  order: 45,
+  title: { en: 'Billing', zh: '账单' },
+  pages: {
+    overview: { en: 'Money and costs', zh: '资金与费用' },
+    pay: { en: 'Pay in', zh: '入金', listed: ({ services }) => services?.identity !== undefined },
+    withdraw: { en: 'Withdraw', zh: '出金', listed: ({ roles, isPerson }) => !!isPerson && roles.includes('withdraw') },
+  },
+  role: 'read',
+  load: async () => (await import('./BillingView')).BillingView,
+} satisfies Section;
