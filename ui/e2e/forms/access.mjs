@@ -162,11 +162,11 @@ export async function admin(user, stage) {
   for (const [amount, state] of Object.entries({ '100.00': 'cancelled', '200.00': 'paid', '300.00': 'returned' }))
     await user.see(state, user.row(amount));
   await user.ask('Schedule payouts');
-await user.see('Each Monday', user.panel('Scheduled payouts'));
-await user.ask('Withdraw all', {}, { reviewed: true });
-await user.row('4,800.00').waitFor();
-await user.look('banks');
-await user.go('billing');
-await user.see('Being withdrawn');
-await user.look('billing');
+  await user.see('Each Monday', user.panel('Scheduled payouts'));
+  await user.ask('Withdraw all', {}, { reviewed: true });
+  await user.row('4,800.00').waitFor();
+  await user.look('banks');
+  await user.go('billing');
+  await user.see('Being withdrawn');
+  await user.look('billing');
 }

@@ -171,8 +171,9 @@ async function refundAndClose(user, stage) {
   await user.see('The account is closed');
   await eventually(() => assert.rejects(stage.callOnce(key, 'private/grid.get_spending')));
   await eventually(async () => {
-const refund = JSON.parse(await stage.ask('stripe')).findLast(({ type }) => type.startsWith('refund.'));
-  assert.equal(refund.data.object.amount, Math.floor((PAID_CENTS * 1e4 - Math.round(billed * 1e6)) / 1e4)); });
+    const refund = JSON.parse(await stage.ask('stripe')).findLast(({ type }) => type.startsWith('refund.'));
+    assert.equal(refund.data.object.amount, Math.floor((PAID_CENTS * 1e4 - Math.round(billed * 1e6)) / 1e4));
+  });
 }
 
 /** An account's whole life without an operator, and a paying customer's work, while a crowd holds all that it can get. */

@@ -51,7 +51,7 @@ export function Form<Name extends string>(props: FormProps<Name>) {
       whole: texts.notWhole,
       amount: texts.notTransfer,
       transfer: texts.notTransfer,
-tokens: texts.notTransfer,
+      tokens: texts.notTransfer,
     };
     const typed = new FormData(form);
     const entries = fields.map(({ name, label, number }) => {

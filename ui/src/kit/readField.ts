@@ -22,8 +22,11 @@ const READERS = {
   amount: readAmount,
   /** Money that enters or leaves the venue. `5,000` could be five or five thousand, and is not guessed. */
   tokens: readUnambiguous,
-/** The same through a bank, which moves only whole cents. */
-transfer: (text: string) => { const amount = readUnambiguous(text); return amount !== null && Number(amount.toFixed(2)) === amount ? amount : null; },
+  /** The same through a bank, which moves only whole cents. */
+  transfer: (text: string) => {
+    const amount = readUnambiguous(text);
+    return amount !== null && Number(amount.toFixed(2)) === amount ? amount : null;
+  },
   signed: withSign(readDecimal),
   signedAmount: withSign(readAmount),
 };

@@ -31,7 +31,8 @@ it('the inbox lists what waits in each service, and decides a dispute', async ()
         { account_id: 4, admission: 'waiting', clusters: [] },
         { account_id: 5, admission: 'admitted', clusters: [] },
       ],
-      get_card_cases: [], get_contested_leases: [{ lease_id: 7, provider: 'rack', notes: [{ text: 'It was down.' }] }],
+      get_card_cases: [],
+      get_contested_leases: [{ lease_id: 7, provider: 'rack', notes: [{ text: 'It was down.' }] }],
     },
     ['operator'],
   );
@@ -63,10 +64,12 @@ it('the inbox approves a sweep, and then asks for its transfer', async () => {
 });
 
 it('the inbox refunds a payment that is reported as fraud', async () => {
-const none = { get_proposals: [], get_provider_accounts: [], get_contested_leases: [] };
-const get_card_cases = [{ kind: 'fraud_warning', account_id: 4, payment_id: 9, currency: 'USD', amount: 50 }];
-const call = show(InboxPage, { ...none, get_readiness: { checks: [], problems: [] }, get_card_cases }, ['operator']);
-fireEvent.click(await screen.findByRole('button', { name: 'Refund' }));
-fireEvent.submit(screen.getByRole('form'));
-await waitFor(() => expect(call).toHaveBeenCalledWith('private/grid.decide_fraud_warning', { payment_id: 9, refund: true }));
+  const none = { get_proposals: [], get_provider_accounts: [], get_contested_leases: [] };
+  const get_card_cases = [{ kind: 'fraud_warning', account_id: 4, payment_id: 9, currency: 'USD', amount: 50 }];
+  const call = show(InboxPage, { ...none, get_readiness: { checks: [], problems: [] }, get_card_cases }, ['operator']);
+  fireEvent.click(await screen.findByRole('button', { name: 'Refund' }));
+  fireEvent.submit(screen.getByRole('form'));
+  await waitFor(() =>
+    expect(call).toHaveBeenCalledWith('private/grid.decide_fraud_warning', { payment_id: 9, refund: true }),
+  );
 });

@@ -7,10 +7,15 @@ import { NotificationsView } from '../../src/sections/notifications/Notification
 import { show } from './showWithAnswers';
 
 it('Home links what is due, and does not call the lists of a silent service empty', async () => {
-  const parts = [{ kind: 'free_cash', amount: 0 }, { kind: 'card_credit', amount: 50 }];
-const get_money = { balances: [{ currency: 'USD', total: 50, parts }], unavailable: [] };
-const summary: Summary = {
-date: '2027-01-15', balances: [],positions: [],
+  const parts = [
+    { kind: 'free_cash', amount: 0 },
+    { kind: 'card_credit', amount: 50 },
+  ];
+  const get_money = { balances: [{ currency: 'USD', total: 50, parts }], unavailable: [] };
+  const summary: Summary = {
+    date: '2027-01-15',
+    balances: [],
+    positions: [],
     position_count: 0,
     leases: [],
     jobs: [],
@@ -23,7 +28,7 @@ date: '2027-01-15', balances: [],positions: [],
   show(HomeView, { get_summary: summary, get_money }, ['read'], { home: true });
   expect((await screen.findByText('End of lease 7')).getAttribute('href')).toBe('#compute/leases/7');
   expect((await screen.findByText('Card credit')).parentElement!.textContent).toContain('50.00');
-expect(screen.queryByText(/no money yet/)).toBeNull();
+  expect(screen.queryByText(/no money yet/)).toBeNull();
   expect(screen.queryByText(/^Finance: no answer/)).not.toBeNull();
   expect(screen.queryByText(/You have no loans/)).toBeNull();
 });

@@ -58,7 +58,7 @@ it.each([
   ['5,000.00', 5000],
   ['1,250,000', 1_250_000],
   ['4999.976314', null],
-['2500,50', 2500.5],
+  ['2500,50', 2500.5],
 ])('a transfer of %s is read as %s', (text, amount) => expect(readField('transfer', text)).toBe(amount));
 
 it('never reads an amount with a point as a thousand times more', () => {

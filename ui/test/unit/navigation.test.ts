@@ -17,16 +17,14 @@ it('a customer navigates by purpose, and finds the rest in the account menu', ()
   const { main, tabs, account, other } = navigationOf(visitor(['read', 'trade', 'withdraw', 'manage']), 'payoffs');
   expect(titles(main).slice(-6)).toEqual(['Compute', 'Hedge', '[Trade]', 'Finance', 'Markets', 'Billing']);
   expect(titles(tabs)).toEqual(['Futures and options', '[Payoffs]']);
-  expect(titles(account)).toEqual(
-    expect.arrayContaining(['API keys',  'Verification', 'Disputes']),
-  );
+  expect(titles(account)).toEqual(expect.arrayContaining(['API keys', 'Verification', 'Disputes']));
   expect(other).toEqual([]);
 });
 
 it('Billing joins the ways in and out, under their old links too', () => {
-const { tabs } = navigationOf(visitor(['read', 'withdraw']), 'card');
-expect(titles(tabs)).toEqual(expect.arrayContaining(['Pay in', 'Withdraw', '[Card]', 'Statements']));
-expect(doorOf('#security/banks')).toBe('billing');
+  const { tabs } = navigationOf(visitor(['read', 'withdraw']), 'card');
+  expect(titles(tabs)).toEqual(expect.arrayContaining(['Pay in', 'Withdraw', '[Card]', 'Statements']));
+  expect(doorOf('#security/banks')).toBe('billing');
 });
 
 it('staff have a console of their own', () => {

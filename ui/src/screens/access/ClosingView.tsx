@@ -13,46 +13,54 @@ const PAUSE_MS = 10_000;
 const LEASE = /^lease (\d+)$/;
 const CARD_CREDIT = /^card credit of ([\d.]+)/;
 
-/** What one call ends, by a service's words for it without the number. */
-const ENDINGS: Partial<Record<string, (id: number) => [method: string, params: object]>> = {
-cluster: (cluster_id) => ['grid.remove', { cluster_id }],
-job: (job_id) => ['grid.cancel_job', { job_id }],
-'lease order': (order_id) => ['grid.cancel_order', { order_id }],
-'basis quote': (quote_id) => ['grid.cancel_basis', { quote_id }],
-'a bond': () => ['grid.set_bond', { amount: 0 }],
-title: (title_id) => ['finance.retire_title', { title_id }],
-bid: (id) => ['finance.cancel_bid', { request_id: requestId(), id }],
-'currency quote': (id) => ['finance.cancel_currency_quote', { request_id: requestId(), id }],
+/** What one call ends, by a service's words for it without its number or name. */
+const ENDINGS: Partial<Record<string, (id: number, name: string) => [method: string, params: object]>> = {
+  cluster: (cluster_id) => ['grid.remove', { cluster_id }],
+  job: (job_id) => ['grid.cancel_job', { job_id }],
+  'lease order': (order_id) => ['grid.cancel_order', { order_id }],
+  'basis quote': (quote_id) => ['grid.cancel_basis', { quote_id }],
+  'served model': (_, name) => ['grid.delete_service', { name }],
+  'a bond': () => ['grid.set_bond', { amount: 0 }],
+  title: (title_id) => ['finance.retire_title', { title_id }],
+  bid: (id) => ['finance.cancel_bid', { request_id: requestId(), id }],
+  'currency quote': (id) => ['finance.cancel_currency_quote', { request_id: requestId(), id }],
 };
 
 /** Where the rest is ended, by its kind and its words. */
 const PLACES: [RegExp, string][] = [
-[/^cash -|refunds to pay/, '#billing/pay'],
-[/^(cash|withdrawal) /, '#billing/withdraw'],
-[/^position /, '#trade'],
-[/^guarantee /, '#notices'],
-[/ card /, '#card'],
-[/ instance /, '#compute/instances'],
-[/ contract /, '#compute/contracts'],
-[/ served model /, '#compute/services'],
-[/ loan /, '#finance/loans'],
-[/ (units of|redemption|order for) /, '#finance/funds'],
-[/ (receivable|policy|swap|pool) /, '#finance'],
+  [/^cash -|refunds to pay/, '#billing/pay'],
+  [/^(cash|withdrawal) /, '#billing/withdraw'],
+  [/^position /, '#trade'],
+  [/^guarantee /, '#notices'],
+  [/ card /, '#card'],
+  [/ instance /, '#compute/instances'],
+  [/ contract /, '#compute/contracts'],
+  [/ loan /, '#finance/loans'],
+  [/ (units of|redemption|order for) /, '#finance/funds'],
+  [/ (receivable|policy|swap|pool) /, '#finance'],
 ];
 
-interface Paper { number: string; html: string; ubl?: string }
+interface Paper {
+  number: string;
+  html: string;
+  ubl?: string;
+}
 
 /** Returns what saves the last invoices. It must run before the closing, which ends the session. */
 function useLastInvoices(): () => Promise<void> {
-const { api } = useExchange();
-const { services } = useVisitor();
-const { language } = useSettings();
-return async () => {
-for (const service of ['grid', 'records'].filter((name) => services?.[name] !== undefined)) {
-for (const { number, html, ubl } of await api.call<Paper[]>(`private/${service}.issue_open_papers`, { language })) {
-save(`${number}.html`, html, 'text/html');
-if (ubl) save(`${number}.xml`, ubl, 'application/xml');
-} } };
+  const { api } = useExchange();
+  const { services } = useVisitor();
+  const { language } = useSettings();
+  return async () => {
+    for (const service of ['grid', 'records'].filter((name) => services?.[name] !== undefined)) {
+      for (const { number, html, ubl } of await api.call<Paper[]>(`private/${service}.issue_open_papers`, {
+        language,
+      })) {
+        save(`${number}.html`, html, 'text/html');
+        if (ubl) save(`${number}.xml`, ubl, 'application/xml');
+      }
+    }
+  };
 }
 
 interface Obligation {
@@ -69,12 +77,12 @@ export function ClosingView() {
 function Obligations({ own }: { own: OwnCredentials }) {
   const texts = useCredentialTexts();
   const { api, session } = useExchange();
-const saveLastInvoices = useLastInvoices();
+  const saveLastInvoices = useLastInvoices();
   const { fields, call, note } = useProof(own);
   const { value, error } = usePolled<{ obligations: Obligation[] }>('private/identity.get_closing', {}, PAUSE_MS);
   const close = async (values: Record<string, string>) => {
     await saveLastInvoices();
-await call('close_account', values);
+    await call('close_account', values);
     keepSignIn({ isClosed: true });
     window.location.replace('#signin');
     session.signOut();
@@ -91,11 +99,21 @@ await call('close_account', values);
     );
     const leaseId = LEASE.exec(detail)?.[1];
     if (leaseId) return link(`#compute/leases/${leaseId}`, texts.toLease);
-    const ending = kind === 'service' && ENDINGS[detail.replace(/ \d+$/, '')]?.(Number(detail.split(' ').at(-1)));
-if (ending) return <Ask small label={texts.endIt} description={detail} onSubmit={() => api.call(`private/${ending[0]}`, ending[1])} />;
-const place = PLACES.find(([pattern]) => pattern.test(`${kind} ${detail}`))?.[1];
-return place && link(place, kind === 'cash' && !detail.startsWith('-') ? texts.toWithdrawals : texts.toLease);
-};
+    const last = detail.slice(detail.lastIndexOf(' ') + 1);
+    const end = ENDINGS[detail] ?? ENDINGS[detail.slice(0, -last.length - 1)];
+    const ending = kind === 'service' && end?.(Number(last), last);
+    if (ending)
+      return (
+        <Ask
+          small
+          label={texts.endIt}
+          description={detail}
+          onSubmit={() => api.call(`private/${ending[0]}`, ending[1])}
+        />
+      );
+    const place = PLACES.find(([pattern]) => pattern.test(`${kind} ${detail}`))?.[1];
+    return place && link(place, kind === 'cash' && !detail.startsWith('-') ? texts.toWithdrawals : texts.toLease);
+  };
   return (
     <List<Obligation>
       title={texts.obligations}

@@ -84,10 +84,22 @@ function Request({ currency, addresses }: { currency: string; addresses: string[
     });
   return (
     <>
-    <Ask small label={texts.requestWithdrawal} description={description} disabled={addresses.length === 0}
-      fields={[{ name: 'amount', label: `${texts.amount} (${currency})`, number: 'transfer', wide: true }, payTo]}
-      onSubmit={({ amount, address }) => review(Number(amount), address)} />
-    <Ask small label={texts.withdrawAll} description={description} disabled={addresses.length === 0 || available === 0} fields={[payTo]} onSubmit={({ address }) => review(available, address)} />
+      <Ask
+        small
+        label={texts.requestWithdrawal}
+        description={description}
+        disabled={addresses.length === 0}
+        fields={[{ name: 'amount', label: `${texts.amount} (${currency})`, number: 'transfer', wide: true }, payTo]}
+        onSubmit={({ amount, address }) => review(Number(amount), address)}
+      />
+      <Ask
+        small
+        label={texts.withdrawAll}
+        description={description}
+        disabled={addresses.length === 0 || available === 0}
+        fields={[payTo]}
+        onSubmit={({ address }) => review(available, address)}
+      />
     </>
   );
 }

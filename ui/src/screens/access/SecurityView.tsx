@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { Ask, List,  Page, SignInFirst, Time, usePolled } from '../../kit';
+import { Ask, List, Page, SignInFirst, Time, usePolled } from '../../kit';
 import { useRoute } from '../../sections/useRoute';
 import { useExchange } from '../../services/context';
 import { ClosingView } from './ClosingView';
@@ -7,7 +7,6 @@ import { CredentialsView } from './CredentialsView';
 import { useCredentialTexts } from './credentialTexts';
 import { KeysPanel } from './KeysPanel';
 import { useTexts } from './texts';
-
 
 interface Session {
   id: string;
@@ -19,7 +18,7 @@ interface Session {
 export function SecurityView() {
   const texts = useTexts();
   const words = useCredentialTexts();
-  const page = useRoute()[0] as 'keys' |  'sessions' | 'credentials' | 'close' | '';
+  const page = useRoute()[0] as 'keys' | 'sessions' | 'credentials' | 'close' | '';
   if (!page) {
     return (
       <Page title={texts.keys}>

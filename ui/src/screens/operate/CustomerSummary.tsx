@@ -8,7 +8,7 @@ import { CONSOLE_PAUSE_MS } from './useReadiness';
 /** What a customer has in all services, as on the customer's own Home page. */
 export function CustomerSummary({ accountId }: { accountId: number }) {
   const home = useHomeTexts();
-const money = useMoney(accountId);
+  const money = useMoney(accountId);
   const answer = usePolled<Summary>('private/home.get_customer_summary', { account_id: accountId }, CONSOLE_PAUSE_MS);
   return (
     <Loaded answer={answer}>
@@ -18,7 +18,7 @@ const money = useMoney(accountId);
             <Note>{home.unavailable(summary.unavailable.map(home.word).join(', '))}</Note>
           )}
           <MoneyFigures answer={money} />
-<Items summary={summary} />
+          <Items summary={summary} />
         </>
       )}
     </Loaded>

@@ -80,21 +80,49 @@ function useRentalSources(): Source[] {
   return [providers, leases];
 }
 
-interface CardCase { kind: 'fraud_warning' | 'chargeback' | 'debt' | 'unreturned_credit'; account_id: number; payment_id?: number; stripe_id?: string; currency: string; amount: number }
+interface CardCase {
+  kind: 'fraud_warning' | 'chargeback' | 'debt' | 'unreturned_credit';
+  account_id: number;
+  payment_id?: number;
+  stripe_id?: string;
+  currency: string;
+  amount: number;
+}
 
 function useCardSource(): Source {
-const { cards: texts, account } = useConsoleTexts();
-const { api } = useExchange();
-const ask = (action: 'refund' | 'dismiss' | 'writeOff' | 'paid', method: string, params: object) => <Ask small label={texts[action]} description={texts[`${action}Hint`]} onSubmit={() => api.call(`private/grid.${method}`, params)} />;
-const actionOf = ({ kind, account_id, payment_id }: CardCase) => {
-if (kind === 'chargeback') return texts.answer;
-if (kind !== 'fraud_warning') return ask(kind === 'debt' ? 'writeOff' : 'paid', 'write_off_card_debt', { account_id });
-return <>{ask('refund', 'decide_fraud_warning', { payment_id, refund: true })}{ask('dismiss', 'decide_fraud_warning', { payment_id, refund: false })}</>;
-};
-return useSource<CardCase[]>('card', 'grid.get_card_cases', useVisitor().services?.grid !== undefined && {}, (all) => all.map((each) => ({
-id: `${each.kind} ${each.account_id} ${each.payment_id}`,
-detail: <>{texts[each.kind]} · <a href={`#operate/customers/${each.account_id}`}>{account(each.account_id)}</a> · <Money value={each.amount} currency={each.currency} /> {each.stripe_id}</>,
-action: actionOf(each) })));
+  const { cards: texts, account } = useConsoleTexts();
+  const { api } = useExchange();
+  const ask = (action: 'refund' | 'dismiss' | 'writeOff' | 'paid', method: string, params: object) => (
+    <Ask
+      small
+      label={texts[action]}
+      description={texts[`${action}Hint`]}
+      onSubmit={() => api.call(`private/grid.${method}`, params)}
+    />
+  );
+  const actionOf = ({ kind, account_id, payment_id }: CardCase) => {
+    if (kind === 'chargeback') return texts.answer;
+    if (kind !== 'fraud_warning')
+      return ask(kind === 'debt' ? 'writeOff' : 'paid', 'write_off_card_debt', { account_id });
+    return (
+      <>
+        {ask('refund', 'decide_fraud_warning', { payment_id, refund: true })}
+        {ask('dismiss', 'decide_fraud_warning', { payment_id, refund: false })}
+      </>
+    );
+  };
+  return useSource<CardCase[]>('card', 'grid.get_card_cases', useVisitor().services?.grid !== undefined && {}, (all) =>
+    all.map((each) => ({
+      id: `${each.kind} ${each.account_id} ${each.payment_id}`,
+      detail: (
+        <>
+          {texts[each.kind]} · <a href={`#operate/customers/${each.account_id}`}>{account(each.account_id)}</a> ·{' '}
+          <Money value={each.amount} currency={each.currency} /> {each.stripe_id}
+        </>
+      ),
+      action: actionOf(each),
+    })),
+  );
 }
 
 /** Each request makes the books look at the bank's statements. */

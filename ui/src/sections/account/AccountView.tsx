@@ -1,13 +1,5 @@
 import { useStore } from 'zustand';
-import {
-  Badge,
-  Body,
-  Columns, LinkButton,
-  Page,
-  Panel,
-  Row,
-  usePolled,
-} from '../../kit';
+import { Badge, Body, Columns, LinkButton, Page, Panel, Row, usePolled } from '../../kit';
 import { useExchange } from '../../services/context';
 import { PayIn } from '../billing/PayIn';
 import { useCredit } from '../card/credit';
@@ -28,7 +20,7 @@ export function AccountView() {
         <Steps />
         <PayIn />
       </Columns>
-      
+
       <PeoplePanel />
     </Page>
   );
@@ -67,4 +59,3 @@ function Steps() {
     </Panel>
   );
 }
-

@@ -6,14 +6,35 @@ import { useBillingTexts } from './texts';
 
 const PAUSE_MS = 15_000;
 
-interface Line { workload: string; type: string; user_id?: number; item: string; model: string; hours: number; amount: number }
+interface Line {
+  workload: string;
+  type: string;
+  user_id?: number;
+  item: string;
+  model: string;
+  hours: number;
+  amount: number;
+}
 
-interface MonthlyCosts { month: string; currency: string; total: number; lines: Line[]; months: { month: string; amount: number }[] }
+interface MonthlyCosts {
+  month: string;
+  currency: string;
+  total: number;
+  lines: Line[];
+  months: { month: string; amount: number }[];
+}
 
 function usePersonName(): (userId?: number) => string {
   const texts = useBillingTexts();
-  const team = usePolled<{ people: { user_id?: number; username: string }[] }>('private/identity.get_team', useVisitor().isPerson ? {} : null, ONCE).value;
-  return (userId) => userId === undefined ? texts.apiKey : (team?.people.find((person) => person.user_id === userId)?.username ?? texts.user(userId));
+  const team = usePolled<{ people: { user_id?: number; username: string }[] }>(
+    'private/identity.get_team',
+    useVisitor().isPerson ? {} : null,
+    ONCE,
+  ).value;
+  return (userId) =>
+    userId === undefined
+      ? texts.apiKey
+      : (team?.people.find((person) => person.user_id === userId)?.username ?? texts.user(userId));
 }
 
 /** A month's costs by workload and by person, beside the last months' sums. */
@@ -23,28 +44,57 @@ export function Costs() {
   const nameOf = usePersonName();
   const [month, choose] = useState<string>();
   const answer = usePolled<MonthlyCosts>('private/grid.get_monthly_costs', { month }, PAUSE_MS);
-  const amount = { key: 'amount', head: texts.amount, cell: (row: { amount: number }) => <Money value={row.amount} currency={answer.value?.currency} /> };
-  const workload = ({ type, workload: name }: Line) => `${texts.word(type)} ${type === 'Lease' || type === 'Contract' ? name.slice(type.length + 1) : name}`;
+  const amount = {
+    key: 'amount',
+    head: texts.amount,
+    cell: (row: { amount: number }) => <Money value={row.amount} currency={answer.value?.currency} />,
+  };
+  const workload = ({ type, workload: name }: Line) =>
+    `${texts.word(type)} ${type === 'Lease' || type === 'Contract' ? name.slice(type.length + 1) : name}`;
   return (
     <Loaded answer={answer}>
       {(costs) => (
         <>
-          <List<Line> title={texts.byWorkload(costs.month)} answer={{ value: costs.lines }} rowKey={(_, index) => index} empty={texts.noCosts}
+          <List<Line>
+            title={texts.byWorkload(costs.month)}
+            answer={{ value: costs.lines }}
+            rowKey={(_, index) => index}
+            empty={texts.noCosts}
             columns={[
               { key: 'workload', head: texts.workload, start: true, cell: workload },
               { key: 'person', head: texts.person, start: true, spare: true, cell: (row) => nameOf(row.user_id) },
               { key: 'item', head: texts.item, start: true, cell: (row) => texts.word(row.item) },
               { key: 'model', head: texts.model, start: true, spare: true, cell: (row) => texts.word(row.model) },
-              { key: 'hours', head: texts.hours, spare: true, cell: (row) => row.hours !== 0 && format.lots(row.hours, 2) },
+              {
+                key: 'hours',
+                head: texts.hours,
+                spare: true,
+                cell: (row) => row.hours !== 0 && format.lots(row.hours, 2),
+              },
               amount,
-            ]} />
+            ]}
+          />
           <ExchangeFees month={costs.month} currency={costs.currency} />
           <Columns>
-            <List<{ userId?: number; amount: number }> title={texts.byPerson} answer={{ value: byPerson(costs.lines) }} rowKey={(row) => row.userId ?? 0} empty={texts.noCosts}
-              columns={[{ key: 'person', head: texts.person, start: true, cell: (row) => nameOf(row.userId) }, amount]} />
-            <List<MonthlyCosts['months'][number]> title={texts.byMonth} answer={{ value: costs.months.filter((row, age) => age <= 1 || row.amount !== 0) }} rowKey={(row) => row.month} empty={null}
-              rowActions={(row) => <Button small disabled={row.month === costs.month} onClick={() => choose(row.month)}>{texts.show}</Button>}
-              columns={[{ key: 'month', head: texts.month, start: true, cell: (row) => row.month }, amount]} />
+            <List<{ userId?: number; amount: number }>
+              title={texts.byPerson}
+              answer={{ value: byPerson(costs.lines) }}
+              rowKey={(row) => row.userId ?? 0}
+              empty={texts.noCosts}
+              columns={[{ key: 'person', head: texts.person, start: true, cell: (row) => nameOf(row.userId) }, amount]}
+            />
+            <List<MonthlyCosts['months'][number]>
+              title={texts.byMonth}
+              answer={{ value: costs.months.filter((row, age) => age <= 1 || row.amount !== 0) }}
+              rowKey={(row) => row.month}
+              empty={null}
+              rowActions={(row) => (
+                <Button small disabled={row.month === costs.month} onClick={() => choose(row.month)}>
+                  {texts.show}
+                </Button>
+              )}
+              columns={[{ key: 'month', head: texts.month, start: true, cell: (row) => row.month }, amount]}
+            />
           </Columns>
         </>
       )}
@@ -62,13 +112,19 @@ function byPerson(lines: Line[]) {
 function ExchangeFees({ month, currency }: { month: string; currency: string }) {
   const texts = useBillingTexts();
   const request = useVisitor().services?.records ? { month, currency, buyer: { name: '-' } } : null;
-  const lines = usePolled<{ lines: { item: string; gross: number }[] }>('private/records.get_invoice', request, ONCE).value?.lines;
+  const lines = usePolled<{ lines: { item: string; gross: number }[] }>('private/records.get_invoice', request, ONCE)
+    .value?.lines;
   if (!lines?.length) return null;
   return (
-    <List title={texts.exchangeFees} answer={{ value: lines }} rowKey={(_, index) => index} empty={null}
+    <List
+      title={texts.exchangeFees}
+      answer={{ value: lines }}
+      rowKey={(_, index) => index}
+      empty={null}
       columns={[
         { key: 'item', head: texts.item, start: true, cell: (row) => row.item },
         { key: 'amount', head: texts.amount, cell: (row) => <Money value={row.gross} currency={currency} /> },
-      ]} />
+      ]}
+    />
   );
 }

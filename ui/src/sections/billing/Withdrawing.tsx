@@ -33,7 +33,7 @@ export function Withdrawing() {
         onRemove={(address) => api.call('private/identity.remove_bank_account', { address })}
       />
       <OwnWithdrawals banks={banks.value ?? []} />
-<Payouts banks={banks.value ?? []} /></>
+      <Payouts banks={banks.value ?? []} />
+    </>
   );
 }
-

@@ -4,10 +4,18 @@ import { useHomeTexts } from './texts';
 
 const PAUSE_MS = 5_000;
 
-export interface Balance { currency: string; total: number; withdrawable: number; parts: { kind: string; amount: number }[] }
+export interface Balance {
+  currency: string;
+  total: number;
+  withdrawable: number;
+  parts: { kind: string; amount: number }[];
+}
 
 /** The result of `private/home.get_money`. */
-interface MoneyView { balances: Balance[]; unavailable: string[] }
+interface MoneyView {
+  balances: Balance[];
+  unavailable: string[];
+}
 
 /** All of the account's money, or for an operator that of a customer; null at a venue without the service. */
 export function useMoney(customerId?: number): Answer<MoneyView> | null {
@@ -23,14 +31,22 @@ export function MoneyFigures({ answer, only }: { answer: Answer<MoneyView> | nul
   if (!answer) return null;
   const tiles = ({ currency, total, parts }: Balance) => [
     { label: texts.total, value: <Money value={total} currency={currency} /> },
-    ...parts.map(({ kind, amount }) => ({ label: texts.word(kind), value: <Money value={amount} currency={currency} />, note: texts.partNotes[kind] })),
+    ...parts.map(({ kind, amount }) => ({
+      label: texts.word(kind),
+      value: <Money value={amount} currency={currency} />,
+      note: texts.partNotes[kind],
+    })),
   ];
   return (
     <Loaded answer={answer}>
       {({ balances, unavailable }) => (
         <>
           {unavailable.length > 0 && <Note>{texts.moneyMissing(unavailable.map(texts.word).join(', '))}</Note>}
-          {balances.filter(({ currency }) => !only || currency === only).map((balance) => <Stats key={balance.currency} items={tiles(balance)} />)}
+          {balances
+            .filter(({ currency }) => !only || currency === only)
+            .map((balance) => (
+              <Stats key={balance.currency} items={tiles(balance)} />
+            ))}
         </>
       )}
     </Loaded>

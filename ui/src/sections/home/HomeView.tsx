@@ -30,7 +30,7 @@ export function HomeView() {
   const answer = usePolled<Summary>('private/home.get_summary', {}, PAUSE_MS);
   const [chosen, choose] = useState('');
   const money = useMoney();
-const balances = money?.value?.balances ?? [];
+  const balances = money?.value?.balances ?? [];
   const wealth = balances.find(({ currency }) => currency === chosen) ?? balances[0];
   const currencies = wealth && balances.length > 1 && (
     <Segmented
@@ -46,7 +46,12 @@ const balances = money?.value?.balances ?? [];
       lead={
         answer.value?.attention.length === 0 && answer.value.unavailable.length === 0 ? texts.nothingDue : texts.lead
       }
-      actions={<>{currencies}<LinkButton href="#billing/pay">{texts.payIn}</LinkButton></>}
+      actions={
+        <>
+          {currencies}
+          <LinkButton href="#billing/pay">{texts.payIn}</LinkButton>
+        </>
+      }
     >
       <Loaded answer={answer}>
         {(summary) => (
@@ -57,7 +62,9 @@ const balances = money?.value?.balances ?? [];
             <MoneyFigures answer={money} only={wealth?.currency} />
             <Columns>
               {summary.attention.length > 0 && <Needs items={summary.attention} />}
-              {money?.value && <History wealth={wealth} summary={summary} isWhole={money.value.unavailable.length === 0} />}
+              {money?.value && (
+                <History wealth={wealth} summary={summary} isWhole={money.value.unavailable.length === 0} />
+              )}
             </Columns>
             <Holdings summary={summary} />
           </>
@@ -71,17 +78,19 @@ function History({ wealth, summary, isWhole }: { wealth?: Balance; isWhole: bool
   const texts = useHomeTexts();
   const stored = usePolled<WorthDay[]>('private/home.get_total_history', {}, HISTORY_PAUSE_MS).value;
   const ledger = summary.balances.find(({ currency }) => currency === wealth?.currency);
-const history = ledger?.history ?? [{ date: summary.date, total: 0 }];
-const days = wealth ? totalHistory({ currency: wealth.currency, history }, Array.isArray(stored) ? stored : [], isWhole ? wealth.total - (ledger?.total ?? 0) : undefined) : [];
-const points = days.map(({ date, total }) => ({ x: Date.parse(date), y: total }));
+  const history = ledger?.history ?? [{ date: summary.date, total: 0 }];
+  const days = wealth
+    ? totalHistory(
+        { currency: wealth.currency, history },
+        Array.isArray(stored) ? stored : [],
+        isWhole ? wealth.total - (ledger?.total ?? 0) : undefined,
+      )
+    : [];
+  const points = days.map(({ date, total }) => ({ x: Date.parse(date), y: total }));
   return (
     <Panel title={texts.history}>
       <Chart label={texts.history} height={200} series={[{ name: texts.total, kind: 'area', points }]} />
-      {!wealth && (
-        <Empty>
-          {texts.noMoney}
-        </Empty>
-      )}
+      {!wealth && <Empty>{texts.noMoney}</Empty>}
     </Panel>
   );
 }

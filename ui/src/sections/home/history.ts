@@ -13,11 +13,16 @@ export interface WorthDay {
  *
  * @param beyondLedger their present value; undefined if a service does not answer
  */
-export function totalHistory({ currency, history }: Pick<Wealth, 'currency' | 'history'>, stored: WorthDay[], beyondLedger?: number) {
+export function totalHistory(
+  { currency, history }: Pick<Wealth, 'currency' | 'history'>,
+  stored: WorthDay[],
+  beyondLedger?: number,
+) {
   const days = stored.filter((day) => day.currency === currency);
   const inLedger = new Map(history.slice(0, -1).map((day) => [day.date, day.total]));
-const isInLedger = (day: WorthDay) => day.loans_and_units === 0 && day.total === (inLedger.get(day.date) ?? day.total);
-if (!beyondLedger && days.every(isInLedger)) return history;
+  const isInLedger = (day: WorthDay) =>
+    day.loans_and_units === 0 && day.total === (inLedger.get(day.date) ?? day.total);
+  if (!beyondLedger && days.every(isInLedger)) return history;
   const today = history.at(-1);
   return today && beyondLedger !== undefined
     ? [...days.filter(({ date }) => date < today.date), { date: today.date, total: today.total + beyondLedger }]

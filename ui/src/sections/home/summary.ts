@@ -16,7 +16,7 @@ export interface Attention {
 /** The result of `private/home.get_summary`. */
 export interface Summary {
   date: string;
-balances: Wealth[];
+  balances: Wealth[];
   positions: { instrument_name: string; currency: string; lots: number; average_price: number; result: number }[];
   position_count: number;
   leases: {

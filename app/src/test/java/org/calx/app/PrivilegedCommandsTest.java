@@ -42,7 +42,7 @@ class PrivilegedCommandsTest {
             Map.entry(Privilege.HALT_MARKET, "operate halt"),
             Map.entry(Privilege.WITHDRAW_PROPOSAL, "operate withdraw"),
             Map.entry(Privilege.COLLECT_DEBTS, "operate apply"),
-Map.entry(Privilege.REQUEST_WITHDRAWAL, "operate apply"),
+            Map.entry(Privilege.REQUEST_WITHDRAWAL, "operate apply"),
             Map.entry(Privilege.REGISTER_PARTICIPANT, "operate submit"));
 
     @Test

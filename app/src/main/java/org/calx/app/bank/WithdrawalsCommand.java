@@ -106,11 +106,15 @@ public final class WithdrawalsCommand implements Callable<Integer> {
                         withdrawal.currency(),
                         personal.apply(withdrawal.address()),
                         PaymentReference.ofWithdrawal(withdrawal.withdrawalId()),
-                        warning(withdrawal, venue)); }
+                        warning(withdrawal, venue));
+    }
 
-private static String warning(WithdrawalView withdrawal, VenueMirror venue) {
-if (withdrawal.amountMicros() % withdrawal.currency().minorUnitMicros() != 0) { return "  DO NOT PAY: it has a fraction of a cent, so return it with --return"; }
-return isStopped(withdrawal, venue) ? "  DO NOT PAY: the account is stopped" : ""; }
+    private static String warning(WithdrawalView withdrawal, VenueMirror venue) {
+        if (withdrawal.amountMicros() % withdrawal.currency().minorUnitMicros() != 0) {
+            return "  DO NOT PAY: it has a fraction of a cent, so return it with --return";
+        }
+        return isStopped(withdrawal, venue) ? "  DO NOT PAY: the account is stopped" : "";
+    }
 
     /** It was requested before the account was frozen, defaulted or had its kill switch pulled. */
     private static boolean isStopped(WithdrawalView withdrawal, VenueMirror venue) {

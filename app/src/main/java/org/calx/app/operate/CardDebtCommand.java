@@ -22,18 +22,49 @@ final class CardDebtCommand {
                 _ -> "the card debt of account " + account + " is written off");
     }
 
-@Command(name = "list", description = "List the card money that needs an operator.")
-int list(@Mixin OperatorOptions venue) { return AdmitProviderCommand.call(venue, "get_card_cases", Map.of(), cases -> cases.isEmpty() ? "no card money needs an operator" : cases.valueStream().map(CardDebtCommand::line).collect(Collectors.joining("\n"))); }
+    @Command(name = "list", description = "List the card money that needs an operator.")
+    int list(@Mixin OperatorOptions venue) {
+        return AdmitProviderCommand.call(
+                venue,
+                "get_card_cases",
+                Map.of(),
+                cases -> cases.isEmpty()
+                        ? "no card money needs an operator"
+                        : cases.valueStream().map(CardDebtCommand::line).collect(Collectors.joining("\n")));
+    }
 
-@Command(name = "refund", description = "Refund a payment that its card's bank has reported as fraud.")
-int refund(@Mixin OperatorOptions venue, @Option(names = "--payment", required = true, paramLabel = "N", description = "The payment.") long payment) { return decide(venue, payment, true, "payment " + payment + " goes back to its card"); }
+    @Command(name = "refund", description = "Refund a payment that its card's bank has reported as fraud.")
+    int refund(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--payment", required = true, paramLabel = "N", description = "The payment.")
+                    long payment) {
+        return decide(venue, payment, true, "payment " + payment + " goes back to its card");
+    }
 
-@Command(name = "dismiss", description = "Dismiss a fraud warning, and free the customer's credit.")
-int dismiss(@Mixin OperatorOptions venue, @Option(names = "--payment", required = true, paramLabel = "N", description = "The payment.") long payment) { return decide(venue, payment, false, "the warning of payment " + payment + " is dismissed"); }
+    @Command(name = "dismiss", description = "Dismiss a fraud warning, and free the customer's credit.")
+    int dismiss(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--payment", required = true, paramLabel = "N", description = "The payment.")
+                    long payment) {
+        return decide(venue, payment, false, "the warning of payment " + payment + " is dismissed");
+    }
 
-private static int decide(OperatorOptions venue, long payment, boolean refunds, String done) { return AdmitProviderCommand.call(venue, "decide_fraud_warning", Map.of("payment_id", payment, "refund", refunds), _ -> done); }
+    private static int decide(OperatorOptions venue, long payment, boolean refunds, String done) {
+        return AdmitProviderCommand.call(
+                venue, "decide_fraud_warning", Map.of("payment_id", payment, "refund", refunds), _ -> done);
+    }
 
-private static String line(JsonNode item) {
-String payment = item.hasNonNull("payment_id") ? "  payment " + item.get("payment_id") + " (" + item.get("stripe_id").asString() + ")" : "";
-return "%s  account %s  %s %s%s".formatted(item.get("kind").asString().replace('_', ' '), item.get("account_id"), item.get("amount").decimalValue().toPlainString(), item.get("currency").asString(), payment); }
+    private static String line(JsonNode item) {
+        String payment = item.hasNonNull("payment_id")
+                ? "  payment " + item.get("payment_id") + " ("
+                        + item.get("stripe_id").asString() + ")"
+                : "";
+        return "%s  account %s  %s %s%s"
+                .formatted(
+                        item.get("kind").asString().replace('_', ' '),
+                        item.get("account_id"),
+                        item.get("amount").decimalValue().toPlainString(),
+                        item.get("currency").asString(),
+                        payment);
+    }
 }

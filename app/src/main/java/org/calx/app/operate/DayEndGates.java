@@ -67,7 +67,8 @@ public final class DayEndGates {
                                         (statement, details, held) ->
                                                 new StatementFolder(folder).keep(statement, details, names.addTo(held)),
                                         beside)
-                                .including(names::cardCredit).keepingTotalsIn(folder.resolve("totals"))));
+                                .including(names::cardCredit)
+                                .keepingTotalsIn(folder.resolve("totals"))));
         DayStep.Gate bank = file.bank()
                 .<DayStep.Gate>map(folder -> new BankGate(venue, folder))
                 .orElse((_, _) -> CompletableFuture.completedFuture(null));

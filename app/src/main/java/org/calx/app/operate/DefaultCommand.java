@@ -96,7 +96,7 @@ final class DefaultCommand implements Runnable {
                     Currency currency,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         long micros = OptionNumbers.bankMicros("--amount", currency, OptionNumbers.micros("--amount", amount));
-OrderOutput output = new OrderOutput("capital set", json);
+        OrderOutput output = new OrderOutput("capital set", json);
         return OneOrder.send(
                 given, "capital", output, operator -> operator.client().setHouseCapital(currency, micros));
     }

@@ -36,15 +36,20 @@ public final class OptionNumbers {
     }
 
     /**
- * Returns an amount in micros that goes through a bank.
- *
- * @throws UserError if it has a fraction of a minor unit
- */
-static long bankMicros(String option, Currency currency, long micros) {
-if (micros % currency.minorUnitMicros() != 0) { throw new UserError(ExitCode.USAGE, option + " must be whole cents, since no bank moves " + money(micros) + " " + currency); }
-return micros; }
+     * Returns an amount in micros that goes through a bank.
+     *
+     * @throws UserError if it has a fraction of a minor unit
+     */
+    static long bankMicros(String option, Currency currency, long micros) {
+        if (micros % currency.minorUnitMicros() != 0) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    option + " must be whole cents, since no bank moves " + money(micros) + " " + currency);
+        }
+        return micros;
+    }
 
-/** Micros as an amount with at least two decimals. */
+    /** Micros as an amount with at least two decimals. */
     static String money(long micros) {
         return Decimals.format(micros, MICRO_DIGITS, 2);
     }

@@ -42,17 +42,23 @@ final class SubmitCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         OperatorCommand command = CommandJson.read(name, values);
-        return venue.run(
-                operator -> {
-// Before this version, only a withdrawal of the last fraction lets an account close.
-if (operator.venue().venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number()) { requireWholeCents(command); }
-return OperatorOptions.submit(operator, command, new Reply(name + " done", Map.of("done", 1))); }); }
+        return venue.run(operator -> {
+            // Before this version, only a withdrawal of the last fraction lets an account close.
+            if (operator.venue().venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number()) {
+                requireWholeCents(command);
+            }
+            return OperatorOptions.submit(operator, command, new Reply(name + " done", Map.of("done", 1)));
+        });
+    }
 
-private static void requireWholeCents(OperatorCommand command) {
-String field = "amountMicros";
-switch (command) {
-case OperatorCommand.Withdraw c -> OptionNumbers.bankMicros(field, c.currency(), c.amountMicros());
-case OperatorCommand.Deposit c -> OptionNumbers.bankMicros(field, c.currency(), c.amountMicros());
-case OperatorCommand.SetHouseCapital(Currency currency, long micros) -> OptionNumbers.bankMicros(field, currency, micros);
-default -> {} } }
+    private static void requireWholeCents(OperatorCommand command) {
+        String field = "amountMicros";
+        switch (command) {
+            case OperatorCommand.Withdraw c -> OptionNumbers.bankMicros(field, c.currency(), c.amountMicros());
+            case OperatorCommand.Deposit c -> OptionNumbers.bankMicros(field, c.currency(), c.amountMicros());
+            case OperatorCommand.SetHouseCapital(Currency currency, long micros) ->
+                OptionNumbers.bankMicros(field, currency, micros);
+            default -> {}
+        }
+    }
 }

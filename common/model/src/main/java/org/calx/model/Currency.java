@@ -21,9 +21,15 @@ public enum Currency {
         return VALUES.length;
     }
 
-/** The smallest amount that a bank moves, in micros. By ISO 4217 all these currencies have two decimals. */
-public long minorUnitMicros() { return switch (this) { case USD, EUR, CNY -> MICROS / 100; }; }
+    /** The smallest amount that a bank moves, in micros. By ISO 4217 all these currencies have two decimals. */
+    public long minorUnitMicros() {
+        return switch (this) {
+            case USD, EUR, CNY -> MICROS / 100;
+        };
+    }
 
-/** An amount in micros, rounded down to whole minor units. */
-public long floorToMinorUnit(long micros) { return micros - Math.floorMod(micros, minorUnitMicros()); }
+    /** An amount in micros, rounded down to whole minor units. */
+    public long floorToMinorUnit(long micros) {
+        return micros - Math.floorMod(micros, minorUnitMicros());
+    }
 }

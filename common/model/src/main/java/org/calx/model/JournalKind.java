@@ -68,8 +68,8 @@ public enum JournalKind {
     HOLD,
     /** Held cash that a service pays to another account. */
     HOLD_PAYMENT,
-/** The fraction of a minor unit that an account has or owes when it closes. */
-ROUNDING;
+    /** The fraction of a minor unit that an account has or owes when it closes. */
+    ROUNDING;
 
     private static final JournalKind[] VALUES = values();
 

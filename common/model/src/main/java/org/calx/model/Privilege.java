@@ -145,8 +145,8 @@ public enum Privilege {
     COLLECT_DEBTS(1, SenderRole.OPERATOR),
     /** Clears an exchange for physical between two accounts at the latest fixing. */
     EXCHANGE_FOR_PHYSICAL(2, SenderRole.OPERATOR),
-/** Requests a withdrawal that its account has scheduled. Only a service that was granted it can use it. */
-REQUEST_WITHDRAWAL(1, SenderRole.OPERATOR);
+    /** Requests a withdrawal that its account has scheduled. Only a service that was granted it can use it. */
+    REQUEST_WITHDRAWAL(1, SenderRole.OPERATOR);
 
     private static final Privilege[] VALUES = values();
 
@@ -179,7 +179,9 @@ REQUEST_WITHDRAWAL(1, SenderRole.OPERATOR);
                     CERTIFY_CAPACITY,
                     STAGE_PAYOFF_CODE,
                     LIST_PAYOFF,
-                    SETTLE_WITHDRAWAL, REQUEST_WITHDRAWAL, COLLECT_DEBTS,
+                    SETTLE_WITHDRAWAL,
+                    REQUEST_WITHDRAWAL,
+                    COLLECT_DEBTS,
                     EXCHANGE_FOR_PHYSICAL,
                     SET_MARGIN_POLICY,
                     SET_RISK_RULES,
@@ -193,7 +195,8 @@ REQUEST_WITHDRAWAL(1, SenderRole.OPERATOR);
         return switch (this) {
             case COLLECT_DEBTS, EXCHANGE_FOR_PHYSICAL, SET_MARGIN_POLICY, SET_RISK_RULES, SET_MARKET_GUARDS ->
                 protocolVersion >= ProtocolVersion.DEFAULTER_PAYS_FIRST.number();
-            case STAGE_PAYOFF_CODE, LIST_PAYOFF, REQUEST_WITHDRAWAL -> protocolVersion >= ProtocolVersion.KEPT_PROMISES.number();
+            case STAGE_PAYOFF_CODE, LIST_PAYOFF, REQUEST_WITHDRAWAL ->
+                protocolVersion >= ProtocolVersion.KEPT_PROMISES.number();
             case CLOSE_ACCOUNT -> protocolVersion >= ProtocolVersion.THIN_VENUE.number();
             default -> true;
         };

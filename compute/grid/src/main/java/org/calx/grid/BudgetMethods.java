@@ -9,8 +9,8 @@ import org.calx.grid.api.Billing.SetUserBudget;
 import org.calx.grid.api.Billing.UserSpending;
 import org.calx.grid.internal.CostApi.CostLine;
 import org.calx.grid.internal.CostApi.CostMonth;
-import org.calx.grid.internal.CostApi.MonthlyCosts;
 import org.calx.grid.internal.CostApi.GetMonthlyCosts;
+import org.calx.grid.internal.CostApi.MonthlyCosts;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Grid;
@@ -33,10 +33,18 @@ record BudgetMethods(Grid grid, Bills bills, ServiceMethods<Grid> methods) {
                         new NoParams(),
                         new UserSpending(8, amount, BigDecimal.ZERO, Examples.TOTAL)),
                 (caller, _) -> budgets.list(grid.account(caller.accountId())));
-        CostLine line = new CostLine("trainer", "Instance", Optional.of(8), "usage", "H100", BigDecimal.TEN, Examples.TOTAL);
-CostMonth month = new CostMonth("2027-01", Examples.TOTAL);
-methods.stored(ServiceMethods.query("get_monthly_costs", Access.READ, "Returns a month's costs by workload and person, with each fee on its own line.", new GetMonthlyCosts(Optional.of(month.month())), new MonthlyCosts(month.month(), "USD", Examples.TOTAL, List.of(line), List.of(month))), (caller, request) -> bills.costs(caller.accountId(), request.month()));
-SharedFacts.USER_BUDGET.serve(
+        CostLine line =
+                new CostLine("trainer", "Instance", Optional.of(8), "usage", "H100", BigDecimal.TEN, Examples.TOTAL);
+        CostMonth month = new CostMonth("2027-01", Examples.TOTAL);
+        methods.stored(
+                ServiceMethods.query(
+                        "get_monthly_costs",
+                        Access.READ,
+                        "Returns a month's costs by workload and person, with each fee on its own line.",
+                        new GetMonthlyCosts(Optional.of(month.month())),
+                        new MonthlyCosts(month.month(), "USD", Examples.TOTAL, List.of(line), List.of(month))),
+                (caller, request) -> bills.costs(caller.accountId(), request.month()));
+        SharedFacts.USER_BUDGET.serve(
                 api,
                 budget -> grid.transact(() -> {
                     budgets.set(new SetUserBudget(budget.accountId(), budget.userId(), budget.amount()));

@@ -42,9 +42,12 @@ record CardDesk(Grid grid, Cards cards, Optional<CardWorker> worker) {
     }
 
     void onEvent(ExchangeEvent event) {
-if (event instanceof ExchangeEvent.AccountStatusSet set && set.status() == AccountStatus.CLOSED) { worker.ifPresent(each -> each.onAccountClosed()); } }
+        if (event instanceof ExchangeEvent.AccountStatusSet set && set.status() == AccountStatus.CLOSED) {
+            worker.ifPresent(each -> each.onAccountClosed());
+        }
+    }
 
-int doWork() {
+    int doWork() {
         return worker.isPresent() ? worker.get().doWork() : 0;
     }
 

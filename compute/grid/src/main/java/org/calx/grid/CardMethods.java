@@ -74,7 +74,9 @@ record CardMethods(Cards cards, ServiceMethods<Grid> methods) {
             Optional.empty());
 
     void declare() {
-        declareQueries(); declareCases(); methods.stored(
+        declareQueries();
+        declareCases();
+        methods.stored(
                 command(
                                 "pay_by_card",
                                 Access.TRADE,
@@ -126,11 +128,27 @@ record CardMethods(Cards cards, ServiceMethods<Grid> methods) {
     }
 
     private void declareCases() {
-methods.stored(ServiceMethods.list("get_card_cases", Access.OPERATOR, "Lists fraud warnings, open chargebacks, card debts and closed accounts' unreturned credit.", new NoParams(), new CardCase(CardCaseKind.CHARGEBACK, 12, Optional.of(3L), Optional.of("pi_3Nx"), "USD", AMOUNT)), (_, _) -> cards.cases().list());
-methods.stored(command("decide_fraud_warning", Access.OPERATOR, "Refunds a payment that its card's bank has reported, or frees the customer's credit.", new DecideFraudWarning(3, true), CREDIT).errors(WRONG_STATE), (_, decision) -> cards.cases().decide(decision));
-}
+        methods.stored(
+                ServiceMethods.list(
+                        "get_card_cases",
+                        Access.OPERATOR,
+                        "Lists fraud warnings, open chargebacks, card debts and closed accounts' unreturned credit.",
+                        new NoParams(),
+                        new CardCase(
+                                CardCaseKind.CHARGEBACK, 12, Optional.of(3L), Optional.of("pi_3Nx"), "USD", AMOUNT)),
+                (_, _) -> cards.cases().list());
+        methods.stored(
+                command(
+                                "decide_fraud_warning",
+                                Access.OPERATOR,
+                                "Refunds a payment that its card's bank has reported, or frees the customer's credit.",
+                                new DecideFraudWarning(3, true),
+                                CREDIT)
+                        .errors(WRONG_STATE),
+                (_, decision) -> cards.cases().decide(decision));
+    }
 
-private void declareQueries() {
+    private void declareQueries() {
         methods.stored(
                 query(
                         "get_card_credit",

@@ -32,7 +32,7 @@ record Departure(Grid grid) {
                 .forEach(instance -> found.add("the instance whose disk is lease " + instance.diskLeaseId));
         grid.deployments.open().stream()
                 .filter(service -> service.accountId == accountId)
-                .forEach(service -> found.add("served model " + service.id));
+                .forEach(service -> found.add("served model " + service.name));
         grid.contracts.open().stream()
                 .filter(contract -> contract.buyer.involves(accountId) || contract.provider.involves(accountId))
                 .forEach(contract -> found.add("contract " + contract.id));

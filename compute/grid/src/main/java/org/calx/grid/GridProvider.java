@@ -275,9 +275,11 @@ public final class GridProvider implements ServiceProvider {
                         api,
                         _ -> new SharedFacts.Accounts(
                                 grid.runtime.shares().levels().cardPayers()));
-        MoneyFacts.CARD_TOTALS.serveFromStore(api, grid.runtime, (sql, from) -> new CardJournal(sql, grid.settings.currency()).totals(from.day()));
-MoneyFacts.CARD_DAYS.serveFromStore(api, grid.runtime, (sql, query) -> new CardJournal(sql, grid.settings.currency()).days(query));
-SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
+        MoneyFacts.CARD_TOTALS.serveFromStore(
+                api, grid.runtime, (sql, from) -> new CardJournal(sql, grid.settings.currency()).totals(from.day()));
+        MoneyFacts.CARD_DAYS.serveFromStore(
+                api, grid.runtime, (sql, query) -> new CardJournal(sql, grid.settings.currency()).days(query));
+        SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
         SharedFacts.GRADED_NODES.serve(api, query -> grid.transact(() -> new GradeFacts(grid).answer(query)));
         SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
         SharedFacts.RENTED_STAKE.serve(api, _ -> grid.transact(() -> new RentedStake(grid).total()));

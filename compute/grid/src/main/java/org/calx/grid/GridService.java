@@ -205,9 +205,11 @@ final class GridService implements AccountFacts.DefersGains, MoneyFacts.HasMoney
     }
 
     @Override
-public List<MoneyFacts.Part> moneyParts(int accountId) { return grid.transact(() -> new Overview(grid).moneyParts(accountId)); }
+    public List<MoneyFacts.Part> moneyParts(int accountId) {
+        return grid.transact(() -> new Overview(grid).moneyParts(accountId));
+    }
 
-@Override
+    @Override
     public Holdings holdings(int accountId) {
         return grid.transact(() -> new Overview(grid).holdings(accountId));
     }
@@ -250,7 +252,7 @@ public List<MoneyFacts.Part> moneyParts(int accountId) { return grid.transact(()
     @Override
     public void onEvent(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {
         grid.owners.onEvent(transaction, timestampNs, event);
-cardDesk.onEvent(event);
+        cardDesk.onEvent(event);
         if (event instanceof ExchangeEvent.AccountAssigned) {
             grid.relations.invalidate();
         }

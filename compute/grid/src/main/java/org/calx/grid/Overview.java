@@ -60,30 +60,43 @@ record Overview(Grid grid) {
     }
 
     /** Card credit, debts, and which of the held cash is security. Needs a transaction. */
-List<Part> moneyParts(int accountId) {
-long creditMicros = grid.cardCredit.freeMicros(accountId);
-PartKind credit = grid.cardCredit.isFrozen(accountId) ? PartKind.FROZEN_CARD_CREDIT : PartKind.CARD_CREDIT;
-Account account = Objects.requireNonNullElseGet(grid.accounts.get(accountId), Account::new);
-long securityMicros = account.bondMicros + contractSecurityMicros(accountId) + coverMicros(accountId);
-long owedMicros = account.owedMicros + (account.closeOut == null ? 0 : account.closeOut.debtsMicros.values().stream().reduce(0L, Long::sum));
-return List.of(new Part(currency(), creditMicros < 0 ? PartKind.CARD_DEBT : credit, creditMicros),
-new Part(currency(), PartKind.HELD_FOR_COMPUTE, grid.cardCredit.heldMicros(accountId) - securityMicros),
-new Part(currency(), PartKind.SECURITY, securityMicros), new Part(currency(), PartKind.UNPAID_CLAIMS, -owedMicros));
-}
+    List<Part> moneyParts(int accountId) {
+        long creditMicros = grid.cardCredit.freeMicros(accountId);
+        PartKind credit = grid.cardCredit.isFrozen(accountId) ? PartKind.FROZEN_CARD_CREDIT : PartKind.CARD_CREDIT;
+        Account account = Objects.requireNonNullElseGet(grid.accounts.get(accountId), Account::new);
+        long securityMicros = account.bondMicros + contractSecurityMicros(accountId) + coverMicros(accountId);
+        long owedMicros = account.owedMicros
+                + (account.closeOut == null
+                        ? 0
+                        : account.closeOut.debtsMicros.values().stream().reduce(0L, Long::sum));
+        return List.of(
+                new Part(currency(), creditMicros < 0 ? PartKind.CARD_DEBT : credit, creditMicros),
+                new Part(currency(), PartKind.HELD_FOR_COMPUTE, grid.cardCredit.heldMicros(accountId) - securityMicros),
+                new Part(currency(), PartKind.SECURITY, securityMicros),
+                new Part(currency(), PartKind.UNPAID_CLAIMS, -owedMicros));
+    }
 
-private long contractSecurityMicros(int accountId) {
-return grid.contracts.open().stream().flatMap(contract -> Stream.of(contract.buyer, contract.provider))
-.mapToLong(party -> (party.accountId == accountId ? party.heldMicros : 0) + party.guaranteesMicros.getOrDefault(accountId, 0L)).sum(); }
+    private long contractSecurityMicros(int accountId) {
+        return grid.contracts.open().stream()
+                .flatMap(contract -> Stream.of(contract.buyer, contract.provider))
+                .mapToLong(party -> (party.accountId == accountId ? party.heldMicros : 0)
+                        + party.guaranteesMicros.getOrDefault(accountId, 0L))
+                .sum();
+    }
 
-/** What covers a reseller's losses. The cover of a guaranteed lease is a part of the bond. */
-private long coverMicros(int accountId) {
-long micros = 0;
-for (Lease lease : grid.leases.open()) {
-micros += lease.seller == accountId && lease.tier != Tier.GUARANTEED ? lease.coverMicros : 0;
-for (Lease.Reseller reseller : lease.resellers) { micros += reseller.accountId == accountId ? reseller.coverMicros : 0; } }
-return micros; }
+    /** What covers a reseller's losses. The cover of a guaranteed lease is a part of the bond. */
+    private long coverMicros(int accountId) {
+        long micros = 0;
+        for (Lease lease : grid.leases.open()) {
+            micros += lease.seller == accountId && lease.tier != Tier.GUARANTEED ? lease.coverMicros : 0;
+            for (Lease.Reseller reseller : lease.resellers) {
+                micros += reseller.accountId == accountId ? reseller.coverMicros : 0;
+            }
+        }
+        return micros;
+    }
 
-private OpenLease lease(Lease lease) {
+    private OpenLease lease(Lease lease) {
         return new OpenLease(
                 lease.id,
                 word(lease.state.name()),

@@ -38,7 +38,7 @@ import org.calx.view.VenueMirror;
 
 /** Lets a customer close their own account once nothing is left in it. The exchange has the last word on that. */
 record Closures(OwnAccess access, Proofs proofs, Peers peers) {
-private static final String CLOSE_ACCOUNT = "close_account";
+    private static final String CLOSE_ACCOUNT = "close_account";
     /** Less than a gateway waits for the whole answer. */
     private static final long TIMEOUT_MS = 3_000;
 
@@ -53,7 +53,12 @@ private static final String CLOSE_ACCOUNT = "close_account";
         POSITION,
         COLLATERAL,
         HELD_CASH,
-        SERVICE, OPERATOR, UNSETTLED, GUARANTEE, DELIVERY }
+        SERVICE,
+        OPERATOR,
+        UNSETTLED,
+        GUARANTEE,
+        DELIVERY
+    }
 
     record Obligation(
             @Field("What it is; only the venue can end `operator`.")
@@ -66,17 +71,24 @@ private static final String CLOSE_ACCOUNT = "close_account";
             @Field("What must be withdrawn or ended first.") List<Obligation> obligations) {}
 
     /**
- * The other services that run.
- *
- * @param obligations by the service's name
- * @param papers those that issue invoices
- */
-record Peers(Map<String, FactClient<OfAccount, List<String>>> obligations, List<FactClient<TaxFacts.Leaver, TaxFacts.Documents>> papers) {
-static Peers of(ConfigFile config) {
-        Map<String, FactClient<OfAccount, List<String>>> running = new TreeMap<>();
-        AccountFacts.allObligations()
-                .forEach(fact -> FactClient.of(config, fact).ifPresent(client -> running.put(fact.owner(), client)));
-        return new Peers(running, TaxFacts.LAST_PAPERS.stream().flatMap(fact -> FactClient.of(config, fact).stream()).toList()); }
+     * The other services that run.
+     *
+     * @param obligations by the service's name
+     * @param papers those that issue invoices
+     */
+    record Peers(
+            Map<String, FactClient<OfAccount, List<String>>> obligations,
+            List<FactClient<TaxFacts.Leaver, TaxFacts.Documents>> papers) {
+        static Peers of(ConfigFile config) {
+            Map<String, FactClient<OfAccount, List<String>>> running = new TreeMap<>();
+            AccountFacts.allObligations().forEach(fact -> FactClient.of(config, fact)
+                    .ifPresent(client -> running.put(fact.owner(), client)));
+            return new Peers(
+                    running,
+                    TaxFacts.LAST_PAPERS.stream()
+                            .flatMap(fact -> FactClient.of(config, fact).stream())
+                            .toList());
+        }
     }
 
     void declare(ServiceMethods<Transaction> methods) {
@@ -109,25 +121,43 @@ static Peers of(ConfigFile config) {
         }
         Users.User closer = proofs.change(caller, CLOSE_ACCOUNT, proof, (_, user) -> user);
         Map<String, String> papers = lastPapers(caller.accountId(), closer);
-access.context.sendAndWait(client -> client.setAccountStatus(caller.accountId(), AccountStatus.CLOSED));
+        access.context.sendAndWait(client -> client.setAccountStatus(caller.accountId(), AccountStatus.CLOSED));
         return access.context.transactAndWait(transaction -> {
             for (Users.User user : access.users.ofAccount(transaction, caller.accountId())) {
-Map<String, String> files = (user.scopes() & ApiKey.MANAGE) != 0 && UserNotices.isConfirmed(transaction, user) ? papers : Map.of();
-access.mail.send(transaction, user.username(), new SecurityMail.Content(SecurityLetter.CLOSED, closer.username(), "", 0, files)); }
-return "ok"; }); }
+                Map<String, String> files =
+                        (user.scopes() & ApiKey.MANAGE) != 0 && UserNotices.isConfirmed(transaction, user)
+                                ? papers
+                                : Map.of();
+                access.mail.send(
+                        transaction,
+                        user.username(),
+                        new SecurityMail.Content(SecurityLetter.CLOSED, closer.username(), "", 0, files));
+            }
+            return "ok";
+        });
+    }
 
-/** Has all that is still open invoiced, and returns the files by name. The account stays open unless every service answers. */
-private Map<String, String> lastPapers(int accountId, Users.User closer) {
-Letters.Language language = access.context.transactAndWait(transaction -> UserNotices.language(transaction, closer.id())).orElse(Letters.Language.EN);
-TaxFacts.Leaver leaver = new TaxFacts.Leaver(accountId, language.name().toLowerCase(Locale.ROOT));
-Map<String, String> files = new TreeMap<>();
-for (var service : peers.papers) {
-service.await(leaver).orElseThrow(() -> ApiError.SERVICE_UNAVAILABLE.because("the last invoices cannot be issued now; try again")).documents().forEach(paper -> {
-files.put(paper.number() + ".html", paper.html());
-paper.ubl().ifPresent(ubl -> files.put(paper.number() + ".xml", ubl)); }); }
-return files; }
+    /** Has all that is still open invoiced, and returns the files by name. The account stays open unless every service answers. */
+    private Map<String, String> lastPapers(int accountId, Users.User closer) {
+        Letters.Language language = access.context
+                .transactAndWait(transaction -> UserNotices.language(transaction, closer.id()))
+                .orElse(Letters.Language.EN);
+        TaxFacts.Leaver leaver = new TaxFacts.Leaver(accountId, language.name().toLowerCase(Locale.ROOT));
+        Map<String, String> files = new TreeMap<>();
+        for (var service : peers.papers) {
+            service.await(leaver)
+                    .orElseThrow(() ->
+                            ApiError.SERVICE_UNAVAILABLE.because("the last invoices cannot be issued now; try again"))
+                    .documents()
+                    .forEach(paper -> {
+                        files.put(paper.number() + ".html", paper.html());
+                        paper.ubl().ifPresent(ubl -> files.put(paper.number() + ".xml", ubl));
+                    });
+        }
+        return files;
+    }
 
-private List<Obligation> obligations(Caller caller) {
+    private List<Obligation> obligations(Caller caller) {
         List<Obligation> open = access.context.transactAndWait(transaction -> {
             requireInCharge(transaction, access.user(transaction, caller));
             return atExchange(access.context.account(caller.accountId()));
@@ -163,14 +193,18 @@ private List<Obligation> obligations(Caller caller) {
         List<Obligation> open = new ArrayList<>();
         for (Currency currency : Currency.values()) {
             // The exchange books the fraction of a cent when the account closes.
-long micros = account.balanceMicros(currency);
-boolean rounds = venue.venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number();
-micros -= rounds ? micros % currency.minorUnitMicros() : 0;
-if (micros != 0) { open.add(new Obligation(ObligationKind.CASH, amount(micros, currency))); }
-if (account.floatingMicros(currency) != 0) { open.add(new Obligation(ObligationKind.UNSETTLED, amount(account.floatingMicros(currency), currency))); }
-}
-open.addAll(commitments(venue, account));
-venue.payments().waiting().stream()
+            long micros = account.balanceMicros(currency);
+            boolean rounds = venue.venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number();
+            micros -= rounds ? micros % currency.minorUnitMicros() : 0;
+            if (micros != 0) {
+                open.add(new Obligation(ObligationKind.CASH, amount(micros, currency)));
+            }
+            if (account.floatingMicros(currency) != 0) {
+                open.add(new Obligation(ObligationKind.UNSETTLED, amount(account.floatingMicros(currency), currency)));
+            }
+        }
+        open.addAll(commitments(venue, account));
+        venue.payments().waiting().stream()
                 .filter(withdrawal -> withdrawal.accountId() == account.accountId)
                 .forEach(withdrawal -> open.add(new Obligation(
                         ObligationKind.WITHDRAWAL, amount(withdrawal.amountMicros(), withdrawal.currency()))));
@@ -193,18 +227,27 @@ venue.payments().waiting().stream()
     }
 
     /** What can still bring an account without money a payment or a debt. */
-private static List<Obligation> commitments(VenueMirror venue, AccountView account) {
-int accountId = account.accountId;
-List<Obligation> open = new ArrayList<>();
-account.cover().guarantees().stream().filter(guarantee -> guarantee.guarantorId() == accountId).forEach(guarantee -> open.add(new Obligation(ObligationKind.GUARANTEE, "account " + guarantee.accountId())));
-venue.obligations().deliveries().values().stream().filter(delivery -> binds(delivery, accountId)).forEach(delivery -> open.add(new Obligation(ObligationKind.DELIVERY, "delivery " + delivery.deliveryId())));
-return open; }
+    private static List<Obligation> commitments(VenueMirror venue, AccountView account) {
+        int accountId = account.accountId;
+        List<Obligation> open = new ArrayList<>();
+        account.cover().guarantees().stream()
+                .filter(guarantee -> guarantee.guarantorId() == accountId)
+                .forEach(guarantee ->
+                        open.add(new Obligation(ObligationKind.GUARANTEE, "account " + guarantee.accountId())));
+        venue.obligations().deliveries().values().stream()
+                .filter(delivery -> binds(delivery, accountId))
+                .forEach(delivery ->
+                        open.add(new Obligation(ObligationKind.DELIVERY, "delivery " + delivery.deliveryId())));
+        return open;
+    }
 
-private static boolean binds(ExchangeEvent.DeliveryChanged delivery, int accountId) {
-boolean isRunning = delivery.status() == DeliveryStatus.RUNNING;
-return delivery.sellerAccountId() == accountId && (isRunning || delivery.escrowMicros() > 0) || delivery.buyerAccountId() == accountId && isRunning; }
+    private static boolean binds(ExchangeEvent.DeliveryChanged delivery, int accountId) {
+        boolean isRunning = delivery.status() == DeliveryStatus.RUNNING;
+        return delivery.sellerAccountId() == accountId && (isRunning || delivery.escrowMicros() > 0)
+                || delivery.buyerAccountId() == accountId && isRunning;
+    }
 
-private static String amount(long micros, Currency currency) {
+    private static String amount(long micros, Currency currency) {
         return BigDecimal.valueOf(micros, MICROS_SCALE).stripTrailingZeros().toPlainString() + " " + currency;
     }
 }

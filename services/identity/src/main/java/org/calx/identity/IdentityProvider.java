@@ -35,7 +35,11 @@ public final class IdentityProvider implements ServiceProvider {
 
     @Override
     public Set<Privilege> privileges() {
-        return Set.of(Privilege.OPEN_ACCOUNT, Privilege.REGISTER_API_KEY, Privilege.CLOSE_ACCOUNT, Privilege.REQUEST_WITHDRAWAL);
+        return Set.of(
+                Privilege.OPEN_ACCOUNT,
+                Privilege.REGISTER_API_KEY,
+                Privilege.CLOSE_ACCOUNT,
+                Privilege.REQUEST_WITHDRAWAL);
     }
 
     @Override
@@ -88,7 +92,8 @@ public final class IdentityProvider implements ServiceProvider {
                 MailQueue.MIGRATION,
                 UserNotices.MIGRATION,
                 Teams.MIGRATION,
-                Leavers.MIGRATION + Founders.MIGRATION, Payouts.MIGRATION);
+                Leavers.MIGRATION + Founders.MIGRATION,
+                Payouts.MIGRATION);
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.account.Contact;
-import org.calx.service.internal.AccountFacts.OfAccount;
 import org.calx.service.internal.ComputeFacts.UserBudget;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.SharedFacts;
@@ -40,8 +39,8 @@ final class IdentityService implements Service {
     private final Openings openings;
     private final DeviceLogins deviceLogins;
     private final Payouts payouts;
-private LocalDate paidDate;
-private long prunedMs;
+    private LocalDate paidDate;
+    private long prunedMs;
     private boolean isSweepDue;
 
     /** @param clock wall time, for codes, sessions and waiting periods; they protect people, so a venue's faster clock must not shorten them */
@@ -66,8 +65,8 @@ private long prunedMs;
         access.declare(api, confirmations, peers);
         sessions.declare(api);
         bankAccounts.declare(api);
-payouts = new Payouts(context, bankAccounts);
-payouts.declare(api);
+        payouts = new Payouts(context, bankAccounts);
+        payouts.declare(api);
         ColleagueBudgets budgets = new ColleagueBudgets(grid);
         Enrolments enrolments = new Enrolments(openings, confirmations, budgets);
         new SignUps(context, enrolments, confirmations).declare(api);
@@ -139,17 +138,23 @@ payouts.declare(api);
 
     @Override
     public int doWork(long nowNs) {
-        return letters.queue.doWork() + tidy() + payOut(); }
+        return letters.queue.doWork() + tidy() + payOut();
+    }
 
-private int payOut() {
-LocalDate today = payouts.today();
-if (today.equals(paidDate)) { return 0; }
-int work = context.runtime.transact(payouts::requestDue);
-paidDate = work == 0 ? today : null;
-return work; }
+    private int payOut() {
+        LocalDate today = payouts.today();
+        if (today.equals(paidDate)) {
+            return 0;
+        }
+        int work = context.runtime.transact(payouts::requestDue);
+        paidDate = work == 0 ? today : null;
+        return work;
+    }
 
-@Override
-public void onResult(Transaction transaction, String tag, ExchangeEvent.CommandResult result) { payouts.onResult(transaction, tag, result.reason()); }
+    @Override
+    public void onResult(Transaction transaction, String tag, ExchangeEvent.CommandResult result) {
+        payouts.onResult(transaction, tag, result.reason());
+    }
 
     private int tidy() {
         if (isSweepDue) {

@@ -107,15 +107,24 @@ final class Letters implements MailQueue.Owner {
      * @param name by which it can be cancelled; no personal data
      * @param lifetime after which it is deleted unsent, no longer than that of its link
      */
-    void send(Transaction transaction, Mail mail, String name, int accountId, Duration lifetime) { send(transaction, mail, name, accountId, lifetime, Map.of()); }
+    void send(Transaction transaction, Mail mail, String name, int accountId, Duration lifetime) {
+        send(transaction, mail, name, accountId, lifetime, Map.of());
+    }
 
-/** The same with attachments, by their names. */
-void send(Transaction transaction, Mail mail, String name, int accountId, Duration lifetime, Map<String, String> files) {
+    /** The same with attachments, by their names. */
+    void send(
+            Transaction transaction,
+            Mail mail,
+            String name,
+            int accountId,
+            Duration lifetime,
+            Map<String, String> files) {
         long expiresMs = context.nowMs() + lifetime.toMillis();
         queue.add(
                 transaction,
                 new MailQueue.Envelope(Secrets.randomHex(ID_BYTES), name, accountId, true, expiresMs),
-                mail, files);
+                mail,
+                files);
     }
 
     @Override

@@ -2,15 +2,12 @@ package org.calx.identity;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.calx.app.config.ConfigFile;
 import org.calx.identity.MailedLinks.Purpose;
 import org.calx.service.ServiceMethods;
-import org.calx.service.internal.AccountFacts.OfAccount;
-import org.calx.service.internal.FactClient;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 import org.calx.service.method.ServiceApi;
@@ -62,8 +59,7 @@ final class OwnAccess {
         holds = new RecoveryHolds(context, users, sessions, links, mail);
     }
 
-    void declare(
-            ServiceApi api, Confirmations confirmations, Closures.Peers peers) {
+    void declare(ServiceApi api, Confirmations confirmations, Closures.Peers peers) {
         ServiceMethods<Transaction> methods = new ServiceMethods<>(context.runtime, api, context.runtime::transact);
         Proofs proofs = new Proofs(this);
         new SignIns(this).declare(api);

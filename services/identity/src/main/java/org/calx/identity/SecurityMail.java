@@ -30,7 +30,9 @@ record SecurityMail(Context context, Letters letters) {
      * @param files its attachments, by their names
      */
     record Content(SecurityLetter letter, String username, String fragment, long timeMs, Map<String, String> files) {
-Content(SecurityLetter letter, String username, String fragment, long timeMs) { this(letter, username, fragment, timeMs, Map.of()); }
+        Content(SecurityLetter letter, String username, String fragment, long timeMs) {
+            this(letter, username, fragment, timeMs, Map.of());
+        }
 
         Content(SecurityLetter letter, String username) {
             this(letter, username, "#recover", 0);

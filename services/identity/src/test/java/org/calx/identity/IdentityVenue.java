@@ -111,7 +111,9 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
                 api,
                 Settings.read(config),
                 clock,
-                Optional.of(new FactClient<>(SharedFacts.USER_BUDGET, this::setBudget)), new Closures.Peers(Map.of(), List.of(new FactClient<>(TaxFacts.LAST_PAPERS.getFirst(), (_, _) -> lastPapers()))));
+                Optional.of(new FactClient<>(SharedFacts.USER_BUDGET, this::setBudget)),
+                new Closures.Peers(
+                        Map.of(), List.of(new FactClient<>(TaxFacts.LAST_PAPERS.getFirst(), (_, _) -> lastPapers()))));
         runtime.start(service, store);
         thread = Thread.ofPlatform().start(() -> {
             while (!stopping) {
@@ -276,7 +278,17 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
         super.close();
     }
 
-private static CompletableFuture<JsonNode> lastPapers() {
-TaxFacts.Document invoice = new TaxFacts.Document("RENT-000001", "Invoice", "2027-01", LocalDate.EPOCH, "USD", BigDecimal.ZERO, BigDecimal.TEN, "<p>Größe</p>", Optional.of("<Invoice/>"));
-return CompletableFuture.completedFuture(ApiJson.MAPPER.valueToTree(new TaxFacts.Documents(List.of(invoice)))); }
+    private static CompletableFuture<JsonNode> lastPapers() {
+        TaxFacts.Document invoice = new TaxFacts.Document(
+                "RENT-000001",
+                "Invoice",
+                "2027-01",
+                LocalDate.EPOCH,
+                "USD",
+                BigDecimal.ZERO,
+                BigDecimal.TEN,
+                "<p>Größe</p>",
+                Optional.of("<Invoice/>"));
+        return CompletableFuture.completedFuture(ApiJson.MAPPER.valueToTree(new TaxFacts.Documents(List.of(invoice))));
+    }
 }

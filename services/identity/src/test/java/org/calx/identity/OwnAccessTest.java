@@ -196,7 +196,8 @@ class OwnAccessTest {
 
         // Its connection ends with the session, and waits only a second for the answer.
         client.send(json("'jsonrpc':'2.0','id':0,'method':'%s','params':{%s}", close, stage.proof(admin)));
-        assertThat(stage.mailed(trader.name(), "is closed").text()).contains("RENT-000001.html: <p>Größe</p>", "RENT-000001.xml: <Invoice/>");
+        assertThat(stage.mailed(trader.name(), "is closed").text())
+                .contains("RENT-000001.html: <p>Größe</p>", "RENT-000001.xml: <Invoice/>");
         assertThat(venue.staff()
                         .result(PRIVATE + "get_customers", json("'account_id':%d", account))
                         .at("/0/status")

@@ -20,10 +20,11 @@ public record HeldCash(
         PLEDGED,
         /** The escrow of one delivery, which has the money of both its sides. */
         ESCROWED,
-/** Free card credit; below zero, a debt. */
-CARD_CREDIT,
-/** Card credit that is held for leases. */
-CARD_HELD }
+        /** Free card credit; below zero, a debt. */
+        CARD_CREDIT,
+        /** Card credit that is held for leases. */
+        CARD_HELD
+    }
 
     /** What happened to it. */
     public enum Kind {
@@ -35,7 +36,14 @@ CARD_HELD }
         RETURN,
         INCREASE,
         DECREASE,
-        SEIZURE, DEPOSIT, REFUND, CHARGEBACK, WRITE_OFF, ROUNDING, FEE }
+        SEIZURE,
+        DEPOSIT,
+        REFUND,
+        CHARGEBACK,
+        WRITE_OFF,
+        ROUNDING,
+        FEE
+    }
 
     /**
      * One change.

@@ -14,8 +14,10 @@ public record HeldMoney(List<HeldCash> parts, List<ServiceMove> moves, Map<Long,
     /** Nothing beside cash. */
     public static final HeldMoney NONE = new HeldMoney(List.of(), List.of(), Map.of());
 
-/** The same with more tables. */
-public HeldMoney with(List<HeldCash> more) { return new HeldMoney(Stream.concat(parts.stream(), more.stream()).toList(), moves, purposes); }
+    /** The same with more tables. */
+    public HeldMoney with(List<HeldCash> more) {
+        return new HeldMoney(Stream.concat(parts.stream(), more.stream()).toList(), moves, purposes);
+    }
 
     /**
      * A journal entry that a service has ordered.

@@ -57,10 +57,11 @@ public final class CardCredit {
         CHARGEBACK,
         CHARGEBACK_WON,
         WRITTEN_OFF,
-/** Credit of a closed account that the operator has paid in another way. */
-PAID_OUT,
-/** The fraction of a cent that was left at closing. */
-ROUNDING, HELD,
+        /** Credit of a closed account that the operator has paid in another way. */
+        PAID_OUT,
+        /** The fraction of a cent that was left at closing. */
+        ROUNDING,
+        HELD,
         RELEASED,
         PAID,
         RECEIVED,
@@ -142,27 +143,47 @@ ROUNDING, HELD,
 
     /** What an account can spend of its credit now. */
     public long usableMicros(int accountId) {
-        return cardAccountId == 0 || isFrozen(accountId) ? 0 : Math.max(0, freeMicros(accountId)); }
+        return cardAccountId == 0 || isFrozen(accountId) ? 0 : Math.max(0, freeMicros(accountId));
+    }
 
-/** Whether a fraud warning keeps an account's credit from being spent or refunded. */
-public boolean isFrozen(int accountId) { return grid.sql().number("SELECT COUNT(*) FROM card_freeze WHERE account = ?", accountId) > 0; }
+    /** Whether a fraud warning keeps an account's credit from being spent or refunded. */
+    public boolean isFrozen(int accountId) {
+        return grid.sql().number("SELECT COUNT(*) FROM card_freeze WHERE account = ?", accountId) > 0;
+    }
 
-/** Sets whether a payment freezes its account's credit, and returns whether that is a change. */
-public boolean setFrozen(int accountId, long paymentId, boolean freezes) {
-String change = freezes ? "INSERT INTO card_freeze VALUES (?, ?) ON CONFLICT DO NOTHING" : "DELETE FROM card_freeze WHERE account = ? AND payment = ?";
-return grid.sql().update(change, accountId, paymentId) > 0; }
+    /** Sets whether a payment freezes its account's credit, and returns whether that is a change. */
+    public boolean setFrozen(int accountId, long paymentId, boolean freezes) {
+        String change = freezes
+                ? "INSERT INTO card_freeze VALUES (?, ?) ON CONFLICT DO NOTHING"
+                : "DELETE FROM card_freeze WHERE account = ? AND payment = ?";
+        return grid.sql().update(change, accountId, paymentId) > 0;
+    }
 
-/** The accounts that have free credit or a debt, by number. */
-public List<Integer> withBalance() { return grid.sql().query("SELECT account FROM card_credit WHERE micros <> 0 ORDER BY account", row -> row.getInt(1)); }
+    /** The accounts that have free credit or a debt, by number. */
+    public List<Integer> withBalance() {
+        return grid.sql()
+                .query("SELECT account FROM card_credit WHERE micros <> 0 ORDER BY account", row -> row.getInt(1));
+    }
 
-/** Records a fee that the processor has charged the venue; a negative one was returned. */
-public void bookFee(long micros) { if (micros != 0) { journal().add(new CardTotal(businessDay(), "FEE", micros, 0)); } }
+    /** Records a fee that the processor has charged the venue; a negative one was returned. */
+    public void bookFee(long micros) {
+        if (micros != 0) {
+            journal().add(new CardTotal(businessDay(), "FEE", micros, 0));
+        }
+    }
 
-private CardJournal journal() { return new CardJournal(grid.sql(), grid.settings.currency()); }
+    private CardJournal journal() {
+        return new CardJournal(grid.sql(), grid.settings.currency());
+    }
 
-/** The date for which the ledger's entries count too. */
-private long businessDay() {
-return grid.runtime.venue().listings().markets().stream().mapToLong(MarketView::businessDay).filter(day -> day > 0).max().orElse(TimeUnit.SECONDS.toDays(grid.nowS())); }
+    /** The date for which the ledger's entries count too. */
+    private long businessDay() {
+        return grid.runtime.venue().listings().markets().stream()
+                .mapToLong(MarketView::businessDay)
+                .filter(day -> day > 0)
+                .max()
+                .orElse(TimeUnit.SECONDS.toDays(grid.nowS()));
+    }
 
     /** @throws org.calx.service.method.ApiException if the account has spent card money that was taken back */
     public void requireNoDebt(int accountId) {
@@ -219,7 +240,9 @@ return grid.runtime.venue().listings().markets().stream().mapToLong(MarketView::
     /** Why a buyer's credit has not paid a hold that the exchange rejected, as a further sentence; empty if it has no credit. */
     public String whyNotPaid(Lease lease, long micros) {
         long freeMicros = usableMicros(lease.accountId);
-        if (freeMicros == 0) { return isFrozen(lease.accountId) ? " Card credit is frozen after a fraud warning; contact the venue." : ""; }
+        if (freeMicros == 0) {
+            return isFrozen(lease.accountId) ? " Card credit is frozen after a fraud warning; contact the venue." : "";
+        }
         return " Card credit "
                 + obstacle(lease)
                         .orElse(
@@ -304,9 +327,11 @@ return grid.runtime.venue().listings().markets().stream().mapToLong(MarketView::
                         accountId,
                         micros);
         long balanceMicros = freeMicros(accountId);
-long day = businessDay();
-journal().add(new CardTotal(day, kind.name(), micros, Math.min(0, balanceMicros) - Math.min(0, balanceMicros - micros)));
-grid.sql()
+        long day = businessDay();
+        journal()
+                .add(new CardTotal(
+                        day, kind.name(), micros, Math.min(0, balanceMicros) - Math.min(0, balanceMicros - micros)));
+        grid.sql()
                 .update(
                         "INSERT INTO card_line VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                         grid.sql().nextId("card_line"),
@@ -315,7 +340,10 @@ grid.sql()
                         kind.name(),
                         micros,
                         heldMicros,
-                        balanceMicros, reference, purpose == null ? "" : purpose, day);
+                        balanceMicros,
+                        reference,
+                        purpose == null ? "" : purpose,
+                        day);
     }
 
     private static long leaseId(PaymentPurpose purpose) {

@@ -22,9 +22,9 @@ public final class LeaseUse {
     public long heirId;
 
     /** The job that it was rented for, by whose name bills know it; 0 for none. */
-public long jobId;
+    public long jobId;
 
-/** When the first lease of its place began. */
+    /** When the first lease of its place began. */
     public long placeStartS;
 
     /** The end before which its holder has been warned that its working folder is wiped. */

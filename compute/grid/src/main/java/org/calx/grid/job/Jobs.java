@@ -89,7 +89,7 @@ public final class Jobs {
                     .orElseGet(() -> leases.rent(
                             accountId, job.requestId, request.resources().orElseThrow(), Lease.Origin.JOB));
             place(grid.jobs.add(job), lease);
-return job;
+            return job;
         });
     }
 
@@ -113,7 +113,9 @@ return job;
     void place(Job job, Lease lease) {
         grid.bars.require(lease, job.accountId);
         job.leaseId = lease.id;
-if (lease.origin == Lease.Origin.JOB && lease.use.jobId == 0) { grid.changed(lease).use.jobId = job.id; }
+        if (lease.origin == Lease.Origin.JOB && lease.use.jobId == 0) {
+            grid.changed(lease).use.jobId = job.id;
+        }
         job.explain(
                 lease,
                 LeaseUse.isCrowdedOut(job, lease, grid.nowS())

@@ -239,17 +239,19 @@ public final class Bills {
         return new Bill(
                 charges.stream()
                         .flatMap(charge -> focus.rows(charge, grid.cluster(charge.clusterId()), grid.vat).stream()
-                                .map(BilledWorkload.of(grid, charge.leaseId())::addTo).map(row -> "Usage".equals(row.get("ChargeCategory")) ? withHedge(charge, row) : row))
+                                .map(BilledWorkload.of(grid, charge.leaseId())::addTo)
+                                .map(row -> "Usage".equals(row.get("ChargeCategory")) ? withHedge(charge, row) : row))
                         .toList(),
                 request.paging().after(charges, Charge::id));
     }
 
     /** A month's costs by workload and person. Internal: not a supported API. */
-public MonthlyCosts costs(int accountId, Optional<String> month) {
-YearMonth thisMonth = YearMonth.from(Instant.ofEpochSecond(grid.nowS()).atZone(billZone()));
-return new CostReport(grid, this, accountId).of(month.map(Bills::month).orElse(thisMonth), thisMonth); }
+    public MonthlyCosts costs(int accountId, Optional<String> month) {
+        YearMonth thisMonth = YearMonth.from(Instant.ofEpochSecond(grid.nowS()).atZone(billZone()));
+        return new CostReport(grid, this, accountId).of(month.map(Bills::month).orElse(thisMonth), thisMonth);
+    }
 
-private Map<String, String> withHedge(Charge charge, Map<String, String> row) {
+    private Map<String, String> withHedge(Charge charge, Map<String, String> row) {
         grid.sql()
                 .first(
                         "SELECT all_in_micros FROM traded_lease WHERE lease = ? AND all_in_micros IS NOT NULL",

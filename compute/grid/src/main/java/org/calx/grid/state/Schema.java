@@ -150,7 +150,8 @@ public final class Schema {
             Papers.MIGRATION,
             UsageMonths.MIGRATION,
             Papers.SERIES_MIGRATION,
-            Owners.MIGRATION + Unclaimed.MIGRATION, CardJournal.MIGRATION);
+            Owners.MIGRATION + Unclaimed.MIGRATION,
+            CardJournal.MIGRATION);
 
     private Schema() {}
 }

@@ -103,15 +103,17 @@ public final class Payments {
     }
 
     /** Brings a closing account's cash to zero. The caller has checked that it is less than a minor unit in each currency. */
-public void bookRemainders(int accountId) {
-for (Currency currency : Currency.values()) {
-long micros = ledger.balanceMicros(accountId, currency);
-if (micros != 0) {
-ledger.postSigned(JournalKind.ROUNDING, HouseAccount.ROUNDING, accountId, currency, -micros);
-funds.notePaid(accountId, currency, -micros);
-}}}
+    public void bookRemainders(int accountId) {
+        for (Currency currency : Currency.values()) {
+            long micros = ledger.balanceMicros(accountId, currency);
+            if (micros != 0) {
+                ledger.postSigned(JournalKind.ROUNDING, HouseAccount.ROUNDING, accountId, currency, -micros);
+                funds.notePaid(accountId, currency, -micros);
+            }
+        }
+    }
 
-/** The number of the last withdrawal that was asked for. */
+    /** The number of the last withdrawal that was asked for. */
     public long lastId() {
         return withdrawals.lastId();
     }

@@ -74,8 +74,10 @@ final class AccessDesk {
         if (status == AccountStatus.CLOSED && (!isEmpty(accountId) || hasObligations(accountId))) {
             return RejectReason.ACCOUNT_NOT_EMPTY;
         }
-        if (status == AccountStatus.CLOSED) { venue.clearing.payments().bookRemainders(accountId); }
-venue.trading.killSwitches().setStatus(accountId, status);
+        if (status == AccountStatus.CLOSED) {
+            venue.clearing.payments().bookRemainders(accountId);
+        }
+        venue.trading.killSwitches().setStatus(accountId, status);
         if (status == AccountStatus.CLOSED) {
             venue.apiKeys.of(accountId).forEach(this::revoke);
         } else if (status != AccountStatus.ACTIVE) {
@@ -94,8 +96,9 @@ venue.trading.killSwitches().setStatus(accountId, status);
     private boolean isEmpty(int accountId) {
         Clearing clearing = venue.clearing;
         for (Currency currency : Currency.values()) {
-            long maxRemainderMicros = venue.protocol.has(ProtocolVersion.KEPT_PROMISES) ? currency.minorUnitMicros() - 1 : 0;
-if (Math.abs(clearing.balanceMicros(accountId, currency)) > maxRemainderMicros
+            long maxRemainderMicros =
+                    venue.protocol.has(ProtocolVersion.KEPT_PROMISES) ? currency.minorUnitMicros() - 1 : 0;
+            if (Math.abs(clearing.balanceMicros(accountId, currency)) > maxRemainderMicros
                     || clearing.defaultFund().contributionMicros(accountId, currency) != 0) {
                 return false;
             }

@@ -219,7 +219,9 @@ public final class AccountDesk {
     /** Asks to have money paid out, which is held back at once. */
     public void requestWithdrawal(
             CommandHeader header, int accountId, Currency currency, long amountMicros, String address) {
-        if (envelope.beginOwnOrGranted(header, accountId, Privilege.REQUEST_WITHDRAWAL) && passes(outflows.checkBankAmount(currency, amountMicros)) && passes(access.checkMoneyOut(accountId, currency, amountMicros))) {
+        if (envelope.beginOwnOrGranted(header, accountId, Privilege.REQUEST_WITHDRAWAL)
+                && passes(outflows.checkBankAmount(currency, amountMicros))
+                && passes(access.checkMoneyOut(accountId, currency, amountMicros))) {
             end.finish(
                     payments.request(accountId, currency, amountMicros, address, envelope.nowNs()), payments.lastId());
         }

@@ -80,15 +80,19 @@ final class CommandEnvelope {
     }
 
     /** Takes in a command of an account's owner, or of a service that was granted a privilege, and returns whether to carry it out. */
-boolean beginOwnOrGranted(CommandHeader header, int accountId, Privilege needed) {
-if (!begin(header)) { return false; }
-if (sender.isOf(accountId)) { return true; }
-PrivilegeSet granted = senders.grants().of(senderId);
-privilege = granted != null && granted.contains(needed) ? needed : null;
-return isAllowed(privilege != null);
-}
+    boolean beginOwnOrGranted(CommandHeader header, int accountId, Privilege needed) {
+        if (!begin(header)) {
+            return false;
+        }
+        if (sender.isOf(accountId)) {
+            return true;
+        }
+        PrivilegeSet granted = senders.grants().of(senderId);
+        privilege = granted != null && granted.contains(needed) ? needed : null;
+        return isAllowed(privilege != null);
+    }
 
-/** Takes in a command that cancels an account's orders. @return whether to carry it out */
+    /** Takes in a command that cancels an account's orders. @return whether to carry it out */
     boolean beginCancel(CommandHeader header, int accountId) {
         return begin(header) && isAllowed(sender.mayCancelFor(accountId));
     }

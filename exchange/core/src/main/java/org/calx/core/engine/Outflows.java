@@ -27,7 +27,7 @@ record Outflows(Venue venue) {
         return switch (command) {
             case OperatorCommand.Withdraw c -> check(c.accountId(), c.currency(), c.amountMicros());
             case OperatorCommand.BookDeposit c -> checkBankAmount(c.currency(), c.amountMicros());
-case WithdrawCollateral c -> check(c.accountId(), null, 0);
+            case WithdrawCollateral c -> check(c.accountId(), null, 0);
             case OperatorCommand.SettleWithdrawal c when isRelease(c) -> checkDebts(c.accountId(), null, 0);
             case AssignAccount c -> checkAssignment(c);
             case OperatorCommand.BustTrade c ->
@@ -39,11 +39,15 @@ case WithdrawCollateral c -> check(c.accountId(), null, 0);
     }
 
     /** From protocol version 14, rejects an amount that no bank can move. */
-RejectReason checkBankAmount(Currency currency, long amountMicros) {
-return venue.protocol.has(ProtocolVersion.KEPT_PROMISES) && currency != null && amountMicros % currency.minorUnitMicros() != 0 ? RejectReason.INVALID_PARAMETER : RejectReason.NONE;
-}
+    RejectReason checkBankAmount(Currency currency, long amountMicros) {
+        return venue.protocol.has(ProtocolVersion.KEPT_PROMISES)
+                        && currency != null
+                        && amountMicros % currency.minorUnitMicros() != 0
+                ? RejectReason.INVALID_PARAMETER
+                : RejectReason.NONE;
+    }
 
-/** Why the status or kill switch of its account forbids a payout, or {@link RejectReason#NONE}. */
+    /** Why the status or kill switch of its account forbids a payout, or {@link RejectReason#NONE}. */
     RejectReason checkPayoutStatus(OperatorCommand.SettleWithdrawal command) {
         return isRelease(command) ? venue.access.checkMoneyOut(command.accountId(), null, 0) : RejectReason.NONE;
     }

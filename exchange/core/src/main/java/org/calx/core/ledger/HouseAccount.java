@@ -12,7 +12,7 @@ public final class HouseAccount {
     public static final int FEES = -3;
 
     /** The fractions of a minor unit that accounts had when they closed. */
-public static final int ROUNDING = -4;
+    public static final int ROUNDING = -4;
 
     /** The house's own money against defaults. */
     public static final int CAPITAL = -5;

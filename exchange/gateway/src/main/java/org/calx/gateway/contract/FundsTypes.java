@@ -18,8 +18,12 @@ final class FundsTypes {
             @Field("A settlement currency, or a product that settles in it.")
             String currency) {}
 
-    record WithdrawalRequest(@JsonUnwrapped SettlementCurrency settlementCurrency,
-@Field(value = "Rounded down to whole cents, so `available_withdrawal_funds` withdraws all.", unit = Units.MONEY)
+    record WithdrawalRequest(
+            @JsonUnwrapped SettlementCurrency settlementCurrency,
+
+            @Field(
+                    value = "Rounded down to whole cents, so `available_withdrawal_funds` withdraws all.",
+                    unit = Units.MONEY)
             BigDecimal amount,
 
             @Field(value = "The bank account to pay to.", min = 1, max = 64)

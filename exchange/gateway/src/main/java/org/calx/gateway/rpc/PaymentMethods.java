@@ -52,7 +52,10 @@ final class PaymentMethods {
     private CompletionStage<JsonNode> withdraw(Call call, Destinations destinations) {
         Currency currency = currency(call);
         long amountMicros = currency.floorToMinorUnit(amountMicros(call.params()));
-if (amountMicros == 0) { throw RpcException.ofParam(ErrorCode.INVALID_AMOUNT, AMOUNT, "must be at least 0.01, since banks pay whole cents"); }
+        if (amountMicros == 0) {
+            throw RpcException.ofParam(
+                    ErrorCode.INVALID_AMOUNT, AMOUNT, "must be at least 0.01, since banks pay whole cents");
+        }
         String address = call.params().text(ADDRESS).strip();
         if (address.isEmpty() || address.length() > 64 || !address.chars().allMatch(c -> c >= ' ' && c <= '~')) {
             throw RpcException.invalid(ADDRESS, "must be 1 to 64 printable ASCII characters");

@@ -28,7 +28,8 @@ final class SensitiveCalls {
     private static final Set<String> HARMLESS = Set.of(
             "private/cancel_withdrawal",
             "private/identity.check_destination",
-            "private/identity.remove_bank_account", "private/identity.end_payout_schedule",
+            "private/identity.remove_bank_account",
+            "private/identity.end_payout_schedule",
             "private/bridge.remove_destination",
             "private/grid.remove_card",
             // It goes back only to the cards that paid it.

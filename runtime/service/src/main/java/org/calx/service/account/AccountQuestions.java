@@ -89,9 +89,11 @@ public final class AccountQuestions {
     }
 
     /** See {@link AccountFacts#moneyParts}. */
-public CompletableFuture<List<MoneyFacts.Part>> moneyParts(int accountId) { return ask(new FactClient<>(facts.moneyParts(), peer), new OfAccount(accountId)); }
+    public CompletableFuture<List<MoneyFacts.Part>> moneyParts(int accountId) {
+        return ask(new FactClient<>(facts.moneyParts(), peer), new OfAccount(accountId));
+    }
 
-/** One for each movement; see {@link Service#purpose}. */
+    /** One for each movement; see {@link Service#purpose}. */
     public CompletableFuture<List<PaymentPurpose>> purposes(int accountId, List<HeldCashMove> moves) {
         return purposes(accountId, moves, List.of());
     }
@@ -140,8 +142,13 @@ public CompletableFuture<List<MoneyFacts.Part>> moneyParts(int accountId) { retu
                                 sql -> IntStream.range(0, of.moves().size())
                                         .mapToObj(index -> purpose(service, sql, of, index))
                                         .toList()));
-        facts.moneyParts().serve(api, of -> service instanceof MoneyFacts.HasMoney owner ? owner.moneyParts(of.accountId()) : MoneyFacts.loansAndUnits(service.holdings(of.accountId())));
-facts.links().serve(api, of -> runtime.transact(sql -> links(service, sql, of.movements())));
+        facts.moneyParts()
+                .serve(
+                        api,
+                        of -> service instanceof MoneyFacts.HasMoney owner
+                                ? owner.moneyParts(of.accountId())
+                                : MoneyFacts.loansAndUnits(service.holdings(of.accountId())));
+        facts.links().serve(api, of -> runtime.transact(sql -> links(service, sql, of.movements())));
         facts.contacts().serve(api, of -> service.contacts(of.accountId()).stream()
                 .map(person -> new Addressee(person.personId(), person.email(), service.language(person)))
                 .toList());

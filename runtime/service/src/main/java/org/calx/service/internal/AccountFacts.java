@@ -118,9 +118,11 @@ public record AccountFacts(String owner) {
     }
 
     /** What the owner knows of an account's money beyond the ledger. */
-public Fact<OfAccount, List<MoneyFacts.Part>> moneyParts() { return list("money_parts", HOME, Fact.query(owner, "calx_money_parts"), ACCOUNT, MoneyFacts.Part.class); }
+    public Fact<OfAccount, List<MoneyFacts.Part>> moneyParts() {
+        return list("money_parts", HOME, Fact.query(owner, "calx_money_parts"), ACCOUNT, MoneyFacts.Part.class);
+    }
 
-/** What keeps an account open at the owner. Every service answers it. */
+    /** What keeps an account open at the owner. Every service answers it. */
     public Fact<OfAccount, List<String>> obligations() {
         String name = owner + "_obligations";
         return new Fact<>(

@@ -133,7 +133,9 @@ public final class SharedFacts {
             CAPACITY,
             RENTED_STAKE,
             FINANCED_STAKE,
-            MoneyFacts.CARD_TOTALS, MoneyFacts.CARD_DAYS, LedgerFacts.AUDIT_HEAD,
+            MoneyFacts.CARD_TOTALS,
+            MoneyFacts.CARD_DAYS,
+            LedgerFacts.AUDIT_HEAD,
             LedgerFacts.TITLE_REGISTER);
 
     private SharedFacts() {}

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 public record Mail(String to, String subject, String text) {
     private static final int MAX_ADDRESS_LENGTH = 254;
 
-/** Base64 has no hyphen, so no part contains it. */
-private static final String BOUNDARY = "calx-part";
+    /** Base64 has no hyphen, so no part contains it. */
+    private static final String BOUNDARY = "calx-part";
     /** Leaves out quoted names and the signs of source routes, which could name a second host. */
     private static final Pattern ADDRESS =
             Pattern.compile("[\\w+'=-]+(\\.[\\w+'=-]+)*@([A-Za-z0-9][A-Za-z0-9-]*\\.)+[A-Za-z][A-Za-z0-9-]+");
@@ -71,19 +71,35 @@ private static final String BOUNDARY = "calx-part";
                 "Subject: " + encodedSubject(),
                 "Auto-Submitted: auto-generated",
                 "MIME-Version: 1.0",
-                content(files)); }
+                content(files));
+    }
 
-private String content(Map<String, String> files) {
-String body = part("text/plain", text.replaceAll("\\R", "\r\n"));
-if (files.isEmpty()) { return body; }
-String delimiter = "\r\n--" + BOUNDARY;
-StringBuilder content = new StringBuilder("Content-Type: multipart/mixed; boundary=\"" + BOUNDARY + "\"\r\n" + delimiter + "\r\n" + body);
-new TreeMap<>(files).forEach((name, file) -> content.append(delimiter).append("\r\nContent-Disposition: attachment; filename=\"").append(name.replaceAll("[^\\w.-]", "_")).append("\"\r\n").append(part(name.endsWith(".xml") ? "application/xml" : "text/html", file)));
-return content + delimiter + "--"; }
+    private String content(Map<String, String> files) {
+        String body = part("text/plain", text.replaceAll("\\R", "\r\n"));
+        if (files.isEmpty()) {
+            return body;
+        }
+        String delimiter = "\r\n--" + BOUNDARY;
+        StringBuilder content = new StringBuilder(
+                "Content-Type: multipart/mixed; boundary=\"" + BOUNDARY + "\"\r\n" + delimiter + "\r\n" + body);
+        new TreeMap<>(files).forEach((name, file) -> content.append(delimiter)
+                .append("\r\nContent-Disposition: attachment; filename=\"")
+                .append(name.replaceAll("[^\\w.-]", "_"))
+                .append("\"\r\n")
+                .append(part(name.endsWith(".xml") ? "application/xml" : "text/html", file)));
+        return content + delimiter + "--";
+    }
 
-private static String part(String type, String text) { return String.join("\r\n", "Content-Type: " + type + "; charset=UTF-8", "Content-Transfer-Encoding: base64", "", Base64.getMimeEncoder().encodeToString(text.getBytes(UTF_8))); }
+    private static String part(String type, String text) {
+        return String.join(
+                "\r\n",
+                "Content-Type: " + type + "; charset=UTF-8",
+                "Content-Transfer-Encoding: base64",
+                "",
+                Base64.getMimeEncoder().encodeToString(text.getBytes(UTF_8)));
+    }
 
-private String encodedSubject() {
+    private String encodedSubject() {
         if (subject.matches("[ -<>-~]{0,900}")) {
             return subject;
         }

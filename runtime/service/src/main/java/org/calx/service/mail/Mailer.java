@@ -102,14 +102,16 @@ public final class Mailer {
     }
 
     /** The same with the first part of its {@code Message-ID}, by which mailboxes recognise a repeat. @param id letters, digits, - and _ */
-    public void send(Mail mail, String id) throws IOException { send(mail, id, Map.of()); }
+    public void send(Mail mail, String id) throws IOException {
+        send(mail, id, Map.of());
+    }
 
-/**
- * The same with attachments.
- *
- * @param files HTML and XML texts, by their files' names
- */
-public void send(Mail mail, String id, Map<String, String> files) throws IOException {
+    /**
+     * The same with attachments.
+     *
+     * @param files HTML and XML texts, by their files' names
+     */
+    public void send(Mail mail, String id, Map<String, String> files) throws IOException {
         if (Environment.isSimulated()) {
             Environment.transport(MailTransport.class).orElseThrow().deliver(mail.to(), mail.text());
             return;

@@ -34,8 +34,8 @@ record HeldWords(HeldMoney money, boolean isChinese) {
                     case HELD -> isChinese ? "服务冻结资金 %s" : "%s held by services";
                     case PENDING -> isChinese ? "在途出金 %s" : "%s in pending withdrawals";
                     case CARD_CREDIT -> isChinese ? "银行卡余额 %s" : "%s of card credit";
-case CARD_HELD -> isChinese ? "租约冻结的银行卡余额 %s" : "%s of card credit held for leases";
-case PLEDGED -> isChinese ? "担保品 %2$s %1$s" : "%s of collateral %s";
+                    case CARD_HELD -> isChinese ? "租约冻结的银行卡余额 %s" : "%s of card credit held for leases";
+                    case PLEDGED -> isChinese ? "担保品 %2$s %1$s" : "%s of collateral %s";
                     case ESCROWED -> isChinese ? "交割 %2$s 双方托管资金 %1$s" : "%s in escrow for both sides of delivery %s";
                 };
         return form.formatted(part.currency(), part.name());

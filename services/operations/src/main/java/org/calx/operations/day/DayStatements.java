@@ -56,7 +56,7 @@ public final class DayStatements implements DayStep.Gate {
 
     private IntFunction<Map<Integer, List<HeldCash>>> outsideLedger = _ -> Map.of();
 
-/** Takes each statement with all that belongs to it. */
+    /** Takes each statement with all that belongs to it. */
     @FunctionalInterface
     public interface Keeper {
         /** A later statement replaces the same account's and date's. */
@@ -135,14 +135,17 @@ public final class DayStatements implements DayStep.Gate {
     }
 
     /**
- * Adds money that the log does not know.
- *
- * @param ofDay gives each account's tables for a date
- * @return this
- */
-public DayStatements including(IntFunction<Map<Integer, List<HeldCash>>> ofDay) { outsideLedger = ofDay; return this; }
+     * Adds money that the log does not know.
+     *
+     * @param ofDay gives each account's tables for a date
+     * @return this
+     */
+    public DayStatements including(IntFunction<Map<Integer, List<HeldCash>>> ofDay) {
+        outsideLedger = ofDay;
+        return this;
+    }
 
-private long neededForTotals(long last) {
+    private long neededForTotals(long last) {
         return totals.days().stream()
                 .flatMap(day -> totals.readerFrom(day, day + 1, last).stream())
                 .findFirst()
@@ -158,8 +161,9 @@ private long neededForTotals(long last) {
     private StatementReader keep(int day, long last) {
         try (StatementReader reader = readFromTotals(day, last).orElseGet(() -> read(day, last))) {
             Map<Integer, List<HeldCash>> outside = outsideLedger.apply(day);
-reader.finishEach(statement -> {
-                HeldMoney held = reader.heldMoney(statement).with(outside.getOrDefault(statement.account().accountId, List.of()));
+            reader.finishEach(statement -> {
+                HeldMoney held = reader.heldMoney(statement)
+                        .with(outside.getOrDefault(statement.account().accountId, List.of()));
                 if (!statement.cash().isEmpty()
                         || !held.parts().isEmpty()
                         || !statement.defaultFund().isEmpty()

@@ -28,15 +28,18 @@ public final class PaymentNames {
     private static final int MAX_MOVES_PER_CALL = 200;
 
     private final List<FactClient<Movements, List<Link>>> services;
-private final Optional<CardStatements> cards;
+    private final Optional<CardStatements> cards;
 
-/** The log names a service by its sender, which is known once the service has recognised a payment. */
+    /** The log names a service by its sender, which is known once the service has recognised a payment. */
     private final Map<Integer, FactClient<Movements, List<Link>>> bySender = new ConcurrentHashMap<>();
 
     /** Asks these services. */
-    public PaymentNames(List<FactClient<Movements, List<Link>>> services) { this(services, Optional.empty()); }
+    public PaymentNames(List<FactClient<Movements, List<Link>>> services) {
+        this(services, Optional.empty());
+    }
 
-private PaymentNames(List<FactClient<Movements, List<Link>>> services, Optional<CardStatements> cards) { this.cards = cards;
+    private PaymentNames(List<FactClient<Movements, List<Link>>> services, Optional<CardStatements> cards) {
+        this.cards = cards;
         this.services = List.copyOf(services);
     }
 
@@ -46,11 +49,17 @@ private PaymentNames(List<FactClient<Movements, List<Link>>> services, Optional<
      * @throws org.calx.app.UserError naming the key that is wrong
      */
     public static PaymentNames of(ConfigFile file) {
-        return new PaymentNames(AccountFacts.ownersOf(AccountFact.PURPOSES).stream()
-                .flatMap(owner -> FactClient.of(file, new AccountFacts(owner).linksForStatements()).stream()).toList(), FactClient.of(file, MoneyFacts.CARD_DAYS).map(CardStatements::new)); }
+        return new PaymentNames(
+                AccountFacts.ownersOf(AccountFact.PURPOSES).stream()
+                        .flatMap(owner -> FactClient.of(file, new AccountFacts(owner).linksForStatements()).stream())
+                        .toList(),
+                FactClient.of(file, MoneyFacts.CARD_DAYS).map(CardStatements::new));
+    }
 
-/** See {@link CardStatements#of}; empty without a compute market. */
-public Map<Integer, List<HeldCash>> cardCredit(int day) { return cards.map(each -> each.of(day)).orElse(Map.of()); }
+    /** See {@link CardStatements#of}; empty without a compute market. */
+    public Map<Integer, List<HeldCash>> cardCredit(int day) {
+        return cards.map(each -> each.of(day)).orElse(Map.of());
+    }
 
     /** The same money with the purposes that services know. It blocks. */
     public HeldMoney addTo(HeldMoney money) {

@@ -62,11 +62,13 @@ final class House implements AutoCloseable {
     private final TreasuryProvider provider = new TreasuryProvider(() -> now);
     private final HostedService hosted;
 
-    House(Path folder) throws IOException { this(folder, ProtocolVersion.newest()); }
+    House(Path folder) throws IOException {
+        this(folder, ProtocolVersion.newest());
+    }
 
-House(Path folder, ProtocolVersion protocol) throws IOException {
-venue = new ClockedVenue(now, LocalDate.of(2027, 1, 15), VenueLimits.defaults(), protocol.number());
-gateway = venue.exchange.client(GATEWAY, 1);
+    House(Path folder, ProtocolVersion protocol) throws IOException {
+        venue = new ClockedVenue(now, LocalDate.of(2027, 1, 15), VenueLimits.defaults(), protocol.number());
+        gateway = venue.exchange.client(GATEWAY, 1);
         this.folder = folder;
         Path config = Files.writeString(folder.resolve("treasury.conf"), CONFIG);
         settings = Settings.of(ConfigFile.read(config, provider.configKeys()), "");

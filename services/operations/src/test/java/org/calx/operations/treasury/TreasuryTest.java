@@ -372,9 +372,12 @@ class TreasuryTest {
         assertReconciled();
     }
 
-@Test
-void aFractionThatAnEarlierProtocolHasAcceptedReachesNoBank(@TempDir Path other) throws IOException {
-try (House earlier = new House(other, ProtocolVersion.THIN_VENUE)) {
-long fraction = earlier.request(1_000_001, IBAN);
-assertThatThrownBy(() -> earlier.call("release", new Release(fraction, "x", IBAN))).hasMessageContaining("whole cents"); } }
+    @Test
+    void aFractionThatAnEarlierProtocolHasAcceptedReachesNoBank(@TempDir Path other) throws IOException {
+        try (House earlier = new House(other, ProtocolVersion.THIN_VENUE)) {
+            long fraction = earlier.request(1_000_001, IBAN);
+            assertThatThrownBy(() -> earlier.call("release", new Release(fraction, "x", IBAN)))
+                    .hasMessageContaining("whole cents");
+        }
+    }
 }

@@ -43,15 +43,19 @@ record Balances(VenueMirror venue, AccountView account, Currency currency) {
                 .sum();
     }
 
-    private long setAsideMicros() { return withdrawingMicros() + securityMicros(); }
+    private long setAsideMicros() {
+        return withdrawingMicros() + securityMicros();
+    }
 
-private long withdrawingMicros() { return venue.payments().newestFirst(account.accountId).stream().filter(asked -> asked.currency() == currency && asked.status() == WithdrawalStatus.REQUESTED)
+    private long withdrawingMicros() {
+        return venue.payments().newestFirst(account.accountId).stream()
+                .filter(asked -> asked.currency() == currency && asked.status() == WithdrawalStatus.REQUESTED)
                 .mapToLong(WithdrawalView::amountMicros)
                 .sum();
-        }
+    }
 
-private long securityMicros() {
-long pledgedMicros = account.collateral().holdings().values().stream()
+    private long securityMicros() {
+        long pledgedMicros = account.collateral().holdings().values().stream()
                 .filter(held ->
                         held.kind().terms().isCash() && held.kind().terms().asset() == currency)
                 .mapToLong(CollateralView.Holding::faceMicros)
@@ -60,21 +64,38 @@ long pledgedMicros = account.collateral().holdings().values().stream()
     }
 
     /** Stress margin uses up what is free, but its shortfall is not owed. */
-private long marginMicros() { return Math.max(account.requirementMicros(currency), Math.min(Withdrawable.stressMicros(account, currency), account.coverMicros(currency))); }
+    private long marginMicros() {
+        return Math.max(
+                account.requirementMicros(currency),
+                Math.min(Withdrawable.stressMicros(account, currency), account.coverMicros(currency)));
+    }
 
-/** The parts that add up to {@link #totalMicros}. */
-Map<PartKind, Long> partsMicros(Settings settings) {
-long marginMicros = marginMicros();
-return new EnumMap<>(Map.of(PartKind.FREE_CASH, account.equityMicros(currency) - marginMicros, PartKind.MARGIN, marginMicros,
-PartKind.HELD_FOR_COMPUTE, heldMicros(agent -> agent == settings.gridSender()), PartKind.HELD_FOR_FINANCE, heldMicros(agent -> agent == settings.financeSender()),
-PartKind.HELD_FOR_OTHER, heldMicros(agent -> agent != settings.gridSender() && agent != settings.financeSender()),
-PartKind.SECURITY, securityMicros(), PartKind.WITHDRAWING, withdrawingMicros(), PartKind.OPTIONS, account.optionValueMicros(currency)));
-}
+    /** The parts that add up to {@link #totalMicros}. */
+    Map<PartKind, Long> partsMicros(Settings settings) {
+        long marginMicros = marginMicros();
+        return new EnumMap<>(Map.of(
+                PartKind.FREE_CASH,
+                account.equityMicros(currency) - marginMicros,
+                PartKind.MARGIN,
+                marginMicros,
+                PartKind.HELD_FOR_COMPUTE,
+                heldMicros(agent -> agent == settings.gridSender()),
+                PartKind.HELD_FOR_FINANCE,
+                heldMicros(agent -> agent == settings.financeSender()),
+                PartKind.HELD_FOR_OTHER,
+                heldMicros(agent -> agent != settings.gridSender() && agent != settings.financeSender()),
+                PartKind.SECURITY,
+                securityMicros(),
+                PartKind.WITHDRAWING,
+                withdrawingMicros(),
+                PartKind.OPTIONS,
+                account.optionValueMicros(currency)));
+    }
 
-Wealth wealth(Settings settings, List<TotalDay> history) {
+    Wealth wealth(Settings settings, List<TotalDay> history) {
         long equityMicros = account.equityMicros(currency);
         long marginMicros = marginMicros();
-return new Wealth(
+        return new Wealth(
                 currency.name(),
                 decimal(totalMicros()),
                 decimal(equityMicros),

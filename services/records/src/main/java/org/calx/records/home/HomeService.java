@@ -38,7 +38,7 @@ final class HomeService implements Service {
         ServiceMethods<Transaction> methods = new ServiceMethods<>(context.runtime(), api, context.runtime()::transact);
         new Summaries(context).declare(methods);
         new MoneyViews(context).declare(methods);
-worth.declare(methods);
+        worth.declare(methods);
         Notifications.declare(methods);
         new TargetMethods(context, router).declare(methods);
     }

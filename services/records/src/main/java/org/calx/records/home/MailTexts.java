@@ -215,8 +215,12 @@ final class MailTexts {
                         "card",
                         "A chargeback was reversed\n{amount} {currency} is back in your card credit.",
                         "拒付已撤销\n{amount} {currency} 已退回您的银行卡余额。");
-            case "fraud_warning" -> new Text("card", "Your card credit is frozen\nThe card's bank has reported a payment of {amount} {currency} as fraud. Contact the venue.", "您的银行卡余额已冻结\n发卡行报告一笔 {amount} {currency} 的付款涉嫌欺诈。请联系交易场所。");
-case "written_off" ->
+            case "fraud_warning" ->
+                new Text(
+                        "card",
+                        "Your card credit is frozen\nThe card's bank has reported a payment of {amount} {currency} as fraud. Contact the venue.",
+                        "您的银行卡余额已冻结\n发卡行报告一笔 {amount} {currency} 的付款涉嫌欺诈。请联系交易场所。");
+            case "written_off" ->
                 new Text(
                         "card",
                         "Your card debt was written off\nThe venue no longer claims {amount} {currency}.",

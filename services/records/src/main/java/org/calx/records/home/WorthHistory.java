@@ -1,7 +1,6 @@
 package org.calx.records.home;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -9,11 +8,8 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.calx.model.AccountStatus;
 import org.calx.service.ServiceMethods;
-import org.calx.service.account.AccountFact;
-import org.calx.service.account.Holdings;
 import org.calx.service.internal.MoneyFacts.Part;
 import org.calx.service.internal.MoneyFacts.PartKind;
 import org.calx.service.method.Access;
@@ -34,7 +30,6 @@ final class WorthHistory {
 
     private static final Set<PartKind> FINANCE = Set.of(PartKind.FUND_UNITS, PartKind.LENT, PartKind.BORROWED);
     private static final long RETRY_MS = 10_000;
-    
 
     private final Context context;
     private final SequencedSet<Integer> due = new LinkedHashSet<>();
@@ -89,15 +84,15 @@ final class WorthHistory {
     void sampleAll() {
         VenueMirror venue = context.runtime().venue();
         venue.accounts().all().stream()
-                .filter(account -> account.status() != AccountStatus.CLOSED
-                        )
+                .filter(account -> account.status() != AccountStatus.CLOSED)
                 .forEach(account -> due.add(account.accountId));
     }
 
     int doWork() {
         if (answer == null && !due.isEmpty() && Math.abs(context.nowMs() - failedMs) >= RETRY_MS) {
             askedAccountId = due.removeFirst();
-            answer = context.waking(new MoneyViews(context).ask(askedAccountId));}
+            answer = context.waking(new MoneyViews(context).ask(askedAccountId));
+        }
         if (answer == null || !answer.isDone()) {
             return 0;
         }
@@ -120,8 +115,13 @@ final class WorthHistory {
                 .flatMap(account -> answers.balances(venue, account).stream())
                 .forEach(balances -> {
                     String currency = balances.currency().name();
-                    long financeMicros = answers.in(balances.currency()).filter(part -> FINANCE.contains(part.kind())).mapToLong(Part::micros).sum();
-long addedMicros = answers.in(balances.currency()).mapToLong(Part::micros).sum();
+                    long financeMicros = answers.in(balances.currency())
+                            .filter(part -> FINANCE.contains(part.kind()))
+                            .mapToLong(Part::micros)
+                            .sum();
+                    long addedMicros = answers.in(balances.currency())
+                            .mapToLong(Part::micros)
+                            .sum();
                     rows.add(new Object[] {
                         askedAccountId, currency, day, balances.totalMicros() + addedMicros, financeMicros
                     });
@@ -134,5 +134,4 @@ long addedMicros = answers.in(balances.currency()).mapToLong(Part::micros).sum()
             return null;
         });
     }
-
 }

@@ -83,9 +83,17 @@ class TotalHistoryTest {
             holdings = invested;
             work();
             assertThat(history()).endsWith("2027-01-20 1000 350");
-JsonNode money = home.call("private/home.get_money", Caller.account(CUSTOMER, "key"), ApiJson.MAPPER.createObjectNode());
-assertThat(money.get("balances").valueStream().map(each -> each.get("total").asInt())).as("euros count although the account has no cash in them").containsExactly(1_000, 40);
-assertThat(money.at("/balances/0/parts").valueStream().map(part -> part.get("kind").asString() + " " + part.get("amount").asInt())).containsExactly("free_cash 650", "fund_units 250", "lent 300", "borrowed -200");
+            JsonNode money = home.call(
+                    "private/home.get_money", Caller.account(CUSTOMER, "key"), ApiJson.MAPPER.createObjectNode());
+            assertThat(money.get("balances").valueStream().map(each -> each.get("total")
+                            .asInt()))
+                    .as("euros count although the account has no cash in them")
+                    .containsExactly(1_000, 40);
+            assertThat(money.at("/balances/0/parts")
+                            .valueStream()
+                            .map(part -> part.get("kind").asString() + " "
+                                    + part.get("amount").asInt()))
+                    .containsExactly("free_cash 650", "fund_units 250", "lent 300", "borrowed -200");
         }
     }
 
@@ -116,7 +124,9 @@ assertThat(money.at("/balances/0/parts").valueStream().map(part -> part.get("kin
                         "private/home.get_total_history",
                         Caller.account(CUSTOMER, "key"),
                         ApiJson.MAPPER.createObjectNode())
-                .valueStream().filter(day -> "USD".equals(day.get("currency").asString())).map(day -> day.get("date").asString() + " " + day.get("total").asInt() + " "
+                .valueStream()
+                .filter(day -> "USD".equals(day.get("currency").asString()))
+                .map(day -> day.get("date").asString() + " " + day.get("total").asInt() + " "
                         + day.get("loans_and_units").asInt())
                 .toList();
     }

@@ -44,8 +44,8 @@ class AccountStatusTest {
     }
 
     @Test
-void banksMoveWholeCentsAndClosingBooksTheRestInEachCurrency() {
-String story = ACCOUNTS + """
+    void banksMoveWholeCentsAndClosingBooksTheRestInEachCurrency() {
+        String story = ACCOUNTS + """
                 operator: deposit eve 0.016314 USD
                 operator: deposit eve 0.009999 EUR
                 ---
@@ -55,14 +55,16 @@ String story = ACCOUNTS + """
                 ida: request-withdrawal 1.005 USD to bank
                 operator: book-deposit ida 1.005 CNY entry A on 2026-11-02
                 """;
-Played played = play(story);
+        Played played = play(story);
 
-assertThat(played.reasons()).containsExactly("ACCOUNT_NOT_EMPTY", "NONE", "NONE", "INVALID_PARAMETER", "INVALID_PARAMETER");
-assertThat(played.fields("posted", "kind")).containsExactly("WITHDRAWAL", "ROUNDING", "ROUNDING");
-assertThat(play(ProtocolVersion.THIN_VENUE, story).reasons()).containsExactly("ACCOUNT_NOT_EMPTY", "NONE", "ACCOUNT_NOT_EMPTY", "NONE", "NONE");
-}
+        assertThat(played.reasons())
+                .containsExactly("ACCOUNT_NOT_EMPTY", "NONE", "NONE", "INVALID_PARAMETER", "INVALID_PARAMETER");
+        assertThat(played.fields("posted", "kind")).containsExactly("WITHDRAWAL", "ROUNDING", "ROUNDING");
+        assertThat(play(ProtocolVersion.THIN_VENUE, story).reasons())
+                .containsExactly("ACCOUNT_NOT_EMPTY", "NONE", "ACCOUNT_NOT_EMPTY", "NONE", "NONE");
+    }
 
-@Test
+    @Test
     void orAfterTheyArePorted() {
         assertThat(reasons("""
                 operator: assign eve firm individual 0

@@ -88,15 +88,22 @@ public final class MailServer implements AutoCloseable {
     }
 
     /** Attachments follow the text, each as its name, a colon and its content. */
-private static String text(Object content) throws IOException, MessagingException {
-if (!(content instanceof Multipart parts)) { return (String) content; }
-StringBuilder text = new StringBuilder((String) parts.getBodyPart(0).getContent());
-for (int index = 1; index < parts.getCount(); index++) {
-BodyPart file = parts.getBodyPart(index);
-text.append('\n').append(file.getFileName()).append(": ").append(new String(file.getInputStream().readAllBytes(), StandardCharsets.UTF_8)); }
-return text.toString(); }
+    private static String text(Object content) throws IOException, MessagingException {
+        if (!(content instanceof Multipart parts)) {
+            return (String) content;
+        }
+        StringBuilder text = new StringBuilder((String) parts.getBodyPart(0).getContent());
+        for (int index = 1; index < parts.getCount(); index++) {
+            BodyPart file = parts.getBodyPart(index);
+            text.append('\n')
+                    .append(file.getFileName())
+                    .append(": ")
+                    .append(new String(file.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        }
+        return text.toString();
+    }
 
-private static Received read(String from, String to, byte[] data) {
+    private static Received read(String from, String to, byte[] data) {
         try {
             MimeMessage message = new MimeMessage((Session) null, new ByteArrayInputStream(data));
             return new Received(from, to, message.getSubject(), text(message.getContent()));

@@ -19,9 +19,9 @@ final class StripeObjects {
     private static final int PAYMENT_REQUIRED = 402;
     private static final int NOT_FOUND = 404;
     private static final long FEE_PER_MILLE = 29;
-private static final long FIXED_FEE = 30;
-private static final long DISPUTE_FEE = 1_500;
-private static final String PRICE = "line_items[0][price_data]";
+    private static final long FIXED_FEE = 30;
+    private static final long DISPUTE_FEE = 1_500;
+    private static final String PRICE = "line_items[0][price_data]";
 
     /** Makes ids unique among stand-ins. */
     private final String prefix = Long.toHexString(Environment.nanoTime());
@@ -177,8 +177,10 @@ private static final String PRICE = "line_items[0][price_data]";
     private ObjectNode succeed(ObjectNode intent) {
         ObjectNode charge = add("charge", "ch").put("payment_intent", id(intent));
         long amount = intent.path("amount").asLong();
-charge.put("balance_transaction", id(balanceEntry(intent, amount, (amount * FEE_PER_MILLE + 500) / 1_000 + FIXED_FEE)));
-charge.putObject("payment_method_details")
+        charge.put(
+                "balance_transaction",
+                id(balanceEntry(intent, amount, (amount * FEE_PER_MILLE + 500) / 1_000 + FIXED_FEE)));
+        charge.putObject("payment_method_details")
                 .put("type", "card")
                 .putObject("card")
                 .put("brand", "visa")
@@ -224,17 +226,34 @@ charge.putObject("payment_method_details")
                 .put("amount", amount)
                 .put("currency", get(intentId).path("currency").asString())
                 .put("status", status);
-ArrayNode entries = dispute.withArrayProperty("balance_transactions");
-if (entries.isEmpty() && hasTaken(dispute)) { entries.add(balanceEntry(dispute, -amount, DISPUTE_FEE)); } else if (entries.size() == 1 && is(dispute, "won")) { entries.add(balanceEntry(dispute, amount, 0)); }
+        ArrayNode entries = dispute.withArrayProperty("balance_transactions");
+        if (entries.isEmpty() && hasTaken(dispute)) {
+            entries.add(balanceEntry(dispute, -amount, DISPUTE_FEE));
+        } else if (entries.size() == 1 && is(dispute, "won")) {
+            entries.add(balanceEntry(dispute, amount, 0));
+        }
         boolean isClosed = Set.of("won", "lost", "warning_closed").contains(status);
         emit("charge.dispute." + (earlier.isEmpty() ? "created" : isClosed ? "closed" : "updated"), dispute);
     }
 
-    private ObjectNode balanceEntry(ObjectNode source, long amount, long fee) { return add("balance_transaction", "txn").put("amount", amount).put("fee", fee).put("currency", source.path("currency").asString()); }
+    private ObjectNode balanceEntry(ObjectNode source, long amount, long fee) {
+        return add("balance_transaction", "txn")
+                .put("amount", amount)
+                .put("fee", fee)
+                .put("currency", source.path("currency").asString());
+    }
 
-void warnOfFraud(String intentId) { emit("radar.early_fraud_warning.created", add("radar.early_fraud_warning", "issfr").put("payment_intent", intentId).put("charge", get(intentId).path("latest_charge").asString()).put("fraud_type", "made_with_stolen_card").put("actionable", true)); }
+    void warnOfFraud(String intentId) {
+        emit(
+                "radar.early_fraud_warning.created",
+                add("radar.early_fraud_warning", "issfr")
+                        .put("payment_intent", intentId)
+                        .put("charge", get(intentId).path("latest_charge").asString())
+                        .put("fraud_type", "made_with_stolen_card")
+                        .put("actionable", true));
+    }
 
-ObjectNode detach(String id) {
+    ObjectNode detach(String id) {
         if (get(id).path("customer").isNull()) {
             throw new Rejection(BAD_REQUEST, "payment_method_unexpected_state");
         }

@@ -112,12 +112,18 @@ public final class StripeStandIn implements AutoCloseable {
     }
 
     /** The card's bank reports a payment as fraud, before any dispute. */
-public synchronized void warnOfFraud(String intentId) { objects.warnOfFraud(intentId); }
+    public synchronized void warnOfFraud(String intentId) {
+        objects.warnOfFraud(intentId);
+    }
 
-/** All fees so far: 2.9 % and 30 minor units of each charge, and 1,500 for a dispute. */
-public synchronized long fees() { return objects.all("balance_transaction", _ -> true).stream().mapToLong(entry -> entry.path("fee").asLong()).sum(); }
+    /** All fees so far: 2.9 % and 30 minor units of each charge, and 1,500 for a dispute. */
+    public synchronized long fees() {
+        return objects.all("balance_transaction", _ -> true).stream()
+                .mapToLong(entry -> entry.path("fee").asLong())
+                .sum();
+    }
 
-/** Sets why saved cards are declined, such as {@code authentication_required}; null if they pay. */
+    /** Sets why saved cards are declined, such as {@code authentication_required}; null if they pay. */
     public synchronized void declineWith(String declineCode) {
         objects.declineCode = declineCode;
     }
@@ -237,8 +243,9 @@ public synchronized long fees() { return objects.all("balance_transaction", _ ->
             }
             case "refunds" -> page(path, objects.ofIntent("refund", query.get("payment_intent")), query);
             case "balance_transactions/ID" -> objects.get(last);
-case "radar/early_fraud_warnings" -> page(path, objects.ofIntent("radar.early_fraud_warning", query.get("payment_intent")), query);
-case "disputes" -> page(path, objects.ofIntent("dispute", query.get("payment_intent")), query);
+            case "radar/early_fraud_warnings" ->
+                page(path, objects.ofIntent("radar.early_fraud_warning", query.get("payment_intent")), query);
+            case "disputes" -> page(path, objects.ofIntent("dispute", query.get("payment_intent")), query);
             case "events" ->
                 page(
                         path,

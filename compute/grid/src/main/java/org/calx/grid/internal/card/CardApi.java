@@ -83,17 +83,34 @@ public final class CardApi {
             @Field(value = "The account.", min = 1) int accountId) {}
 
     /** Why card money needs an operator. */
-public enum CardCaseKind { FRAUD_WARNING, CHARGEBACK, DEBT,
-/** A closed account has credit that no card takes back. */
-UNRETURNED_CREDIT }
+    public enum CardCaseKind {
+        FRAUD_WARNING,
+        CHARGEBACK,
+        DEBT,
+        /** A closed account has credit that no card takes back. */
+        UNRETURNED_CREDIT
+    }
 
-/** Card money that needs an operator. */
-public record CardCase(@Field("Why.") CardCaseKind kind, @Field("The customer.") int accountId, @Field("The payment that is warned of or disputed.") Optional<Long> paymentId, @Field("Its id in Stripe's dashboard.") Optional<String> stripeId, @Field("Of the amount.") String currency, @Field("What is at stake.") BigDecimal amount) {}
+    /** Card money that needs an operator. */
+    public record CardCase(
+            @Field("Why.") CardCaseKind kind,
+            @Field("The customer.") int accountId,
 
-/** Decides an early fraud warning. */
-public record DecideFraudWarning(@Field(value = "The payment.", min = 1) long paymentId, @Field("Whether to refund all of it, even what is spent. Otherwise the customer keeps the credit.") boolean refund) {}
+            @Field("The payment that is warned of or disputed.")
+            Optional<Long> paymentId,
 
-/** An account's card money. */
+            @Field("Its id in Stripe's dashboard.") Optional<String> stripeId,
+            @Field("Of the amount.") String currency,
+            @Field("What is at stake.") BigDecimal amount) {}
+
+    /** Decides an early fraud warning. */
+    public record DecideFraudWarning(
+            @Field(value = "The payment.", min = 1) long paymentId,
+
+            @Field("Whether to refund all of it, even what is spent. Otherwise the customer keeps the credit.")
+            boolean refund) {}
+
+    /** An account's card money. */
     public record CardCreditView(
             @Field("Whether the venue takes cards.") boolean enabled,
             @Field("The currency of all amounts.") String currency,

@@ -30,9 +30,15 @@ record CardBookings(CardHost host, Cards cards) {
             }
             now.refunds.forEach((key, refund) -> bookRefund(payment, key, refund));
             bookDispute(payment, now);
-            if (payment.warning != CardPayment.FraudWarning.REFUNDED) { cancelUncoveredRefunds(payment); }
-if (!now.lacksPermission) { host.cardCredit().bookFee(now.feeMicros - payment.feeMicros); payment.feeMicros = now.feeMicros; }
-cards.cases().followWarning(payment, now.hasFraudWarning); }
+            if (payment.warning != CardPayment.FraudWarning.REFUNDED) {
+                cancelUncoveredRefunds(payment);
+            }
+            if (!now.lacksPermission) {
+                host.cardCredit().bookFee(now.feeMicros - payment.feeMicros);
+                payment.feeMicros = now.feeMicros;
+            }
+            cards.cases().followWarning(payment, now.hasFraudWarning);
+        }
         payment.detachesCard &= !now.hasDetachedCard;
         boolean hasAttachedCard =
                 isNewlyPaid && !payment.isAutomatic && !payment.customerId.isEmpty() && !payment.methodId.isEmpty();

@@ -53,10 +53,10 @@ final class CardPayment {
     public long disputedMicros;
     public boolean hasOpenDispute;
 
-/** What Stripe has charged the venue for it and for its disputes. */
-public long feeMicros;
+    /** What Stripe has charged the venue for it and for its disputes. */
+    public long feeMicros;
 
-public FraudWarning warning = FraudWarning.NONE;
+    public FraudWarning warning = FraudWarning.NONE;
 
     /** Whether Stripe must still forget the card that this payment saved. */
     public boolean detachesCard;
@@ -76,12 +76,21 @@ public FraudWarning warning = FraudWarning.NONE;
     record Refund(long micros, boolean isBooked, boolean isSent) {}
 
     /** What has become of an early fraud warning from the card's bank. */
-enum FraudWarning { NONE, OPEN, REFUNDED, DISMISSED }
+    enum FraudWarning {
+        NONE,
+        OPEN,
+        REFUNDED,
+        DISMISSED
+    }
 
-/** A full refund or a chargeback has taken the payment off the credit, and so leaves nothing to protect. */
-boolean freezesCredit() { return (warning == FraudWarning.OPEN || warning == FraudWarning.REFUNDED) && state == CardPaymentState.PAID && micros > refundedMicros() + disputedMicros; }
+    /** A full refund or a chargeback has taken the payment off the credit, and so leaves nothing to protect. */
+    boolean freezesCredit() {
+        return (warning == FraudWarning.OPEN || warning == FraudWarning.REFUNDED)
+                && state == CardPaymentState.PAID
+                && micros > refundedMicros() + disputedMicros;
+    }
 
-boolean isUnfinished() {
+    boolean isUnfinished() {
         return state == CardPaymentState.PREPARING || state == CardPaymentState.OPEN;
     }
 

@@ -85,7 +85,9 @@ public record CardSettings(
         }
         int accountId = file.whole(prefix + "cards.account", MIN_ACCOUNT, Integer.MAX_VALUE);
         return List.of(new OwnAccount(
-                MoneyFacts.CARD_ACCOUNT_NAME, accountId, file.whole(prefix + "cards.sender", 1, Integer.MAX_VALUE, accountId)));
+                MoneyFacts.CARD_ACCOUNT_NAME,
+                accountId,
+                file.whole(prefix + "cards.sender", 1, Integer.MAX_VALUE, accountId)));
     }
 
     private static String secret(ConfigFile config, String key, String pattern, String start) {

@@ -51,7 +51,7 @@ public final class CardWorker implements AutoCloseable {
     private long lookedS;
     private long pollS;
     private int pollFailures;
-private boolean lacksPermission;
+    private boolean lacksPermission;
     private String lastFailure = "";
 
     /** Only for cards that are on. @param clock real time */
@@ -75,9 +75,12 @@ private boolean lacksPermission;
     }
 
     /** Has the credit of an account that has just closed returned without waiting for the next poll. */
-public void onAccountClosed() { pollS = 0; lookedS = 0; }
+    public void onAccountClosed() {
+        pollS = 0;
+        lookedS = 0;
+    }
 
-/** Whether it waits for Stripe. */
+    /** Whether it waits for Stripe. */
     public boolean isBusy() {
         return request != null;
     }
@@ -112,7 +115,7 @@ public void onAccountClosed() { pollS = 0; lookedS = 0; }
     private Optional<Callable<Runnable>> next() {
         if (host.realS() >= pollS) {
             pollS = host.realS() + POLL_S;
-cards.cases().settleClosedAccounts();
+            cards.cases().settleClosedAccounts();
             return Optional.of(poll());
         }
         return CardPayment.TABLE.select(host.sql(), "due_s <= ? ORDER BY due_s, id LIMIT 1", host.realS()).stream()
@@ -191,8 +194,11 @@ cards.cases().settleClosedAccounts();
         long nowS = host.realS();
         return asking(
                 () -> link.advance(payment, mayCharge, nowS),
-                state -> { lacksPermission = state.state == CardApi.CardPaymentState.PAID ? state.lacksPermission : lacksPermission;
-new CardBookings(host, cards).apply(stored(payment.id), state); },
+                state -> {
+                    lacksPermission =
+                            state.state == CardApi.CardPaymentState.PAID ? state.lacksPermission : lacksPermission;
+                    new CardBookings(host, cards).apply(stored(payment.id), state);
+                },
                 () -> {
                     CardPayment failed = stored(payment.id);
                     failed.failures++;
@@ -277,8 +283,13 @@ new CardBookings(host, cards).apply(stored(payment.id), state); },
                     Problem.Kind.HALTED,
                     "requests to Stripe fail, and %d card payments wait: %s".formatted(stuck, lastFailure)));
         }
-        if (lacksPermission) { problems.add(new Problem(Problem.Kind.UNREADABLE_INPUT, "let Stripe's restricted key read balance transactions and early fraud warnings, or fees and warnings are missed")); }
-long lackingMicros = cards.settings().maxMonthlyMicros() - cards.spareMicros();
+        if (lacksPermission) {
+            problems.add(
+                    new Problem(
+                            Problem.Kind.UNREADABLE_INPUT,
+                            "let Stripe's restricted key read balance transactions and early fraud warnings, or fees and warnings are missed"));
+        }
+        long lackingMicros = cards.settings().maxMonthlyMicros() - cards.spareMicros();
         if (lackingMicros > 0) {
             problems.add(new Problem(
                     Problem.Kind.DECISION_NEEDED,

@@ -83,7 +83,7 @@ public final class Cards {
                 throw GridErrors.WRONG_STATE.because("the account cannot pay by card while a chargeback is open");
             }
             requireNotFrozen(accountId);
-obstacle(payments, micros).ifPresent(text -> {
+            obstacle(payments, micros).ifPresent(text -> {
                 throw GridErrors.LIMIT_REACHED.because(text);
             });
             CardPayment payment = newPayment(accountId, micros);
@@ -96,12 +96,19 @@ obstacle(payments, micros).ifPresent(text -> {
         return CardPayment.TABLE.find(host.sql(), id).orElseThrow().view();
     }
 
-    void requireNotFrozen(int accountId) { if (credit.isFrozen(accountId)) { throw GridErrors.WRONG_STATE.because("card credit is frozen, because a card's bank has reported fraud; contact the venue"); } }
+    void requireNotFrozen(int accountId) {
+        if (credit.isFrozen(accountId)) {
+            throw GridErrors.WRONG_STATE.because(
+                    "card credit is frozen, because a card's bank has reported fraud; contact the venue");
+        }
+    }
 
-/** What operators decide, and what becomes of a closed account's credit. */
-public CardCases cases() { return new CardCases(host, this); }
+    /** What operators decide, and what becomes of a closed account's credit. */
+    public CardCases cases() {
+        return new CardCases(host, this);
+    }
 
-long requireMin(String name, long micros) {
+    long requireMin(String name, long micros) {
         if (micros < settings().minMicros()) {
             throw ApiException.invalid(
                     name, "must be at least " + Amounts.decimal(settings().minMicros()));
@@ -183,7 +190,7 @@ long requireMin(String name, long micros) {
         Requests.once(host.sql(), accountId, "card " + request.requestId(), "refund_card_credit", () -> {
             List<CardPayment> payments = paymentsOf(accountId);
             requireNotFrozen(accountId);
-long maxMicros = refundableMicros(accountId, payments);
+            long maxMicros = refundableMicros(accountId, payments);
             long leftMicros = request.amount()
                     .map(amount -> unit.parameterMicros("amount", amount))
                     .orElse(maxMicros);
@@ -208,18 +215,21 @@ long maxMicros = refundableMicros(accountId, payments);
 
     private long refund(CardPayment payment, long micros, boolean isPartial) {
         if (micros > 0 && payment.refunds.size() >= MAX_REFUNDS_PER_PAYMENT * (isPartial ? 1 : 2)) {
-                throw GridErrors.LIMIT_REACHED.because("payment " + payment.id
-                        + " has been refunded too often; ask for all of the credit, or contact the venue");
-            }
-            queueRefund(payment, micros);
-return micros; }
+            throw GridErrors.LIMIT_REACHED.because("payment " + payment.id
+                    + " has been refunded too often; ask for all of the credit, or contact the venue");
+        }
+        queueRefund(payment, micros);
+        return micros;
+    }
 
-/** Takes an amount off the credit, and has it sent to a payment's card. */
-void queueRefund(CardPayment payment, long micros) { if (micros > 0) {
-String token = Secrets.randomHex(TOKEN_BYTES);
+    /** Takes an amount off the credit, and has it sent to a payment's card. */
+    void queueRefund(CardPayment payment, long micros) {
+        if (micros > 0) {
+            String token = Secrets.randomHex(TOKEN_BYTES);
             topUps.notify(payment.accountId, token, "refund", micros);
             payment.refunds.put(token, new CardPayment.Refund(micros, true, false));
-            credit.book(payment.accountId, LineKind.REFUND, -micros, schedule(payment).id); }
+            credit.book(payment.accountId, LineKind.REFUND, -micros, schedule(payment).id);
+        }
     }
 
     long refundableMicros(int accountId) {
@@ -229,7 +239,9 @@ String token = Secrets.randomHex(TOKEN_BYTES);
     private long refundableMicros(int accountId, List<CardPayment> payments) {
         long paidMicros =
                 payments.stream().mapToLong(CardPayment::refundableMicros).sum();
-        return credit.isFrozen(accountId) ? 0 : Math.clamp(unit.floorMicros(credit.freeMicros(accountId)), 0, paidMicros);
+        return credit.isFrozen(accountId)
+                ? 0
+                : Math.clamp(unit.floorMicros(credit.freeMicros(accountId)), 0, paidMicros);
     }
 
     /** Sets automatic top-up, or ends it if there is no rule. @throws ApiException if no card is saved */
@@ -310,14 +322,16 @@ String token = Secrets.randomHex(TOKEN_BYTES);
     }
 
     /** What keeps an account from closing. Credit does not while the venue takes cards, since closing returns it. */
-public List<String> obligations(int accountId) {
-List<CardPayment> payments = paymentsOf(accountId);
-List<String> found = new ArrayList<>();
-long refundableMicros = refundableMicros(accountId, payments);
-boolean isOpen = !host.runtime().makers().people().isClosed(accountId);
-if (isOpen && settings.isEmpty() && refundableMicros > 0) { found.add("card credit of " + Amounts.decimal(refundableMicros) + ", which must be refunded"); }
-if (credit.freeMicros(accountId) <= -unit.stepMicros()) {
-found.add("a card debt of " + Amounts.decimal(-credit.freeMicros(accountId)));
+    public List<String> obligations(int accountId) {
+        List<CardPayment> payments = paymentsOf(accountId);
+        List<String> found = new ArrayList<>();
+        long refundableMicros = refundableMicros(accountId, payments);
+        boolean isOpen = !host.runtime().makers().people().isClosed(accountId);
+        if (isOpen && settings.isEmpty() && refundableMicros > 0) {
+            found.add("card credit of " + Amounts.decimal(refundableMicros) + ", which must be refunded");
+        }
+        if (credit.freeMicros(accountId) <= -unit.stepMicros()) {
+            found.add("a card debt of " + Amounts.decimal(-credit.freeMicros(accountId)));
         }
         payments.stream()
                 .filter(payment -> payment.isUnfinished() || payment.hasUnsentRefund() || payment.hasOpenDispute)

@@ -93,7 +93,7 @@ final class StripeLink {
             readDisputes(now);
             readRefunds(payment, now);
             new StripeCharges(stripe, unit).read(now);
-sendRefunds(payment, now);
+            sendRefunds(payment, now);
         }
         if (payment.detachesCard) {
             detach(payment.methodId);
@@ -228,8 +228,10 @@ sendRefunds(payment, now);
             Optional<Charge.PaymentMethodDetails.Card> paying = Optional.ofNullable(intent.getLatestChargeObject())
                     .map(Charge::getPaymentMethodDetails)
                     .map(Charge.PaymentMethodDetails::getCard);
-            now.balanceEntryId = Optional.ofNullable(intent.getLatestChargeObject()).map(Charge::getBalanceTransaction).orElse(null);
-now.cardName =
+            now.balanceEntryId = Optional.ofNullable(intent.getLatestChargeObject())
+                    .map(Charge::getBalanceTransaction)
+                    .orElse(null);
+            now.cardName =
                     paying.map(card -> card.getBrand() + " " + card.getLast4()).orElse("card");
             now.fingerprint =
                     paying.map(Charge.PaymentMethodDetails.Card::getFingerprint).orElse(null);
@@ -283,7 +285,7 @@ now.cardName =
             long micros =
                     unit.code().equals(dispute.getCurrency()) ? unit.toMicros(dispute.getAmount()) : now.receivedMicros;
             now.hasOpenDispute |= isOpen;
-new StripeCharges(stripe, unit).addFees(now, dispute.getBalanceTransactions(), micros);
+            new StripeCharges(stripe, unit).addFees(now, dispute.getBalanceTransactions(), micros);
             // A change of the exchange rate can make a dispute larger than its charge.
             now.disputedMicros = Math.min(now.receivedMicros, now.disputedMicros + (hasTaken ? micros : 0));
         }
@@ -321,7 +323,10 @@ new StripeCharges(stripe, unit).addFees(now, dispute.getBalanceTransactions(), m
         RefundCreateParams refund = RefundCreateParams.builder()
                 .setPaymentIntent(payment.intentId)
                 .setAmount(unit.toStripe(micros))
-                .setReason(payment.warning == CardPayment.FraudWarning.REFUNDED ? RefundCreateParams.Reason.FRAUDULENT : RefundCreateParams.Reason.REQUESTED_BY_CUSTOMER)
+                .setReason(
+                        payment.warning == CardPayment.FraudWarning.REFUNDED
+                                ? RefundCreateParams.Reason.FRAUDULENT
+                                : RefundCreateParams.Reason.REQUESTED_BY_CUSTOMER)
                 .putMetadata(TOKEN, token)
                 .build();
         try {

@@ -22,15 +22,15 @@ final class StripeState {
     long disputedMicros;
     boolean hasOpenDispute;
     boolean hasDetachedCard;
-boolean hasFraudWarning;
+    boolean hasFraudWarning;
 
-/** Whether the key may not read fees or fraud warnings. */
-boolean lacksPermission;
+    /** Whether the key may not read fees or fraud warnings. */
+    boolean lacksPermission;
 
-/** The charge's balance transaction; null until Stripe has booked it. */
-String balanceEntryId;
+    /** The charge's balance transaction; null until Stripe has booked it. */
+    String balanceEntryId;
 
-long feeMicros;
+    long feeMicros;
 
     /** With the keys of {@link CardPayment#refunds}. */
     final Map<String, CardPayment.Refund> refunds = new TreeMap<>();

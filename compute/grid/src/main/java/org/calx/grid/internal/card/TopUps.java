@@ -69,7 +69,7 @@ record TopUps(CardHost host, Cards cards) {
             return;
         }
         cards.requireNotFrozen(accountId);
-long amountMicros = cards.requireMin(
+        long amountMicros = cards.requireMin(
                 "amount", cards.unit().parameterMicros("amount", rule.get().amount()));
         SavedCard card = find(accountId)
                 .orElseThrow(

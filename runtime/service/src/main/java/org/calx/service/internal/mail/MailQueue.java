@@ -95,9 +95,9 @@ public final class MailQueue {
     private record Queued(String messageId, String name, String recipient, byte[] body, int attempts, long expiresMs) {}
 
     /** @param files null in mail that an earlier release has queued */
-record Body(String to, String subject, String text, Map<String, String> files) {}
+    record Body(String to, String subject, String text, Map<String, String> files) {}
 
-private record Attempt(Queued mail, CompletableFuture<Optional<IOException>> failure) {}
+    private record Attempt(Queued mail, CompletableFuture<Optional<IOException>> failure) {}
 
     /**
      * A queue in the service's store.
@@ -113,11 +113,13 @@ private record Attempt(Queued mail, CompletableFuture<Optional<IOException>> fai
     }
 
     /** Stores a mail, unless one with its message id waits. */
-    public void add(Transaction sql, Envelope envelope, Mail mail) { add(sql, envelope, mail, Map.of()); }
+    public void add(Transaction sql, Envelope envelope, Mail mail) {
+        add(sql, envelope, mail, Map.of());
+    }
 
-/** The same with attachments, by their names. */
-public void add(Transaction sql, Envelope envelope, Mail mail, Map<String, String> files) {
-Body body = new Body(mail.to(), mail.subject(), mail.text(), files);
+    /** The same with attachments, by their names. */
+    public void add(Transaction sql, Envelope envelope, Mail mail, Map<String, String> files) {
+        Body body = new Body(mail.to(), mail.subject(), mail.text(), files);
         sql.update(
                 "INSERT INTO mail_queue VALUES (?, ?, ?, ?, ?, ?, ?, 0, 0, ?) ON CONFLICT DO NOTHING",
                 envelope.messageId(),
@@ -243,7 +245,11 @@ Body body = new Body(mail.to(), mail.subject(), mail.text(), files);
 
     private Optional<IOException> send(Body mail, String messageId) {
         try {
-            mailer.orElseThrow().send(new Mail(mail.to(), mail.subject(), mail.text()), messageId, Objects.requireNonNullElse(mail.files(), Map.of()));
+            mailer.orElseThrow()
+                    .send(
+                            new Mail(mail.to(), mail.subject(), mail.text()),
+                            messageId,
+                            Objects.requireNonNullElse(mail.files(), Map.of()));
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(e);

@@ -71,8 +71,10 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
                         "Returns a month's trial balance, income statement and journal.",
                         MONTH,
                         BOOKS),
-                (journal, _, request) -> { keeper.cards().update(journal, month(request));
-return new Reports(journal).month(month(request)); });
+                (journal, _, request) -> {
+                    keeper.cards().update(journal, month(request));
+                    return new Reports(journal).month(month(request));
+                });
         methods.stored(
                 list(
                         "get_client_money",
@@ -144,7 +146,7 @@ return new Reports(journal).month(month(request)); });
                     "month", "has not ended; the business date is " + LocalDate.ofEpochDay(keeper.today()));
         }
         keeper.cards().update(journal, month(request));
-journal.sql().update("INSERT INTO book_close VALUES (?, ?) ON CONFLICT DO NOTHING", lastDay, caller.name());
+        journal.sql().update("INSERT INTO book_close VALUES (?, ?) ON CONFLICT DO NOTHING", lastDay, caller.name());
         return new Reports(journal).month(month(request));
     }
 

@@ -49,7 +49,7 @@ public final class Bookkeeper {
 
     private final ServiceRuntime runtime;
     private final BankFolder bank;
-private final CardBooks cards;
+    private final CardBooks cards;
     private VenueMirror venue;
     private Postings postings;
     private boolean isLookDue;
@@ -60,7 +60,7 @@ private final CardBooks cards;
     public Bookkeeper(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         this.runtime = runtime;
         bank = bankFolder(config);
-cards = new CardBooks(FactClient.of(config, MoneyFacts.CARD_TOTALS));
+        cards = new CardBooks(FactClient.of(config, MoneyFacts.CARD_TOTALS));
         new BookMethods(this, new ServiceMethods<>(runtime, api, this::transact)).declare();
     }
 
@@ -126,9 +126,11 @@ cards = new CardBooks(FactClient.of(config, MoneyFacts.CARD_TOTALS));
         return problems;
     }
 
-    CardBooks cards() { return cards; }
+    CardBooks cards() {
+        return cards;
+    }
 
-Senders senders() {
+    Senders senders() {
         return venue.senders();
     }
 

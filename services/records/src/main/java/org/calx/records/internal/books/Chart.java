@@ -4,9 +4,12 @@ package org.calx.records.internal.books;
 enum Chart {
     BANK("Assets:Bank"),
     CUSTOMER_DEBTS("Assets:CustomerDebts"),
-    CARD_RECEIPTS("Assets:CardReceipts"), CARD_DEBTS("Assets:CardDebts"), SEIZED_COLLATERAL("Assets:SeizedCollateral"),
+    CARD_RECEIPTS("Assets:CardReceipts"),
+    CARD_DEBTS("Assets:CardDebts"),
+    SEIZED_COLLATERAL("Assets:SeizedCollateral"),
     CASH("Liabilities:Customers:Cash"),
-    CARD_CREDIT("Liabilities:Customers:CardCredit"), HELD("Liabilities:Customers:Held"),
+    CARD_CREDIT("Liabilities:Customers:CardCredit"),
+    HELD("Liabilities:Customers:Held"),
     DEFAULT_FUND("Liabilities:Customers:DefaultFund"),
     WITHDRAWALS("Liabilities:Customers:Withdrawals"),
     COLLATERAL("Liabilities:Customers:Collateral"),
@@ -16,13 +19,17 @@ enum Chart {
     SUSPENSE("Liabilities:Suspense"),
     SWEEPS_PAYABLE("Liabilities:SweepsPayable"),
     CAPITAL("Equity:DefaultCapital"),
-    CARD_ACCOUNT("Equity:CardAccount:Cash"), CARD_ACCOUNT_USED("Equity:CardAccount:Used"), SWEPT("Equity:Swept"),
+    CARD_ACCOUNT("Equity:CardAccount:Cash"),
+    CARD_ACCOUNT_USED("Equity:CardAccount:Used"),
+    SWEPT("Equity:Swept"),
     FEES("Income:ExchangeFees"),
     COMMISSIONS("Income:Commissions"),
     BANK_INTEREST("Income:BankInterest"),
     ROUNDING("Income:Rounding"),
     BANK_CHARGES("Expenses:BankCharges"),
-    CARD_FEES("Expenses:CardFees"), CHARGEBACKS("Expenses:Chargebacks"), CUSTOMER_INTEREST("Expenses:CustomerInterest"),
+    CARD_FEES("Expenses:CardFees"),
+    CHARGEBACKS("Expenses:Chargebacks"),
+    CUSTOMER_INTEREST("Expenses:CustomerInterest"),
     DEFAULT_LOSSES("Expenses:DefaultLosses");
 
     final String title;
@@ -37,9 +44,10 @@ enum Chart {
 
     /** Whether a credit balance counts as client money. Unexplained cash and the treasury's items may be customers', so they do. */
     boolean isClientMoney() {
-if (this == CARD_CREDIT || this == CARD_ACCOUNT) {
-// Card credit is not at the bank. The cash that stands ready for it is.
-return this == CARD_ACCOUNT; }
+        if (this == CARD_CREDIT || this == CARD_ACCOUNT) {
+            // Card credit is not at the bank. The cash that stands ready for it is.
+            return this == CARD_ACCOUNT;
+        }
         return title.startsWith("Liabilities:") && this != SWEEPS_PAYABLE;
     }
 }

@@ -18,8 +18,8 @@ record Journal(Transaction sql) {
     enum Source {
         /** The exchange's journal. */
         LEDGER,
-/** The compute market's record of card money. */
-CARDS,
+        /** The compute market's record of card money. */
+        CARDS,
         /** Bank charges, interest and sweeps, which the exchange never sees. */
         HOUSE,
         /** A bank entry that the exchange booked after the bank's date. */

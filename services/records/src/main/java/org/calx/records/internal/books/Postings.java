@@ -128,8 +128,15 @@ final class Postings {
     /** @param kind null for a balance */
     private Chart chart(int ledgerId, boolean isNegative, JournalKind kind) {
         if (ledgerId > 0) {
-            if (isNegative) { return Chart.CUSTOMER_DEBTS; }
-return venue.accounts().find(ledgerId).filter(account -> MoneyFacts.CARD_ACCOUNT_NAME.equals(account.name)).isPresent() ? Chart.CARD_ACCOUNT : Chart.CASH;
+            if (isNegative) {
+                return Chart.CUSTOMER_DEBTS;
+            }
+            return venue.accounts()
+                            .find(ledgerId)
+                            .filter(account -> MoneyFacts.CARD_ACCOUNT_NAME.equals(account.name))
+                            .isPresent()
+                    ? Chart.CARD_ACCOUNT
+                    : Chart.CASH;
         }
         if (FundPart.is(ledgerId)) {
             return Chart.DEFAULT_FUND;

@@ -56,7 +56,7 @@ record BalanceCheck(World world, Ledger ledger, Activity activity, Differences d
         for (JsonNode home :
                 inCurrency(customer.api().read("private/home.get_summary", "").get("balances"))) {
             checkMoneyView(customer, home);
-differences.compare("home", customer + "'s cash", home.get("cash"), ledger.cash(id));
+            differences.compare("home", customer + "'s cash", home.get("cash"), ledger.cash(id));
             differences.compare("home", customer + "'s held cash", home.get("held"), ledger.held(id));
             differences.compare(
                     "home",
@@ -75,13 +75,24 @@ differences.compare("home", customer + "'s cash", home.get("cash"), ledger.cash(
     }
 
     /** Beyond the ledger's total, the view has only card credit, loans, units and claims. */
-private void checkMoneyView(Customer customer, JsonNode home) {
-JsonNode money = inCurrency(customer.api().read("private/home.get_money", "").get("balances")).getFirst();
-BigDecimal card = total(customer.api().read("private/grid.get_card_credit", ""), "credit", "held");
-BigDecimal claims = sum(money.get("parts").valueStream().filter(where("kind", "fund_units", "lent", "borrowed", "unpaid_claims")), "amount");
-differences.compare("home", "all of " + customer + "'s money", money.get("total"), total(home, "total").add(card).add(claims)); }
+    private void checkMoneyView(Customer customer, JsonNode home) {
+        JsonNode money = inCurrency(
+                        customer.api().read("private/home.get_money", "").get("balances"))
+                .getFirst();
+        BigDecimal card = total(customer.api().read("private/grid.get_card_credit", ""), "credit", "held");
+        BigDecimal claims = sum(
+                money.get("parts")
+                        .valueStream()
+                        .filter(where("kind", "fund_units", "lent", "borrowed", "unpaid_claims")),
+                "amount");
+        differences.compare(
+                "home",
+                "all of " + customer + "'s money",
+                money.get("total"),
+                total(home, "total").add(card).add(claims));
+    }
 
-private void checkBooks() {
+    private void checkBooks() {
         JsonNode clientMoney = inCurrency(world.staff().read("private/records.get_client_money", ""))
                 .getFirst();
         BigDecimal bank = ledger.cash(HouseAccount.BANK).negate();

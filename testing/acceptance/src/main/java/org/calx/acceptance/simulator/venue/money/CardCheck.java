@@ -35,7 +35,7 @@ record CardCheck(
         implements Check {
     private static final String TOP_UP = "private/grid.set_top_up";
     private static final String DECIDE = "private/grid.decide_fraud_warning";
-private static final String REFUND = "private/grid.refund_card_credit";
+    private static final String REFUND = "private/grid.refund_card_credit";
 
     @Override
     public void onCall(Call call) {
@@ -75,7 +75,7 @@ private static final String REFUND = "private/grid.refund_card_credit";
             differences.compare(
                     "card-credit", customer + "'s held credit", credit.get("held"), sum(lines.stream(), "held"));
             checkView(customer, credit);
-checkTopUps(customer, lines);
+            checkTopUps(customer, lines);
             checkRefunds(customer, lines);
             all.addAll(lines);
         }
@@ -87,16 +87,46 @@ checkTopUps(customer, lines);
                     "the venue's float",
                     Cards.FLOAT.add(sum(all.stream().filter(line -> line.hasNonNull("lease_id")), "amount")),
                     ledger.cash(Cards.ACCOUNT_ID));
-differences.compare("books", "card credit less debts", booked("Liabilities:Customers:CardCredit", "Assets:CardDebts").negate(), sum(all.stream(), "amount"));
-differences.compare("card-account", "the float in the books", booked("Equity:CardAccount:Cash", "Equity:CardAccount:Used").negate(), Cards.FLOAT); } }
+            differences.compare(
+                    "books",
+                    "card credit less debts",
+                    booked("Liabilities:Customers:CardCredit", "Assets:CardDebts")
+                            .negate(),
+                    sum(all.stream(), "amount"));
+            differences.compare(
+                    "card-account",
+                    "the float in the books",
+                    booked("Equity:CardAccount:Cash", "Equity:CardAccount:Used").negate(),
+                    Cards.FLOAT);
+        }
+    }
 
-private void checkView(Customer customer, JsonNode credit) {
-Stream<JsonNode> parts = customer.api().read("private/home.get_money", "").get("balances").valueStream().flatMap(balance -> balance.get("parts").valueStream());
-differences.compare("home", customer + "'s card credit", credit.get("credit"), sum(parts.filter(where("kind", "card_credit", "frozen_card_credit", "card_debt")), "amount")); }
+    private void checkView(Customer customer, JsonNode credit) {
+        Stream<JsonNode> parts = customer.api()
+                .read("private/home.get_money", "")
+                .get("balances")
+                .valueStream()
+                .flatMap(balance -> balance.get("parts").valueStream());
+        differences.compare(
+                "home",
+                customer + "'s card credit",
+                credit.get("credit"),
+                sum(parts.filter(where("kind", "card_credit", "frozen_card_credit", "card_debt")), "amount"));
+    }
 
-/** The business date may be in the next month already. */
-private BigDecimal booked(Object... accounts) {
-return sum(world.staff().read("private/records.get_books", "'month': '%s'", YearMonth.from(world.today()).plusMonths(1)).get("balances").valueStream().filter(where("account", accounts)), "closing"); }
+    /** The business date may be in the next month already. */
+    private BigDecimal booked(Object... accounts) {
+        return sum(
+                world.staff()
+                        .read(
+                                "private/records.get_books",
+                                "'month': '%s'",
+                                YearMonth.from(world.today()).plusMonths(1))
+                        .get("balances")
+                        .valueStream()
+                        .filter(where("account", accounts)),
+                "closing");
+    }
 
     private List<JsonNode> requestsOf(Customer customer, String method) {
         return requests.stream()
@@ -124,9 +154,17 @@ return sum(world.staff().read("private/records.get_books", "'month': '%s'", Year
 
     /** A request without an amount asks for everything. */
     private void checkRefunds(Customer customer, List<JsonNode> lines) {
-        Object[] fraudulent = requests.stream().filter(call -> DECIDE.equals(call.method()) && call.params().get("refund").asBoolean()).map(call -> call.params().get("payment_id")).toArray();
-List<JsonNode> asked = requestsOf(customer, REFUND);
-        BigDecimal refunded = sum(lines.stream().filter(where("payment_id", fraudulent).negate()).filter(where("kind", "refund", "refund_failed")), "amount")
+        Object[] fraudulent = requests.stream()
+                .filter(call -> DECIDE.equals(call.method())
+                        && call.params().get("refund").asBoolean())
+                .map(call -> call.params().get("payment_id"))
+                .toArray();
+        List<JsonNode> asked = requestsOf(customer, REFUND);
+        BigDecimal refunded = sum(
+                        lines.stream()
+                                .filter(where("payment_id", fraudulent).negate())
+                                .filter(where("kind", "refund", "refund_failed")),
+                        "amount")
                 .negate();
         if (asked.stream().allMatch(request -> request.has("amount"))
                 && refunded.compareTo(sum(asked.stream(), "amount")) > 0) {
@@ -140,7 +178,13 @@ List<JsonNode> asked = requestsOf(customer, REFUND);
     /** Stripe is compared only at the end, when no poll or retry is outstanding. */
     @Override
     public void atEnd() {
-if (areAllPayersHere()) { differences.compare("card-statement", "Stripe's fees in the books", booked("Expenses:CardFees"), BigDecimal.valueOf(stripe.fees(), 2)); }
+        if (areAllPayersHere()) {
+            differences.compare(
+                    "card-statement",
+                    "Stripe's fees in the books",
+                    booked("Expenses:CardFees"),
+                    BigDecimal.valueOf(stripe.fees(), 2));
+        }
         for (Customer customer : world.customers()) {
             List<JsonNode> lines = lines(customer);
             BigDecimal paid = sum(lines.stream().filter(where("kind", "payment", "top_up")), "amount");

@@ -86,7 +86,8 @@ final class Cards {
                 action("card.pay", 0.7, this::pay, "private/grid.pay_by_card").basic(),
                 action("card.top-up", 0.2, asPayer(this::topUp), "private/grid.set_top_up", "private/grid.remove_card"),
                 action("card.refund", 0.2, asPayer(this::refund), "private/grid.refund_card_credit"),
-                action("card.warning", 0.1, this::warn, "private/grid.decide_fraud_warning"), action("card.trouble", 0.2, this::disturb),
+                action("card.warning", 0.1, this::warn, "private/grid.decide_fraud_warning"),
+                action("card.trouble", 0.2, this::disturb),
                 action("card.chargeback", 0.1, this::chargeBack, "private/grid.write_off_card_debt"));
     }
 
@@ -203,12 +204,25 @@ final class Cards {
     }
 
     /** The card's bank reports a payment. A day later the operator refunds or dismisses all that are reported. */
-private void warn(Turn turn) {
-turn.any(payments).ifPresent(payment -> atStripe(turn, payment + " is reported as fraud", () -> stripe.warnOfFraud(payment.intentId)));
-turn.world().later(Duration.ofDays(1), "fraud warnings", () -> turn.world().staff().read("private/grid.get_card_cases", "").valueStream().filter(where("kind", "fraud_warning"))
-.forEach(warning -> turn.world().staff().call("private/grid.decide_fraud_warning", "'payment_id': %s, 'refund': %b", warning.get("payment_id"), turn.chance(0.5)))); }
+    private void warn(Turn turn) {
+        turn.any(payments)
+                .ifPresent(payment ->
+                        atStripe(turn, payment + " is reported as fraud", () -> stripe.warnOfFraud(payment.intentId)));
+        turn.world().later(Duration.ofDays(1), "fraud warnings", () -> turn.world()
+                .staff()
+                .read("private/grid.get_card_cases", "")
+                .valueStream()
+                .filter(where("kind", "fraud_warning"))
+                .forEach(warning -> turn.world()
+                        .staff()
+                        .call(
+                                "private/grid.decide_fraud_warning",
+                                "'payment_id': %s, 'refund': %b",
+                                warning.get("payment_id"),
+                                turn.chance(0.5))));
+    }
 
-/** Runs on a simulated thread, because Stripe reads the clock and sends webhooks. */
+    /** Runs on a simulated thread, because Stripe reads the clock and sends webhooks. */
     private static void atStripe(Turn turn, String note, Runnable work) {
         turn.world().note("at Stripe, " + note);
         turn.world().venue().run(() -> {

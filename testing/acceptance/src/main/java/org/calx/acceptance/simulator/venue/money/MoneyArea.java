@@ -39,7 +39,13 @@ public final class MoneyArea implements Area {
                                         .basic(),
                                 Action.of("bank.withdraw", 0.7, MoneyArea::withdraw, "private/withdraw")
                                         .basic(),
-                                Action.of("bank.schedule", 0.1, MoneyArea::schedulePayouts, "private/identity.set_payout_schedule", "private/identity.end_payout_schedule"), Action.of("bank.cancel", 0.5, MoneyArea::cancel, "private/cancel_withdrawal"),
+                                Action.of(
+                                        "bank.schedule",
+                                        0.1,
+                                        MoneyArea::schedulePayouts,
+                                        "private/identity.set_payout_schedule",
+                                        "private/identity.end_payout_schedule"),
+                                Action.of("bank.cancel", 0.5, MoneyArea::cancel, "private/cancel_withdrawal"),
                                 Action.of(
                                         "books.confirm", 0.2, MoneyArea::confirm, "private/records.confirm_statement"),
                                 Action.of(
@@ -75,11 +81,24 @@ public final class MoneyArea implements Area {
     }
 
     /** Keeps all but a little of the free cash, so that the customer's other plans go on, and ends the schedule after one payout. */
-private static void schedulePayouts(Turn turn) {
-String currency = turn.world().setup().currency();
-BigDecimal keep = turn.customer().money("available_withdrawal_funds").subtract(turn.amount(1, 500)).max(BigDecimal.ZERO);
-turn.call("private/identity.set_payout_schedule", "'currency': '%s', 'every': 'day', 'address': '%s', 'keep': %s", currency, turn.customer().bankAccount(), keep.toPlainString());
-turn.world().later(Duration.ofDays(1), "ending payouts", () -> turn.call("private/identity.end_payout_schedule", "'currency': '%s'", currency)); }
+    private static void schedulePayouts(Turn turn) {
+        String currency = turn.world().setup().currency();
+        BigDecimal keep = turn.customer()
+                .money("available_withdrawal_funds")
+                .subtract(turn.amount(1, 500))
+                .max(BigDecimal.ZERO);
+        turn.call(
+                "private/identity.set_payout_schedule",
+                "'currency': '%s', 'every': 'day', 'address': '%s', 'keep': %s",
+                currency,
+                turn.customer().bankAccount(),
+                keep.toPlainString());
+        turn.world()
+                .later(
+                        Duration.ofDays(1),
+                        "ending payouts",
+                        () -> turn.call("private/identity.end_payout_schedule", "'currency': '%s'", currency));
+    }
 
     private static void deposit(Turn turn) {
         turn.world()

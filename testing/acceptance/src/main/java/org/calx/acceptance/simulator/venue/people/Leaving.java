@@ -7,7 +7,6 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.calx.acceptance.simulator.venue.story.Bank;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;

@@ -7,7 +7,6 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
-import org.calx.acceptance.simulator.venue.story.Bank;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.KnownFailure;
 import org.calx.acceptance.simulator.venue.story.Setup;
@@ -168,12 +167,11 @@ public final class PeopleArea implements Area {
 
     @Override
     public List<KnownFailure> knownFailures() {
-        return List.of(
-                KnownFailure.of(
-                        "A removed user can sign in again after the identity store has lost commits",
-                        "access-returns",
-                        "sign-in",
-                        "service-identity-turned-back"));
+        return List.of(KnownFailure.of(
+                "A removed user can sign in again after the identity store has lost commits",
+                "access-returns",
+                "sign-in",
+                "service-identity-turned-back"));
     }
 
     @Override
