@@ -3,6 +3,9 @@ export type Decimal = string;
 export type Attention = { kind: "margin_call" | "loan_in_default" | "payment_overdue" | "covenant_breached" | "payment_due" | "lease_ending"; id?: number; currency: string; amount?: Decimal; due_s: number; left_s: number };
 export type DeliveryView = { target_id: number; channel: "email" | "webhook"; state: "pending" | "sent" | "failed" | "skipped"; attempts: number; error?: string };
 export type HeldUnits = { symbol: string; units: number; currency: string; value?: Decimal; investing: Decimal };
+export type MoneyBalance = { currency: string; total: Decimal; withdrawable: Decimal; parts: Array<MoneyPart> };
+export type MoneyPart = { kind: "free_cash" | "card_credit" | "frozen_card_credit" | "margin" | "held_for_compute" | "held_for_finance" | "held_for_other" | "security" | "withdrawing" | "options" | "fund_units" | "lent" | "borrowed" | "card_debt" | "unpaid_claims"; amount: Decimal };
+export type MoneyView = { balances: Array<MoneyBalance>; unavailable: Array<string> };
 export type MonthCost = { model: string; currency: string; hours: Decimal; cost: Decimal; hedged_hours: number; hedge_price?: Decimal; hedge_result: Decimal; net_cost: Decimal };
 export type NotificationPage = { notifications: Array<NotificationView>; continuation?: string };
 export type NotificationView = { notification_id: number; time_ms: number; kind: "margin_call" | "liquidation" | "preemption" | "job_ended" | "instalment_due" | "new_key" | "new_bank_account" | "target_changed" | "test" | "fund_contribution" | "hedge_request" | "maintenance" | "rental_ending" | "orphans" | "card" | "cash" | "standing" | "access" | "contract" | "book_limit" | "default"; subject?: string; state?: string; amount?: Decimal; currency?: string; due_s?: number; deliveries: Array<DeliveryView> };
@@ -19,6 +22,8 @@ export type WorthDay = { currency: string; date: string; total: Decimal; loans_a
 export type Methods = {
   /** Returns what the account has in all services, and what needs it. */ 'private/home.get_summary': { params: Record<string, never>; result: Summary };
   /** Returns what a customer has in all services, for an operator. */ 'private/home.get_customer_summary': { params: { account_id: number }; result: Summary };
+  /** Returns all of the account's money: cash, card credit, holds, security and debts. */ 'private/home.get_money': { params: Record<string, never>; result: MoneyView };
+  /** Returns all of a customer's money, for an operator. */ 'private/home.get_customer_money': { params: { account_id: number }; result: MoneyView };
   /** Lists the account's total with loans and fund units after each of the last 400 business dates, oldest first. */ 'private/home.get_total_history': { params: Record<string, never>; result: Array<WorthDay> };
   /** Pages through the last 90 days' notifications. */ 'private/home.get_notifications': { params: { count?: number; continuation?: string }; result: NotificationPage };
   /** Lists the account's mailboxes and webhooks. */ 'private/home.get_targets': { params: Record<string, never>; result: TargetList };

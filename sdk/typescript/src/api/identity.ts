@@ -20,7 +20,7 @@ export type LoginOutcome = { state: "authorization_pending" | "approved" | "acce
 export type MadeThing = { kind: string; id: string; label: string; user_id?: number; key_id?: string; waiting_since?: number };
 export type Membership = { account_id: number; name: string; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter">; current: boolean };
 export type NewCodes = { backup_codes: Array<string> };
-export type Obligation = { kind: "cash" | "withdrawal" | "position" | "collateral" | "held_cash" | "service" | "operator"; detail: string };
+export type Obligation = { kind: "cash" | "withdrawal" | "position" | "collateral" | "held_cash" | "service" | "operator" | "unsettled" | "guarantee" | "delivery"; detail: string };
 export type OpenLogin = { address: string; is_same_network: boolean };
 export type Options = { oidc: boolean; registered_bank_accounts: boolean };
 export type OrphansDecided = { count: number };
@@ -30,6 +30,7 @@ export type Passkey = { id: string; name: string; created_at: number; used_at: n
 export type PasskeyCreation = { challenge: string; rp_id: string; rp_name: string; user_handle: string; username: string; algorithms: Array<number>; exclude: Array<string> };
 export type PasskeyRequest = { challenge: string; rp_id: string; allow: Array<string> };
 export type PayIn = { reference: string; banks: Array<Bank> };
+export type PayoutSchedule = { currency: string; every: "day" | "week" | "month"; address: string; keep: Decimal; next_date: string; problem?: string };
 export type Proof = { passkey?: string; password?: string; code?: string };
 export type Recoverable = { username: string; has_authenticator: boolean; ready_at?: number; authenticator: Authenticator };
 export type Redirect = { url: string; flow: string };
@@ -73,7 +74,7 @@ export type Methods = {
   /** Starts the wait after which a mailed link recovers without a second factor. */ 'public/identity.wait_for_recovery': { params: { token: string }; result: Recoverable };
   /** Stops a recovery that waits, or undoes one while it delays withdrawals. */ 'public/identity.stop_recovery': { params: { token: string }; result: string };
   /** Lists what keeps the account open. */ 'private/identity.get_closing': { params: Record<string, never>; result: Closing };
-  /** Permanently closes the caller's empty account, which ends all its keys and sessions. */ 'private/identity.close_account': { params: { proof: Proof }; result: string };
+  /** Permanently closes the caller's account, which ends its keys and sessions. */ 'private/identity.close_account': { params: { proof: Proof }; result: string };
   /** Lists the caller's sessions in all their accounts, newest first; an API key has none. */ 'private/identity.get_sessions': { params: Record<string, never>; result: Array<Session> };
   /** Lists a user's sessions, newest first. */ 'private/identity.get_user_sessions': { params: { user_id: number }; result: Array<Session> };
   /** Ends one of the caller's sessions at every gateway. */ 'private/identity.end_session': { params: { id: string }; result: string };
@@ -85,6 +86,9 @@ export type Methods = {
   /** Removes a bank account. */ 'private/identity.remove_bank_account': { params: { address: string }; result: BankAccount };
   /** Checks where a withdrawal may go. */ 'private/identity.check_destination': { params: { address: string }; result: BankAccount };
   /** Registers or removes a customer's bank account, which the operator has verified. */ 'private/identity.set_bank_account': { params: { account_id: number; address: string; action: "add" | "add_now" | "remove" }; result: BankAccount };
+  /** Lists the account's payout schedules. */ 'private/identity.get_payout_schedules': { params: Record<string, never>; result: Array<PayoutSchedule> };
+  /** Has the free cash of one currency withdrawn regularly, in place of an earlier schedule. */ 'private/identity.set_payout_schedule': { params: { currency: "USD" | "EUR" | "CNY"; every: "day" | "week" | "month"; address: string; keep?: Decimal | number }; result: PayoutSchedule };
+  /** Ends a payout schedule. */ 'private/identity.end_payout_schedule': { params: { currency: "USD" | "EUR" | "CNY" }; result: string };
   /** Says whether strangers can sign up, and on which terms. */ 'public/identity.get_sign_up_options': { params: Record<string, never>; result: SignUpOptions };
   /** Mails a link that opens an account. */ 'public/identity.sign_up': { params: { email: string; language?: "en" | "zh" }; result: string };
   /** Shows what a mailed link is for. */ 'public/identity.get_confirmation': { params: { token: string }; result: Confirmable };

@@ -13,6 +13,9 @@ from calx.request import Price, Request
 Attention = TypedDict("Attention", {"kind": "str", "id": NotRequired["int"], "currency": "str", "amount": NotRequired["Decimal"], "due_s": "int", "left_s": "int"})
 DeliveryView = TypedDict("DeliveryView", {"target_id": "int", "channel": "str", "state": "str", "attempts": "int", "error": NotRequired["str"]})
 HeldUnits = TypedDict("HeldUnits", {"symbol": "str", "units": "int", "currency": "str", "value": NotRequired["Decimal"], "investing": "Decimal"})
+MoneyBalance = TypedDict("MoneyBalance", {"currency": "str", "total": "Decimal", "withdrawable": "Decimal", "parts": "list[MoneyPart]"})
+MoneyPart = TypedDict("MoneyPart", {"kind": "str", "amount": "Decimal"})
+MoneyView = TypedDict("MoneyView", {"balances": "list[MoneyBalance]", "unavailable": "list[str]"})
 MonthCost = TypedDict("MonthCost", {"model": "str", "currency": "str", "hours": "Decimal", "cost": "Decimal", "hedged_hours": "int", "hedge_price": NotRequired["Decimal"], "hedge_result": "Decimal", "net_cost": "Decimal"})
 NotificationPage = TypedDict("NotificationPage", {"notifications": "list[NotificationView]", "continuation": NotRequired["str"]})
 NotificationView = TypedDict("NotificationView", {"notification_id": "int", "time_ms": "int", "kind": "str", "subject": NotRequired["str"], "state": NotRequired["str"], "amount": NotRequired["Decimal"], "currency": NotRequired["str"], "due_s": NotRequired["int"], "deliveries": "list[DeliveryView]"})
@@ -28,6 +31,7 @@ Wealth = TypedDict("Wealth", {"currency": "str", "total": "Decimal", "equity": "
 WorthDay = TypedDict("WorthDay", {"currency": "str", "date": "str", "total": "Decimal", "loans_and_units": "Decimal"})
 
 def get_summary() -> Request[Summary]: "Returns what the account has in all services, and what needs it."; return Request("private/home.get_summary", locals())
+def get_money() -> Request[MoneyView]: "Returns all of the account's money: cash, card credit, holds, security and debts."; return Request("private/home.get_money", locals())
 def get_total_history() -> Request[list[WorthDay]]: "Lists the account's total with loans and fund units after each of the last 400 business dates, oldest first."; return Request("private/home.get_total_history", locals())
 def get_notifications(*, count: int | None = None, continuation: str | None = None) -> Request[NotificationPage]: "Pages through the last 90 days' notifications."; return Request("private/home.get_notifications", locals())
 def get_targets() -> Request[TargetList]: "Lists the account's mailboxes and webhooks."; return Request("private/home.get_targets", locals())

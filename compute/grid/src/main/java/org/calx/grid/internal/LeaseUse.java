@@ -51,6 +51,14 @@ public final class LeaseUse {
     /** The last real time at which this process saw a login on it. */
     public transient long loginS;
 
+    /** Gives a numbered job its lease. A lease that was rented for a job is named after it. */
+    public static void assign(Lease lease, Job job) {
+        job.leaseId = lease.id;
+        if (lease.origin == Lease.Origin.JOB && lease.use.jobId == 0) {
+            lease.use.jobId = job.id;
+        }
+    }
+
     /** The live lease in which a lease's processes and working folder go on after its end. */
     public static Optional<Lease> successor(Lease lease) {
         return neighbours(lease)

@@ -112,10 +112,7 @@ public final class Jobs {
 
     void place(Job job, Lease lease) {
         grid.bars.require(lease, job.accountId);
-        job.leaseId = lease.id;
-        if (lease.origin == Lease.Origin.JOB && lease.use.jobId == 0) {
-            grid.changed(lease).use.jobId = job.id;
-        }
+        LeaseUse.assign(grid.changed(lease), job);
         job.explain(
                 lease,
                 LeaseUse.isCrowdedOut(job, lease, grid.nowS())

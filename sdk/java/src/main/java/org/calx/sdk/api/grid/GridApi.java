@@ -1117,6 +1117,11 @@ public final class GridApi {
         return Request.of("private/grid.get_budgets", new TypeReference<List<UserSpending>>() {});
     }
 
+    /** Returns a month's costs by workload and person, with each fee on its own line. Optional: month. */
+    public static Request<MonthlyCosts> getMonthlyCosts() {
+        return Request.of("private/grid.get_monthly_costs", MonthlyCosts.class);
+    }
+
     /** Returns a model's lowest price and free machines over time. Optional: hours. */
     public static Request<PriceHistory> getPriceHistory(String model) {
         return Request.of("public/grid.get_price_history", PriceHistory.class).with("model", model);
@@ -1167,6 +1172,18 @@ public final class GridApi {
     /** Lists each change of the account's card credit. Optional: month, count, continuation. */
     public static Request<CardLinePage> getCardActivity() {
         return Request.of("private/grid.get_card_activity", CardLinePage.class);
+    }
+
+    /** Lists fraud warnings, open chargebacks, card debts and closed accounts' unreturned credit. */
+    public static Request<List<CardCase>> getCardCases() {
+        return Request.of("private/grid.get_card_cases", new TypeReference<List<CardCase>>() {});
+    }
+
+    /** Refunds a payment that its card's bank has reported, or frees the customer's credit. */
+    public static Request<CardCreditView> decideFraudWarning(long paymentId, boolean refund) {
+        return Request.of("private/grid.decide_fraud_warning", CardCreditView.class)
+                .with("payment_id", paymentId)
+                .with("refund", refund);
     }
 
     /** Starts a checkout for credit that buys compute only. Optional: save_card. */

@@ -18,6 +18,16 @@ public final class HomeApi {
         return Request.of("private/home.get_customer_summary", Summary.class).with("account_id", accountId);
     }
 
+    /** Returns all of the account's money: cash, card credit, holds, security and debts. */
+    public static Request<MoneyView> getMoney() {
+        return Request.of("private/home.get_money", MoneyView.class);
+    }
+
+    /** Returns all of a customer's money, for an operator. */
+    public static Request<MoneyView> getCustomerMoney(long accountId) {
+        return Request.of("private/home.get_customer_money", MoneyView.class).with("account_id", accountId);
+    }
+
     /** Lists the account's total with loans and fund units after each of the last 400 business dates, oldest first. */
     public static Request<List<WorthDay>> getTotalHistory() {
         return Request.of("private/home.get_total_history", new TypeReference<List<WorthDay>>() {});

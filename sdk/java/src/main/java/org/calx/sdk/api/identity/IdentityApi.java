@@ -195,7 +195,7 @@ public final class IdentityApi {
         return Request.of("private/identity.get_closing", Closing.class);
     }
 
-    /** Permanently closes the caller's empty account, which ends all its keys and sessions. */
+    /** Permanently closes the caller's account, which ends its keys and sessions. */
     public static Request<String> closeAccount(Proof proof) {
         return Request.of("private/identity.close_account", String.class).with("proof", proof);
     }
@@ -263,6 +263,24 @@ public final class IdentityApi {
                 .with("account_id", accountId)
                 .with("address", address)
                 .with("action", action);
+    }
+
+    /** Lists the account's payout schedules. */
+    public static Request<List<PayoutSchedule>> getPayoutSchedules() {
+        return Request.of("private/identity.get_payout_schedules", new TypeReference<List<PayoutSchedule>>() {});
+    }
+
+    /** Has the free cash of one currency withdrawn regularly, in place of an earlier schedule. Optional: keep. */
+    public static Request<PayoutSchedule> setPayoutSchedule(String currency, String every, String address) {
+        return Request.of("private/identity.set_payout_schedule", PayoutSchedule.class)
+                .with("currency", currency)
+                .with("every", every)
+                .with("address", address);
+    }
+
+    /** Ends a payout schedule. */
+    public static Request<String> endPayoutSchedule(String currency) {
+        return Request.of("private/identity.end_payout_schedule", String.class).with("currency", currency);
     }
 
     /** Says whether strangers can sign up, and on which terms. */

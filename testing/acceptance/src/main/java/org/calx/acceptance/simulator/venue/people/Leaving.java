@@ -2,9 +2,8 @@ package org.calx.acceptance.simulator.venue.people;
 
 import static org.calx.acceptance.simulator.venue.story.Rows.where;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.calx.acceptance.simulator.venue.story.Call;
@@ -55,13 +54,13 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
             return;
         }
         Person admin = people.admin(turn);
-        String currency = world.setup().currency();
+
         JsonNode open = admin.session().read("private/identity.get_closing", "").get("obligations");
         world.note(customer + " wants to close, and has " + open);
         List<String> left = open.valueStream()
                 .filter(where("kind", "withdrawal").negate())
                 .filter(where("kind", "cash")
-                        .and(each -> each.get("detail").asString().endsWith(currency))
+                        .and(each -> !each.get("detail").asString().startsWith("-"))
                         .negate())
                 .map(each -> where("kind", "held_cash").test(each)
                         ? " held"
@@ -95,21 +94,30 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
 
     private void withdrawAll(Customer customer) {
         world.bank().payWithdrawals();
-        BigDecimal cash = customer.money("balance").setScale(2, RoundingMode.DOWN);
-        if (cash.signum() > 0) {
-            customer.api()
-                    .attempt(
-                            "private/withdraw",
-                            "'currency': '%s', 'amount': %s, 'address': '%s'",
-                            world.setup().currency(),
-                            cash,
-                            customer.bankAccount());
+        List<JsonNode> foreign = new ArrayList<>();
+        for (JsonNode balance :
+                customer.api().read("private/home.get_money", "").get("balances")) {
+            if (balance.get("withdrawable").decimalValue().signum() > 0) {
+                Call withdrawal = customer.api()
+                        .attempt(
+                                "private/withdraw",
+                                "'currency': %s, 'amount': %s, 'address': '%s'",
+                                balance.get("currency"),
+                                balance.get("withdrawable"),
+                                customer.bankAccount());
+                if (withdrawal.isOk()
+                        && !where("currency", world.setup().currency()).test(balance)) {
+                    foreign.add(withdrawal.result().get("id"));
+                }
+            }
         }
         // Taking all out may open a case, which holds the payment.
         world.venue().runFor(Duration.ofSeconds(2));
         officers.clearDesk();
         world.venue().runFor(Duration.ofSeconds(2));
         world.bank().payWithdrawals();
+        // The simulated bank has only the main currency.
+        foreign.forEach(id -> world.operate("withdrawals", "--paid", id));
     }
 
     private void onClosed(Customer customer) {
