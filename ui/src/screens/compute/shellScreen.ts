@@ -3,6 +3,9 @@ import { Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';
 import { ShellLink } from './shellLink';
 
+/** A shell that is squeezed for a moment redraws its prompt over earlier lines. */
+const MIN_WIDTH_PX = 100;
+
 export interface Shell {
   /** Resolves to why the shell has ended; the screen stays readable until it is closed. */
   ended: Promise<string>;
@@ -18,7 +21,7 @@ export async function showShell(
   const terminal = new Terminal({ fontFamily: 'Menlo, Consolas, monospace', fontSize: 13, scrollback: 5000 });
   const link = new ShellLink((await open({ columns: terminal.cols, rows: terminal.rows })).ticket);
   const fit = new FitAddon();
-  const sizes = new ResizeObserver(() => fit.fit());
+  const sizes = new ResizeObserver(() => element.clientWidth >= MIN_WIDTH_PX && fit.fit());
   const hangUp = () => link.close();
   terminal.loadAddon(fit);
   terminal.onData((text) => link.type(text));

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { Button, Table } from '../../../kit';
 import { useTranslated } from '../../../sections/section';
+import { GetCalx } from '../../shared/GetCalx';
 import { saveTable } from '../saveTable';
 import { inChinese } from './notes';
 import { TEXTS } from './texts';
@@ -73,7 +74,7 @@ export function Figures({ title, rows, columns, action, fileName }: Props) {
 /** What the service has left out or assumed. It writes them in English, which stays where no translation is known. */
 export function Notes({ notes }: { notes: string[] }) {
   const translate = useTranslated<typeof inChinese>({ en: () => undefined, zh: inChinese });
-  return notes.map((note) => {
+  const paragraphs = notes.map((note) => {
     const translated = translate(note);
     return (
       <p key={note} className="muted" lang={translated ? undefined : 'en'}>
@@ -81,4 +82,5 @@ export function Notes({ notes }: { notes: string[] }) {
       </p>
     );
   });
+  return <>{paragraphs}{notes.some((note) => (translate(note) ?? note).includes('calx compute')) && <GetCalx />}</>;
 }

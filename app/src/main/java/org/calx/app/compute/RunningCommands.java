@@ -2,7 +2,6 @@ package org.calx.app.compute;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -239,7 +238,7 @@ final class RunningCommands {
             SshCommands ssh = ssh(
                     StartCommands.isName(target()) ? instances().get(target()).diskLeaseId() : leaseOf(target()));
             String host = "calx-" + target() + job().map(id -> "-" + id).orElse("");
-            boolean isAlias = StartCommands.isName(target()) && job().isEmpty() && !isConfigured(target());
+            boolean isAlias = StartCommands.isName(target()) && job().isEmpty() && !SshFiles.isConfigured(target());
             String config = ssh.config().replaceFirst(ssh.host(), isAlias ? host + " " + target() : host);
             Path folder = Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")), ".ssh");
             String text = writes
@@ -247,19 +246,6 @@ final class RunningCommands {
                             + (isAlias ? target() : host)
                     : config;
             terminal().result(Map.of("host", host, "config", config), () -> text);
-        }
-
-        /** Asks OpenSSH, which knows the user's includes and patterns, whether a section other than ours and {@code Host *} applies. */
-        private static boolean isConfigured(String host) {
-            try {
-                Process ssh = new ProcessBuilder("ssh", "-vG", "--", host)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-                String log = new String(ssh.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-                return log.lines().anyMatch(line -> line.matches(".*: Applying options for (?!\\*$|calx-).*"));
-            } catch (IOException noOpenSsh) {
-                return false;
-            }
         }
     }
 

@@ -36,6 +36,19 @@ final class SshFiles {
         }
     }
 
+    /** Asks OpenSSH, which knows the user's includes and patterns, whether a section other than ours and {@code Host *} applies. */
+    static boolean isConfigured(String host) {
+        try {
+            Process ssh = new ProcessBuilder("ssh", "-vG", "--", host)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            String log = new String(ssh.getErrorStream().readAllBytes(), UTF_8);
+            return log.lines().anyMatch(line -> line.matches(".*: Applying options for (?!\\*$|calx-).*"));
+        } catch (IOException noOpenSsh) {
+            return false;
+        }
+    }
+
     private static void generate(Path key) {
         try {
             PrivateFiles.createFolder(key.getParent());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.HOUR;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -128,6 +129,37 @@ class ColleaguesTest extends RelayTestBase {
 
         assertThat(call(ADMIN, "cancel_job", "'job_id': %d", job).path("state").asString())
                 .isEqualTo("cancelled");
+    }
+
+    @Test
+    void aTerminalEndsWhenItsJobIsNoLongerShared() throws IOException {
+        announce(8, 'c');
+        long job = running(RENTER);
+        String share = "'kind': 'job', 'id': '%d', 'shared': %s";
+        call(RENTER, "set_sharing", share, job, true);
+        String ticket = call(
+                        TRADER,
+                        "open_terminal",
+                        "'columns': 80, 'rows': 24, 'lease_id': %d",
+                        grid().jobs.get(job).leaseId)
+                .path("ticket")
+                .asString();
+        market.skip(1);
+        assertThat(type(ticket, 0)).isEqualTo(200);
+
+        call(RENTER, "set_sharing", share, job, false);
+        market.skip(1);
+
+        assertThat(type(ticket, 1)).isEqualTo(404);
+        assertThat(sync().sessions()).isEmpty();
+    }
+
+    private int type(String ticket, int offset) throws IOException {
+        return market.grid
+                .api
+                .data()
+                .handle("PUT", "tunnel/" + offset, ticket, new ByteArrayInputStream(new byte[1]))
+                .status();
     }
 
     @Test

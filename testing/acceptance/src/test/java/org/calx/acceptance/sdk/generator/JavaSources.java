@@ -56,9 +56,11 @@ final class JavaSources {
         namespace.types.forEach((name, schema) -> files.put(folder + name + ".java", file(record(name, schema))));
         Map<String, List<MethodDeclaration>> groups = new TreeMap<>();
         namespace.groups.forEach((title, methods) -> methods.forEach(method -> groups.computeIfAbsent(
-                        JOB_METHODS.matcher(method.name()).matches()
-                                ? "jobs"
-                                : SERVING_METHODS.matcher(method.name()).matches() ? "serving" : title,
+                        method.name().matches("\\w+/identity\\.\\w+_login")
+                                ? "logins"
+                                : JOB_METHODS.matcher(method.name()).matches()
+                                        ? "jobs"
+                                        : SERVING_METHODS.matcher(method.name()).matches() ? "serving" : title,
                         _ -> new ArrayList<>())
                 .add(method)));
         groups.forEach((title, methods) -> {

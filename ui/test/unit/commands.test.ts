@@ -1,0 +1,21 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+const read = (folder: string, pattern: RegExp) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => pattern.test(name))
+    .map((name) => ({ name, text: readFileSync(`${folder}/${name}`, 'utf8') }));
+
+const sources = read('src', /\.tsx?$/);
+
+test('the Python client has every compute command that the page names', () => {
+  const python = read('../sdk/python/src/calx', /^\w+\.py$/).map(({ text }) => text).join();
+  const named = sources.flatMap(({ text }) => [...text.matchAll(/calx compute ([a-z-]+)/g)].map((found) => found[1]));
+  expect(named).toContain('ssh');
+  expect(named.filter((name) => !new RegExp(`add(_parser)?\\(\\s*"${name}"`).test(python))).toEqual([]);
+});
+
+test('a screen that shows a customer’s command also shows how to get it', () => {
+  const screens = sources.filter(({ text }) => text.includes('<Code>') && /calx (compute|provider|audit) /.test(text));
+  expect(screens.filter(({ text }) => !text.includes('GetCalx')).map(({ name }) => name)).toEqual([]);
+});
