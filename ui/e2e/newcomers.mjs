@@ -56,6 +56,7 @@ async function provide() {
   await tab.getByTestId('account').waitFor({ timeout: SLOW_MS });
   await tab.goto(`${origin}/#compute/provide`);
   type(provider, await shown(tab, 'install.sh'));
+  await tab.locator('ol [name=outbound]').uncheck();
   for (const [name, value] of Object.entries({ name: 'rack', region: 'DE', price: '0.05' })) {
     await tab.locator(`ol [name=${name}]`).fill(value);
   }
@@ -97,7 +98,7 @@ async function setUpBuyer() {
   assert.equal(await logIn(line.replace('calx', java), 'Confirm'), 0);
   const first = storedKey();
   assert.equal(await logIn(line, 'Confirm'), 0);
-  assert.deepEqual([await works(first), await works(storedKey())], [false, true]);
+  assert.deepEqual([await works(first), await works(storedKey())], [true, true]);
 }
 
 async function useCommands() {
@@ -113,9 +114,12 @@ async function useCommands() {
   }
   assert.match(type(buyer, 'calx compute tender'), /tenders/);
   assert.match(type(buyer, 'calx hedge plan --help'), /Usage/);
-  const key = storedKey();
-  type(buyer, `${java} compute logout`);
-  assert.equal(await works(key), false);
+  const { client_id, client_secret } = storedKey();
+  for (const client of [java, 'calx']) {
+    type(buyer, 'calx compute logout');
+    execFileSync(client, ['compute', 'login', origin], { ...buyer, input: `${client_id}\n${client_secret}\n` });
+    assert.equal(storedKey().client_id, client_id, 'a script can pipe its key');
+  }
 }
 
 async function enter(line, printed) {

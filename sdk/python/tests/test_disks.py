@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import Mock, patch
 
-from calx import compute
+from calx import _arguments, compute
 from calx.archives import Store
 from calx.errors import CalxError
 from calx.request import Request
@@ -36,7 +36,7 @@ class DiskTest(unittest.TestCase):
         self.assertRaisesRegex(CalxError, "lease 18 has no", self._run, "18", "--fetch", "x")
 
     def _run(self, *words: str) -> str:
-        options = compute._parser().parse_args(["disk", "--url", "http://venue.invalid", *words])
+        options = _arguments.build("calx compute")[0].parse_args(["disk", "--url", "http://venue.invalid", *words])
         out = io.StringIO()
         with patch.object(Store, "_get", self._piece), contextlib.redirect_stdout(out), contextlib.redirect_stderr(out):
             compute._call(Mock(send=self._send), options)

@@ -9,7 +9,9 @@ const read = (folder: string, pattern: RegExp) =>
 const sources = read('src', /\.tsx?$/);
 
 test('the Python client has every compute command that the page names', () => {
-  const python = read('../sdk/python/src/calx', /^\w+\.py$/).map(({ text }) => text).join();
+  const python = read('../sdk/python/src/calx', /^\w+\.py$/)
+    .map(({ text }) => text)
+    .join();
   const named = sources.flatMap(({ text }) => [...text.matchAll(/calx compute ([a-z-]+)/g)].map((found) => found[1]));
   expect(named).toContain('ssh');
   expect(named.filter((name) => !new RegExp(`add(_parser)?\\(\\s*"${name}"`).test(python))).toEqual([]);

@@ -41,7 +41,7 @@ def obtain_key(client: Client, venue: str) -> dict[str, Any] | None:
         except CalxError:
             continue  # The venue may be back before the code expires.
         if "client_id" in outcome and "client_secret" in outcome:
-            return {"client_id": outcome["client_id"], "client_secret": outcome["client_secret"], "from_browser": True}
+            return {"client_id": outcome["client_id"], "client_secret": outcome["client_secret"]}
         if outcome["state"] == "access_denied":
             raise CalxError("not logged in: it was denied in the browser")
         if outcome["state"] != "authorization_pending":

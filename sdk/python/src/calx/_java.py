@@ -37,7 +37,7 @@ def run(words: Sequence[str]) -> int:
 
 
 def _find_java(build: Path) -> str:
-    homes = [build / "runtime", *filter(None, [os.environ.get("JAVA_HOME")])]
+    homes = [str(build / "runtime"), *filter(None, [os.environ.get("JAVA_HOME")])]
     for java in filter(None, map(shutil.which, [*(str(Path(home, "bin", "java")) for home in homes), "java"])):
         if b'version "25' in subprocess.run([java, "-version"], capture_output=True, check=False).stderr:
             return java

@@ -1,6 +1,5 @@
 """The API keys that `login` has stored. `calx compute` uses the same file. A key goes only to its own venue."""
 
-import contextlib
 import getpass
 import json
 import os
@@ -11,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from calx import _browser_login
-from calx.api import exchange, grid
+from calx.api import grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
 
@@ -49,9 +48,7 @@ def log_in(url: str, with_key: bool = False) -> str:
         except ApiError as error:
             reason = error.data.get("reason", error.name) if isinstance(error.data, dict) else error.name
             print(f"This key cannot start or rent anything: {reason}", file=sys.stderr)
-    _write({"url": venue, "keys": _read()["keys"] | {venue: new}})
-    if (old := logins["keys"].get(venue)) and old["client_id"] != new["client_id"]:
-        _revoke(venue, old)
+    _write({"url": venue, "keys": logins["keys"] | {venue: new}})
     return f"Logged in to {venue}. The key is in {_file()}, which only you can read."
 
 
@@ -62,22 +59,11 @@ def log_out(url: str | None) -> str:
     if venue not in logins["keys"]:
         others = ", ".join(logins["keys"])
         raise CalxError(f"name one of your logins: {others}" if others else "you are not logged in")
-    old = logins["keys"].pop(venue)
+    del logins["keys"][venue]
     if logins.get("url") == venue:
         del logins["url"]
     _write(logins)
-    if _revoke(venue, old):
-        return "Logged out. The key is revoked."
     return f"Logged out. The key stays valid until you revoke it at {venue}/#security/keys"
-
-
-def _revoke(venue: str, stored: dict[str, Any]) -> bool:
-    """Revokes a key that was made for a login. One that the user gave may have other uses."""
-    if stored.get("from_browser"):
-        with contextlib.suppress(CalxError), Client(venue, stored["client_id"], stored["client_secret"]) as client:
-            client.send(exchange.remove_api_key(id=stored["client_id"]))
-            return True
-    return False
 
 
 def _ask_for_key(venue: str) -> dict[str, Any]:

@@ -71,7 +71,11 @@ export function InstanceCard({ instance, currency, isOwnPage }: Props & { isOwnP
             </LinkButton>
           ))}
           {mayRent && <Actions instance={instance} currency={currency} />}
-          {!isOwnPage && <LinkButton href={`#compute/instances/${name}`}>{state === 'running' ? i.withTerminal : i.details}</LinkButton>}
+          {!isOwnPage && (
+            <LinkButton href={`#compute/instances/${name}`}>
+              {state === 'running' ? i.withTerminal : i.details}
+            </LinkButton>
+          )}
         </Row>
       </Body>
       {endpoints.length > 0 && !isOwnPage && <Note>{i.openNote}</Note>}

@@ -48,8 +48,8 @@ export function InstancePage({ name, currency }: { name: string; currency: strin
   const answer = usePolled<Instance>('private/grid.get_instance', { name });
   return (
     <Page title={name} back={{ href: '#compute/instances', text: t.pages.instances.title }}>
-{/* A failed query must not end the shell. */}
-<TerminalPanel leaseId={answer.value?.state === 'running' ? answer.value.lease_id : undefined} />
+      {/* A failed query must not end the shell. */}
+      <TerminalPanel leaseId={answer.value?.state === 'running' ? answer.value.lease_id : undefined} />
       <Loaded answer={answer}>
         {(instance) => (
           <>

@@ -9,10 +9,14 @@ import { useGrid } from './useGrid';
 export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currency: string }) {
   const { t, call, mayProvide } = useGrid();
   const [joining, setJoining] = useState<{ name: string; command: string }>();
+  const [isOutbound, setOutbound] = useState(true);
   const create = async ({ name, region, price }: Record<'name' | 'region' | 'price', string>) => {
     const { token } = await call<{ token: string }>('create_join_token');
     const options = `--token ${token} --name ${name} --region ${region.toUpperCase()} --price ${price}`;
-    setJoining({ name, command: `sudo calx provider join --url ${venueUrl()} ${options}` });
+    setJoining({
+      name,
+      command: `sudo calx provider join --url ${venueUrl()} ${options} --${isOutbound ? '' : 'no-'}outbound`,
+    });
     return false;
   };
   const hasJoined = clusters.some(({ name }) => name === joining?.name);
@@ -38,6 +42,15 @@ export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currenc
                 { name: 'name', label: t.join.name, placeholder: 'rack-7', pattern: '[\\w.\\-]+' },
                 { name: 'region', label: t.region, placeholder: 'DE', pattern: '[\\w\\-]+' },
                 { name: 'price', label: `${t.eachHour} (${currency})`, number: 'decimal' },
+                {
+                  name: 'outbound',
+                  label: t.join.outbound,
+                  type: 'checkbox',
+                  required: false,
+                  wide: true,
+                  checked: isOutbound,
+                  onChange: () => setOutbound(!isOutbound),
+                },
               ]}
               submit={t.token}
               disabled={!mayProvide}

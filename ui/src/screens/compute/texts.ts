@@ -112,6 +112,8 @@ const en = {
     title: 'Add a cluster',
     manual: 'Slurm, Kubernetes and more',
     scan: 'Check the machine',
+    outbound:
+      'Let jobs reach the internet, as most buyers need. Private networks stay barred. This needs the packages slirp4netns and iproute2.',
     install: 'Install the agent',
     installNote:
       'The machine needs Linux, the GPU’s driver, and Docker or Podman. The agent comes from this venue, with its own Java runtime.',
@@ -248,6 +250,7 @@ const zh: typeof en = {
     title: '添加集群',
     manual: 'Slurm、Kubernetes 等',
     scan: '检查机器',
+    outbound: '允许作业访问互联网（多数买方需要），私有网络仍禁止访问。需要安装 slirp4netns 和 iproute2 软件包。',
     install: '安装代理',
     installNote: '机器需要 Linux、GPU 驱动以及 Docker 或 Podman。代理由本交易场所提供，自带 Java 运行时。',
     scanNote: '未通过的检查会给出解决办法。此步骤无需账户。',

@@ -82,5 +82,10 @@ export function Notes({ notes }: { notes: string[] }) {
       </p>
     );
   });
-  return <>{paragraphs}{notes.some((note) => (translate(note) ?? note).includes('calx compute')) && <GetCalx />}</>;
+  return (
+    <>
+      {paragraphs}
+      {notes.some((note) => (translate(note) ?? note).includes('calx compute')) && <GetCalx />}
+    </>
+  );
 }

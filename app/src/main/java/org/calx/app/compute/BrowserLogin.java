@@ -80,8 +80,7 @@ record BrowserLogin(Rpc rpc, JsonNode started) {
                 case "approved" ->
                     Optional.of(new Logins.Key(
                             outcome.path("client_id").asString(),
-                            outcome.path("client_secret").asString(),
-                            true));
+                            outcome.path("client_secret").asString()));
                 case "access_denied" ->
                     throw new UserError(ExitCode.FAILED, "not logged in: it was denied in the browser");
                 default -> throw expired();

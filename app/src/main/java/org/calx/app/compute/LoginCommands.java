@@ -26,21 +26,6 @@ import tools.jackson.databind.JsonNode;
 final class LoginCommands {
     private LoginCommands() {}
 
-    record Revocation(String id) {}
-
-    /** Revokes a key that was made for a login, and returns whether that was done. A key that the user gave may have other uses. */
-    private static boolean revoke(String venue, Logins.Key key) {
-        if (!key.fromBrowser()) {
-            return false;
-        }
-        try (HttpRpc own = new HttpRpc(venue, key.clientId(), key.clientSecret())) {
-            own.call("private/remove_api_key", new Revocation(key.clientId()), JsonNode.class);
-            return true;
-        } catch (RpcException _) {
-            return false;
-        }
-    }
-
     @Command(
             name = "login",
             description =
@@ -66,9 +51,6 @@ final class LoginCommands {
                     warnUnlessItMayTrade(own);
                 }
                 logins.add(venue, key);
-                logins.key(venue)
-                        .filter(old -> !old.clientId().equals(key.clientId()))
-                        .ifPresent(old -> revoke(venue, old));
             } catch (RpcException e) {
                 throw new UserError(
                         e.isTransient() || e.isUnknownMethod() ? ExitCode.UNAVAILABLE : ExitCode.FAILED,
@@ -139,9 +121,7 @@ final class LoginCommands {
         }
     }
 
-    @Command(
-            name = "logout",
-            description = "Remove a login from this machine, and revoke its key if the browser made it.")
+    @Command(name = "logout", description = "Remove a stored API key from this machine.")
     static final class LogoutCommand implements Runnable {
         @Parameters(paramLabel = "URL", arity = "0..1", description = "The venue (default: that of the latest login).")
         private String url;
@@ -160,10 +140,7 @@ final class LoginCommands {
                                     : "name one of your logins: "
                                             + String.join(", ", logins.keys().keySet())));
             logins.remove(venue);
-            System.out.println(
-                    revoke(venue, logins.key(venue).orElseThrow())
-                            ? "Logged out. The key is revoked."
-                            : "Logged out. The key stays valid until you revoke it at " + venue + "/#security/keys");
+            System.out.println("Logged out. The key stays valid until you revoke it at " + venue + "/#security/keys");
         }
     }
 }

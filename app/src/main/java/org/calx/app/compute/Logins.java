@@ -22,12 +22,7 @@ import tools.jackson.databind.JsonNode;
  * @param keys by the venue's URL
  */
 record Logins(Path file, Optional<String> url, Map<String, Key> keys) {
-    /** A key from the browser was made for this login alone, and is revoked with it. */
-    record Key(String clientId, String clientSecret, boolean fromBrowser) {
-        Key(String clientId, String clientSecret) {
-            this(clientId, clientSecret, false);
-        }
-    }
+    record Key(String clientId, String clientSecret) {}
 
     static Path usersFile() {
         Map<String, String> env = System.getenv();
@@ -53,8 +48,7 @@ record Logins(Path file, Optional<String> url, Map<String, Key> keys) {
                             venue,
                             new Key(
                                     key.required("client_id").asString(),
-                                    key.required("client_secret").asString(),
-                                    key.path("from_browser").asBoolean(false))));
+                                    key.required("client_secret").asString())));
             return new Logins(file, root.path("url").stringValueOpt(), keys);
         } catch (NoSuchFileException none) {
             return new Logins(file, Optional.empty(), Map.of());

@@ -137,8 +137,10 @@ class ColleaguesTest extends RelayTestBase {
         long job = running(RENTER);
         String share = "'kind': 'job', 'id': '%d', 'shared': %s";
         call(RENTER, "set_sharing", share, job, true);
+        // The fixture's sessions are not in the log, so a tunnel would end with their key.
+        Caller keyless = new Caller(ALICE, "", 0, "", ApiKey.CUSTOMER_SCOPES, 8, "");
         String ticket = call(
-                        TRADER,
+                        keyless,
                         "open_terminal",
                         "'columns': 80, 'rows': 24, 'lease_id': %d",
                         grid().jobs.get(job).leaseId)

@@ -23,7 +23,10 @@ public final class LoginsApi {
 
     /** Hands an API key to the program that shows this code. */
     public static Request<String> approveLogin(String userCode, String keyId, String secret) {
-        return Request.of("private/identity.approve_login", String.class).with("user_code", userCode).with("key_id", keyId).with("secret", secret);
+        return Request.of("private/identity.approve_login", String.class)
+                .with("user_code", userCode)
+                .with("key_id", keyId)
+                .with("secret", secret);
     }
 
     /** Rejects a program's login. */
