@@ -37,7 +37,7 @@ public record Sites(Site self, Site other, Pinned pinned) {
             "page-url",
             "proxy",
             "runtime",
-            "backups",
+            "backups", "archive",
             "targets-file",
             "metrics-address",
             "services");

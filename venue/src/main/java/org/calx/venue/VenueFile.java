@@ -58,7 +58,7 @@ public final class VenueFile {
             "keep-snapshots",
             "keep-events",
             "keep-days",
-            "backups",
+            "backups", "archive",
             "cold",
             "database",
             "files",

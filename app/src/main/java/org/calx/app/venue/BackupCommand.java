@@ -1,9 +1,12 @@
 package org.calx.app.venue;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.venue.VenueFolder;
@@ -13,9 +16,12 @@ import org.calx.venue.backup.Restore;
 import org.calx.venue.internal.AgeKeys;
 import org.calx.venue.internal.BackupSource;
 import org.calx.venue.internal.ColdGaps;
+import org.calx.venue.internal.HeldFiles;
 import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.archive.ArchiveProcess;
 import org.calx.venue.internal.readiness.Proof;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,7 +47,14 @@ public final class BackupCommand implements Callable<Integer> {
             description = "Encrypt it for this public key, from calx backup key. Repeat it for several.")
     private List<String> recipients = List.of();
 
-    /** For the schedule. */
+    @Option(names = "--keep-files", paramLabel = "DAYS", description = "If customers' files are in a bucket, how long it keeps those of this backup (default: 35).")
+private int keepFilesDays = 35;
+
+/** For {@code calx up}. */
+@Option(names = ArchiveProcess.OPTION, hidden = true)
+private boolean archives;
+
+/** For the schedule. */
     @Option(names = "--pieces", hidden = true)
     private Path pieces;
 
@@ -51,7 +64,14 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (path == null || out == null) {
+        if (archives && path != null) {
+ArchiveProcess.run(VenueFolder.of(path), System.in, System.err::println);
+return ExitCode.OK;
+}
+if (keepFilesDays < 0) {
+throw new UserError(ExitCode.USAGE, "--keep-files must be 0 or more days");
+}
+if (path == null || out == null) {
             throw new UserError(ExitCode.USAGE, "give the venue and a new file: calx backup DIR --out FILE");
         }
         try {
@@ -59,7 +79,11 @@ public final class BackupCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new UserError(ExitCode.USAGE, "--recipient is not a public key: " + e.getMessage(), e);
         }
-        Manifest manifest = write(VenueFolder.of(path));
+        if (keepFilesDays > 0) {
+Instant now = Environment.now();
+HeldFiles.forBackup(VenueFolder.of(path), "manual", now, now.plus(Duration.ofDays(keepFilesDays)).toEpochMilli()).ifPresent(text -> System.err.println("calx: " + text));
+}
+Manifest manifest = write(VenueFolder.of(path));
         if (!linksCold) {
             Proof.BACKUP.write(VenueFolder.of(path), manifest.created() + "\n");
         }
@@ -124,11 +148,11 @@ public final class BackupCommand implements Callable<Integer> {
             name = "verify",
             description = "Replay a backup and compare its state digest with the one that the venue had.")
     static final class Verify implements Callable<Integer> {
-        @Parameters(paramLabel = "FILE", description = "The backup.")
-        private Path file;
+        @Parameters(paramLabel = "FILE", description = "The backup, or an archive's folder or s3:// address.")
+private String place;
 
-        @Option(names = "--key", paramLabel = "FILE", description = "The private key of an encrypted backup.")
-        private Path key;
+        @Mixin
+private SourceOptions options;
 
         @Option(names = "--event", paramLabel = "N", description = "Also print the digest after this event.")
         private Long event;
@@ -147,13 +171,17 @@ public final class BackupCommand implements Callable<Integer> {
             if (digest != null && event == null) {
                 throw new UserError(ExitCode.USAGE, "--digest needs --event, since every command changes the digest");
             }
-            BackupSource source = new BackupSource(file, Optional.ofNullable(key));
-            Restore.Verified verified = Restore.verify(source, workFolder, Optional.ofNullable(event));
-            if (digest != null && verified.digests().stream().noneMatch(digest::equalsIgnoreCase)) {
+            BackupSource source;
+Restore.Verified verified;
+try (SourceOptions opened = options) {
+source = opened.open(place);
+verified = Restore.verify(source, workFolder, Optional.ofNullable(event));
+}
+if (digest != null && verified.digests().stream().noneMatch(digest::equalsIgnoreCase)) {
                 throw new UserError(
                         ExitCode.FAILED,
                         "%s has digest %s at event %d, not %s"
-                                .formatted(file, verified.digests().getFirst(), event, digest));
+                                .formatted(place, verified.digests().getFirst(), event, digest));
             }
             System.out.println("verified " + origin(source, verified.manifest()) + ": " + summary(verified.manifest()));
             verified.digests().forEach(each -> System.out.println("event " + event + ", digest " + each));

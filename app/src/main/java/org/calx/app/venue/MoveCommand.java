@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.move.Move;
 import picocli.CommandLine.Command;
@@ -38,12 +39,18 @@ public final class MoveCommand implements Callable<Integer> {
                     + " and AWS_ENDPOINT_URL or AWS_REGION.")
     private String files;
 
+@Option(names = "--role", paramLabel = "instance|pod", description = "Reach the bucket by this machine's or this pod's role, in place of keys.")
+private String role;
+
     @Override
     public Integer call() {
         if (database == null && files == null) {
             throw new UserError(ExitCode.USAGE, "give --database, --files or both");
         }
-        new Move(VenueFolder.of(path), System.out::println)
+        if (role != null && (files == null || !S3Folder.isRole(role))) {
+throw new UserError(ExitCode.USAGE, "--role must be instance or pod, and needs --files");
+}
+new Move(VenueFolder.of(path), System.out::println).withRole(Optional.ofNullable(role))
                 .run(Optional.ofNullable(database), Optional.ofNullable(files), System.getenv());
         return ExitCode.OK;
     }

@@ -27,6 +27,7 @@ import org.calx.venue.internal.IdleStores;
 import org.calx.venue.internal.Release;
 import org.calx.venue.internal.StatusExporter;
 import org.calx.venue.internal.WireGuard;
+import org.calx.venue.internal.archive.ArchiveProcess;
 import org.calx.venue.internal.hosts.HostAgent;
 import org.calx.venue.internal.readiness.ClaimLink;
 import org.calx.venue.internal.upgrade.Handover;
@@ -183,7 +184,8 @@ public final class UpCommand implements Callable<Integer> {
             isUpgrade = false;
         }
         Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);
-        Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
+        Runnable stopArchiving = ArchiveProcess.start(folder, Main.class.getName(), UpCommand::notice);
+Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
         Runnable stopWatching = IdleStores.start(folder, UpCommand::notice);
         Runnable stopExporting =
                 StatusExporter.start(folder, () -> VenueHealth.of(folder).healthy(), UpCommand::notice);
@@ -202,6 +204,7 @@ public final class UpCommand implements Callable<Integer> {
             stopExporting.run();
             stopWatching.run();
             stopMoving.run();
+stopArchiving.run();
             stopBackups.run();
         };
     }

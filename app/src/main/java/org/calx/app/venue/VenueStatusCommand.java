@@ -1,11 +1,16 @@
 package org.calx.app.venue;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueHealth;
+import org.calx.venue.internal.ArchiveState;
+import org.calx.venue.internal.DatabaseFacts;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.LocalState;
 import org.calx.venue.internal.Release;
@@ -42,14 +47,19 @@ public final class VenueStatusCommand implements Callable<Integer> {
         }
         VenueHealth health = VenueHealth.of(folder);
         Optional<String> version = Release.running(folder);
-        if (json) {
+        Optional<ArchiveState> archive = ArchiveState.read(folder).filter(_ -> health.running());
+List<String> notes = new ArrayList<>(LocalState.notes(folder));
+notes.addAll(health.running() ? DatabaseFacts.notes(folder) : List.of());
+if (json) {
             ObjectNode fields = JsonMapper.shared().valueToTree(health);
-            LocalState.notes(folder).forEach(fields.putArray("notes")::add);
+            archive.filter(state -> state.event() > 0).ifPresent(state -> fields.put("archiveLagMs", state.lagMs(Environment.now())));
+notes.forEach(fields.putArray("notes")::add);
             System.out.println(fields.put("version", version.orElse(null)).put("copy", LiveMark.isCopy(folder)));
         } else if (health.running()) {
             version.ifPresent(text -> System.out.println("calx " + text));
             health.lines().forEach(System.out::println);
-            LocalState.notes(folder).forEach(note -> System.out.println("note: " + note));
+            archive.ifPresent(state -> System.out.println(state.summary(Environment.now())));
+notes.forEach(note -> System.out.println("note: " + note));
         } else {
             System.out.println("The venue is not running; start it with: calx up " + VenueFolder.quoted(path));
             health.problems().forEach(System.out::println);

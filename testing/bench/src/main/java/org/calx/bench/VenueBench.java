@@ -86,7 +86,10 @@ final class VenueBench implements Callable<Integer> {
             description = "Keep the venue here, or go on with the one that is.")
     Path keep;
 
-    @Parameters(paramLabel = "OPTION", description = "After --: options of calx init.")
+    @Option(names = "--archive", description = "Archive continuously to a folder beside the venue. The CPU times include that process.")
+boolean archives;
+
+@Parameters(paramLabel = "OPTION", description = "After --: options of calx init.")
     List<String> initOptions = List.of();
 
     @Override
@@ -99,7 +102,10 @@ final class VenueBench implements Callable<Integer> {
             options.add("--start=" + LocalDate.now(ZoneOffset.UTC) + "T01:00:00Z");
         }
         try (LaunchedVenue venue = new LaunchedVenue(launcher, parent.resolve("venue"), options)) {
-            VenuePhases measured = new VenuePhases(venue, result);
+            if (archives) {
+venue.addArchive();
+}
+VenuePhases measured = new VenuePhases(venue, result);
             for (Phase phase : EnumSet.copyOf(phases)) {
                 run(phase, measured, venue, result);
             }

@@ -22,6 +22,7 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.agrona.CloseHelper;
+import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -30,8 +31,8 @@ import org.calx.cluster.StoppedNode;
 import org.calx.service.ServiceHost;
 import org.calx.service.ServiceProvider;
 import org.calx.service.store.Snapshot;
-import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
+import org.calx.service.store.StoreGroup;
 import org.calx.support.AtomicFile;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.SiteState;
@@ -39,6 +40,7 @@ import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.AgeFile;
 import org.calx.venue.internal.BackupPieces;
+import org.calx.venue.internal.BackupSource;
 import org.calx.venue.internal.ColdGaps;
 import org.calx.venue.internal.Inventory;
 import org.calx.venue.internal.KeyFiles;
@@ -59,12 +61,12 @@ public final class Backup {
 
     private final VenueFolder folder;
     private final SourceNode node;
-    private final Map<String, Store> stores = new TreeMap<>();
-    private final Map<String, Snapshot> snapshots = new TreeMap<>();
     private final Map<String, byte[]> catalogue = new TreeMap<>();
     private final Set<Path> storeFiles = new HashSet<>();
     private final Map<String, InputStream> segments = new TreeMap<>();
     private SourceNode.Mark mark;
+private StoreGroup stores = new StoreGroup(Map.of());
+private long cutMs;
 
     private Backup(VenueFolder folder, SourceNode node) {
         this.folder = folder;
@@ -199,8 +201,7 @@ public final class Backup {
             return write(file, copies, recipients, form);
         } finally {
             closeSegments();
-            CloseHelper.quietCloseAll(snapshots.values());
-            CloseHelper.quietCloseAll(stores.values());
+            stores.close();
         }
     }
 
@@ -209,12 +210,12 @@ public final class Backup {
         List<RegisteredService> services = VenueFile.read(folder).services();
         // A backup without a store would in time replace the last one that has it.
         services.forEach(new LostStores(folder)::check);
-        Inventory.stores(services).forEach((service, location) -> {
-            stores.put(service, Store.at(location, service));
-            storeFiles.addAll(Inventory.filesOfStore(location));
-        });
-        KeyFiles keys = KeyFiles.read(folder);
+        Map<String, String> locations = Inventory.stores(services);
+locations.values().forEach(location -> storeFiles.addAll(Inventory.filesOfStore(location)));
+stores = new StoreGroup(locations);
+KeyFiles keys = KeyFiles.read(folder);
         NodeExtent extent = cut();
+stores.closeWriters();
         try (OutputStream bytes = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16);
                 ZipOutputStream zip =
                         new ZipOutputStream(recipients.isEmpty() ? bytes : AgeFile.encrypt(bytes, recipients))) {
@@ -240,6 +241,7 @@ public final class Backup {
         zip.putNextEntry(new ZipEntry(Manifest.ENTRY));
         ObjectNode fields = JsonMapper.shared().valueToTree(manifest);
         fields.put(Manifest.VERSION, Release.version());
+fields.put(BackupSource.CUT_MS, cutMs);
         zip.write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(fields));
         return manifest;
     }
@@ -252,7 +254,11 @@ public final class Backup {
                 catalogue.put(name, Files.readAllBytes(node.data().resolve(name)));
             }
             mark = node.mark();
-            NodeExtent extent = whileLocked(List.copyOf(stores.keySet()));
+            cutMs = Environment.currentTimeMillis();
+NodeExtent extent = stores.cutLocked(event -> {
+node.await(event, mark);
+return node.extent();
+});
             if (extent.layout().equals(layout) && open(extent)) {
                 return extent;
             }
@@ -282,20 +288,6 @@ public final class Backup {
         segments.clear();
     }
 
-    /** With all stores locked no service can commit, and so none can send a command that its snapshot does not have. */
-    private NodeExtent whileLocked(List<String> services) {
-        if (services.isEmpty()) {
-            return node.extent();
-        }
-        Store store = stores.get(services.getFirst());
-        return store.transact(_ -> {
-            Snapshot snapshot = store.snapshot();
-            CloseHelper.quietClose(snapshots.put(services.getFirst(), snapshot));
-            node.await(snapshot.isUsed() ? snapshot.lastEvent() : 0, mark);
-            return whileLocked(services.subList(1, services.size()));
-        });
-    }
-
     private Map<String, Long> addNode(Entries entries, NodeExtent extent) throws IOException {
         for (Map.Entry<String, byte[]> file : catalogue.entrySet()) {
             entries.add(Manifest.NODE + file.getKey(), new ByteArrayInputStream(file.getValue()), Entries.TO_END);
@@ -316,10 +308,9 @@ public final class Backup {
 
     private Map<String, Long> addStores(Entries entries, Path scratch, ColdGaps gaps) throws IOException {
         Map<String, Long> cursors = new TreeMap<>();
-        for (String service : snapshots.keySet()) {
-            try (Snapshot snapshot = snapshots.get(service)) {
-                if (snapshot.isUsed()) {
-                    Path copy = scratch.resolve(service + ".db");
+        for (String service : stores.snapshots().keySet()) {
+Snapshot snapshot = stores.snapshots().get(service);
+Path copy = scratch.resolve(service + ".db");
                     snapshot.writeTo(
                             copy,
                             store -> ServiceHost.migrate(
@@ -330,9 +321,8 @@ public final class Backup {
                         gaps.check(service, copy);
                     }
                     Files.delete(copy);
-                }
-            }
-        }
+}
+stores.close();
         return cursors;
     }
 }

@@ -27,7 +27,11 @@ public final class BackupFile {
     /** Unpacks into an empty folder, for the owner alone. @throws UserError if the file is not a complete backup */
     static Manifest unpack(BackupSource source, Path folder) throws IOException {
         Path file = source.file();
-        if (!Files.isRegularFile(file)) {
+        if (source.content().isPresent()) {
+source.content().get().run(folder);
+return finish(source, folder);
+}
+if (!Files.isRegularFile(file)) {
             throw new UserError(ExitCode.NOT_FOUND, file + (Files.exists(file) ? " is not a file" : " does not exist"));
         }
         try (InputStream bytes = Files.newInputStream(file)) {
@@ -66,7 +70,8 @@ public final class BackupFile {
         }
         JsonNode fields = JsonMapper.shared().readTree(folder.resolve(Manifest.ENTRY));
         source.setVersion(fields.path(Manifest.VERSION).asString(""));
-        Manifest manifest = JsonMapper.shared().treeToValue(fields, Manifest.class);
+        source.setCutMs(fields.path(BackupSource.CUT_MS).asLong(0));
+Manifest manifest = JsonMapper.shared().treeToValue(fields, Manifest.class);
         if (manifest.format() != Manifest.FORMAT && manifest.format() != Manifest.FORMAT_WITH_PARTS) {
             throw new UserError(
                     ExitCode.CONFLICT, file + " has format " + manifest.format() + "; use the release that wrote it");
@@ -82,7 +87,8 @@ public final class BackupFile {
                 segment.setLength(sparse.getValue());
             }
         }
-        return manifest;
+        source.edit().run(folder.resolve(Manifest.FILES));
+return manifest;
     }
 
     /** A path below a folder. @throws ZipException if the name leads elsewhere */

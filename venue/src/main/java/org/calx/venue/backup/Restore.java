@@ -36,6 +36,7 @@ import org.calx.venue.internal.BackupSource;
 import org.calx.venue.internal.Inventory;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.LossMark;
+import org.calx.venue.internal.RestorePoint;
 import org.calx.venue.internal.ServiceState;
 
 /** Verifies a backup by replaying it, and makes a venue's folder from it. */
@@ -90,7 +91,10 @@ public final class Restore {
 
     /** The same for a file that may be encrypted. */
     public static Verified restore(BackupSource source, Path target, Optional<Path> config) {
-        return restore(source, target, (unpacked, folder, manifest) -> install(unpacked, folder, config, manifest));
+        return restore(source, target, (unpacked, folder, manifest) -> {
+install(unpacked, folder, config, manifest);
+new RestorePoint(source.cutMs()).write(folder);
+});
     }
 
     /**

@@ -18,6 +18,7 @@ import org.calx.api.internal.env.Waits;
 import org.calx.app.UserError;
 import org.calx.cluster.internal.BackupMark;
 import org.calx.service.supervisor.AdminClient;
+import org.calx.support.internal.s3.FileHolds;
 import org.calx.venue.Deployment;
 import org.calx.venue.JavaCommand;
 import org.calx.venue.JsonFile;
@@ -84,7 +85,7 @@ public final class BackupSchedule implements AutoCloseable {
         return Upkeep.read(folder)
                 .backups()
                 .filter(_ ->
-                        Deployment.inForce(folder).localNodes(folder).contains(0) || LogHold.isSecondTaker(folder));
+                        ArchiveSettings.isTaker(folder));
     }
 
     /** How far this machine's slowest ready node is, which a backup that begins now will have; empty if none is ready. */
@@ -130,14 +131,19 @@ public final class BackupSchedule implements AutoCloseable {
             if (!LiveMark.isCopy(folder)) {
                 LogHold.set(folder, true, notices);
                 Optional<BackupMark> mark = folder.allNodeData().isEmpty() ? Optional.empty() : present();
-                shelf.add(now, writer);
+                Optional<String> unheld = HeldFiles.forBackup(folder, shelf.owner(), now, FileHolds.NO_EXPIRY);
+shelf.add(now, writer);
                 for (Path node : mark.isPresent() ? folder.allNodeData() : List.<Path>of()) {
                     mark.get().write(node);
                 }
                 gap = ColdGaps.problem(folder).map(text -> text + ", none of which is deleted meanwhile");
                 gap.ifPresent(notices);
                 shelf.keepNewest(gap.isEmpty() ? settings.keep() : Integer.MAX_VALUE, now);
-                due = now.plus(settings.every());
+                if (unheld.isEmpty()) {
+HeldFiles.use(folder, holds -> holds.release(shelf::hasDropped));
+}
+gap = gap.or(() -> unheld);
+due = now.plus(settings.every());
             } else {
                 due = now.plus(CHECK_INTERVAL);
             }
@@ -173,7 +179,7 @@ public final class BackupSchedule implements AutoCloseable {
 
     private static void runCommand(VenueFolder folder, String mainClass, Upkeep.Backups settings, Path file)
             throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of("backup", folder.path().toString(), "--out", file.toString()));
+        List<String> arguments = new ArrayList<>(List.of("backup", folder.path().toString(), "--out", file.toString(), "--keep-files=0"));
         settings.recipients().forEach(key -> arguments.addAll(List.of("--recipient", key)));
         if (settings.isIncremental()) {
             arguments.addAll(List.of(

@@ -16,6 +16,7 @@ import org.agrona.IoUtil;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.UserError;
+import org.calx.support.internal.s3.FileHolds;
 import org.calx.venue.JsonFile;
 import org.calx.venue.VenueFolder;
 
@@ -49,7 +50,18 @@ final class BackupShelf {
         return path.resolve(prefix + "pieces");
     }
 
-    /** When the newest was begun. One from the future, left by a wrong clock, must not put off the next. */
+    /** The name under which its backups hold customers' files. */
+String owner() {
+return prefix + "shelf";
+}
+
+/** Whether a hold is that of a backup that is older than all that are left. */
+boolean hasDropped(FileHolds.Hold hold) {
+List<Kept> kept = all();
+return hold.owner().equals(owner()) && !kept.isEmpty() && hold.fromMs() < kept.getLast().time.toEpochMilli();
+}
+
+/** When the newest was begun. One from the future, left by a wrong clock, must not put off the next. */
     Optional<Instant> newest(Instant now) {
         return all().stream().map(Kept::time).filter(time -> !time.isAfter(now)).findFirst();
     }

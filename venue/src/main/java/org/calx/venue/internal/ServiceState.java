@@ -81,7 +81,8 @@ public record ServiceState(ConfigFile file, String name) {
         if (!file.has("database")) {
             return Optional.empty();
         }
-        file.refuseUnknown("database", Set.of("url", "password-file"));
+        file.refuseUnknown("database", Set.of("url", "password-file", "read-replicas"));
+file.yes("database.read-replicas", false);
         String url = file.text("database.url");
         if (!Store.isUrl(url)) {
             throw file.wrong("database.url", "must be a URL such as jdbc:postgresql://host/database?user=calx");

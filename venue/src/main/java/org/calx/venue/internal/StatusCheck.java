@@ -16,6 +16,8 @@ public enum StatusCheck {
     COPY,
     COLD,
     BACKUP,
+ARCHIVE,
+DATABASE,
     CERTIFICATE,
     ONE_HOST,
     HOST_SYNC,
@@ -47,7 +49,9 @@ public enum StatusCheck {
                 case COPY -> Isolation.notice(folder);
                 case COLD -> ColdMover.problem(folder).filter(_ -> isRunning);
                 case BACKUP -> BackupSchedule.problem(folder, now).filter(_ -> isRunning);
-                case CERTIFICATE -> CertificateExpiry.problem(folder, now);
+                case ARCHIVE -> ArchiveState.read(folder).filter(_ -> isRunning).flatMap(state -> state.problem(now));
+case DATABASE -> isRunning ? DatabaseFacts.problem(folder) : Optional.empty();
+case CERTIFICATE -> CertificateExpiry.problem(folder, now);
                 case ONE_HOST -> LocalState.problem(folder);
                 case HOST_SYNC -> HostSync.problem(folder).filter(_ -> isRunning);
                 case MOVE -> MoveRecord.problem(folder);
@@ -56,7 +60,7 @@ public enum StatusCheck {
             };
         } catch (UserError e) {
             // A half-edited venue.conf says nothing about the running venue.
-            return this == CERTIFICATE || this == ONE_HOST || this == CALENDAR
+            return this == CERTIFICATE || this == ONE_HOST || this == CALENDAR || this == DATABASE
                     ? Optional.empty()
                     : Optional.of(e.getMessage());
         }

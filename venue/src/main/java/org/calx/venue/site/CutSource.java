@@ -10,29 +10,40 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
 import org.calx.app.UserError;
 import org.calx.service.store.ChangeLog;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
+import org.calx.service.store.StoreGroup;
 import org.calx.support.internal.cold.ColdBucket;
 import org.calx.support.internal.cold.ColdFiles;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.ArchiveState;
+import org.calx.venue.internal.Inventory;
 import org.calx.venue.internal.LostStores;
 
 /** The primary's stores and files, as far as the other site may have them. Any thread may call it. */
 final class CutSource implements AutoCloseable {
     private final VenueFolder folder;
     private final List<RegisteredService> services;
-    private final Map<String, Store> open = new TreeMap<>();
-    private Rules rules;
+    private final AtomicReference<Connected> idle = new AtomicReference<>();
+private Rules rules;
     private FileTime configTime;
     private boolean isConfigValid;
 
-    private record Rules(Sites sites, FolderFiles files) {
+    private record Connected(Map<String, String> locations, StoreGroup stores) implements AutoCloseable {
+@Override
+public void close() {
+stores.close();
+}
+}
+
+private record Rules(Sites sites, FolderFiles files) {
         boolean withholds(RegisteredService service) {
             return sites.withholds() && sites.pinned().services().contains(service.name());
         }
@@ -82,22 +93,10 @@ final class CutSource implements AutoCloseable {
             }
         }
         CutWriter writer = new CutWriter(folder, out);
-        Cut cut;
-        try (StoreCut stores = take(now)) {
-            for (Map.Entry<String, Snapshot> store : stores.snapshots().entrySet()) {
-                writer.addStore(
-                        store.getKey(), store.getValue(), request.stores().get(store.getKey()));
-            }
-            cut = new Cut(
-                    Math.max(event, stores.lastEvent()),
-                    mark,
-                    isFinal,
-                    stores.positions(),
-                    senders,
-                    Map.of(),
-                    List.of());
-        }
-        Map<String, FolderFiles.Stamp> ours = now.files().list(request.hasAllFiles());
+        Map<String, ChangeLog.Position> positions = new TreeMap<>();
+long lastEvent = addStores(now, request, writer, positions);
+Cut cut = new Cut(Math.max(event, lastEvent), mark, isFinal, positions, senders, Map.of(), List.of());
+Map<String, FolderFiles.Stamp> ours = now.files().list(request.hasAllFiles());
         Map<String, FolderFiles.Stamp> theirs = new TreeMap<>(request.files());
         // A short listing lacks older cold files. One that is gone without a bucket to go to is lost, and the standby's
         // copy must stay.
@@ -109,63 +108,56 @@ final class CutSource implements AutoCloseable {
         writer.finish(cut);
     }
 
-    private synchronized StoreCut take(Rules now) {
-        try {
-            Map<String, Store> copied = new TreeMap<>();
-            for (RegisteredService service : services) {
-                if (!now.withholds(service) && open(service)) {
-                    ChangeLog.install(open.get(service.name()));
-                    copied.put(service.name(), open.get(service.name()));
-                }
-            }
-            return StoreCut.take(copied);
-        } catch (RuntimeException e) {
-            // A connection to PostgreSQL does not come back by itself.
-            close();
-            throw e;
-        }
-    }
+    /** Adds the stores and fills in their positions. Returns the latest event that any of them knows of. */
+private long addStores(Rules now, Cut.Request request, CutWriter writer, Map<String, ChangeLog.Position> positions) throws IOException {
+List<RegisteredService> copied = services.stream().filter(service -> !now.withholds(service)).toList();
+Map<String, String> locations = Inventory.stores(copied);
+// A cut for a standby that has gone may still be waiting for its socket, so each takes its own connections.
+Connected connected = idle.getAndSet(null);
+if (connected == null || !connected.locations.equals(locations)) {
+CloseHelper.quietClose(connected);
+// A standby deletes its copy of a store that a cut leaves out.
+copied.forEach(new LostStores(folder)::check);
+connected = new Connected(locations, new StoreGroup(locations));
+}
+try {
+long event = connected.stores.cutFollowing(last -> last);
+for (RegisteredService service : copied) {
+Snapshot snapshot = connected.stores.snapshots().get(service.name());
+if (snapshot == null) {
+new LostStores(folder).check(service);
+} else {
+writer.addStore(service.name(), snapshot, request.stores().get(service.name()));
+positions.put(service.name(), snapshot.position().orElseThrow());
+}
+}
+connected.stores.release();
+connected = idle.getAndSet(connected);
+return event;
+} finally {
+CloseHelper.quietClose(connected);
+}
+}
 
-    /** @return false while the service has not created its tables */
-    private boolean open(RegisteredService service) {
-        String location = service.store().orElseThrow();
-        if (!open.containsKey(service.name())) {
-            // A standby deletes its copy of a store that a cut leaves out.
-            new LostStores(folder).check(service);
-        }
-        if (!open.containsKey(service.name()) && (Store.isUrl(location) || Files.exists(Path.of(location)))) {
-            Store store = Store.at(location, service.name());
-            try (Snapshot snapshot = store.snapshot()) {
-                if (snapshot.isUsed()) {
-                    open.put(service.name(), store);
-                } else {
-                    store.close();
-                }
-            }
-        }
-        return open.containsKey(service.name());
-    }
-
-    /** Forgets the changes that the standby has. It has connections of its own, so that waiting for a busy service delays no cut. */
+/** Forgets the changes that the standby has. It has connections of its own, so that waiting for a busy service delays no cut. */
     void trim(Map<String, ChangeLog.Position> copied) throws IOException {
         Rules now = readRules();
         for (RegisteredService service : services) {
             String location = service.store().orElseThrow();
             if (Store.isUrl(location) || Files.exists(Path.of(location))) {
                 try (Store store = Store.at(location, service.name())) {
-                    if (now.withholds(service)) {
-                        ChangeLog.remove(store);
-                    } else {
-                        ChangeLog.trim(store, copied.get(service.name()));
-                    }
-                }
+                    if (!now.withholds(service)) {
+ChangeLog.trim(store, copied.get(service.name()));
+} else if (ArchiveState.read(folder).isEmpty()) {
+ChangeLog.remove(store);
+}
+}
             }
         }
     }
 
     @Override
     public synchronized void close() {
-        CloseHelper.quietCloseAll(open.values());
-        open.clear();
+        CloseHelper.quietClose(idle.getAndSet(null));
     }
 }

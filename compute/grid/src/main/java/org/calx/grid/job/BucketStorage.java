@@ -22,8 +22,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.calx.api.internal.env.Environment;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ApiException;
+import org.calx.support.internal.s3.FileHolds;
 import org.calx.support.internal.s3.S3Client;
 import org.calx.support.internal.s3.S3Folder;
 
@@ -41,7 +43,9 @@ final class BucketStorage implements PieceStorage {
 
     private static final Duration DRAFTS_KEPT = Duration.ofDays(1);
 
-    private final S3Folder bucket;
+    private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
+
+private final S3Folder bucket;
     private final Path drafts;
 
     /** Objects that are out of the list and have yet to be deleted. */
@@ -53,6 +57,7 @@ final class BucketStorage implements PieceStorage {
     private S3Folder.Session session;
     private Future<Map<Space, Map<String, Stored>>> listing;
     private Future<?> deleter;
+private long sweptMs = Environment.currentTimeMillis();
     private volatile String failure = "";
 
     /** Connects to nothing yet. */
@@ -75,7 +80,9 @@ final class BucketStorage implements PieceStorage {
                 .filter(file -> file.lastModified() < nowMs - DRAFTS_KEPT.toMillis())
                 .forEach(File::delete);
         Map<Space, Map<String, Stored>> spaces = new ConcurrentHashMap<>();
-        for (S3Client.Entry entry : session().list(PREFIX)) {
+        List<S3Client.Entry> entries = session().list(PREFIX);
+Map<String, Long> firstWrittenMs = FileHolds.firstWrittenMs(entries);
+for (S3Client.Entry entry : entries) {
             Matcher key = KEY.matcher(entry.key());
             if (key.matches()) {
                 // S3 does not record when an upload was last asked for.
@@ -84,7 +91,7 @@ final class BucketStorage implements PieceStorage {
                                 new Space(Integer.parseInt(key.group(1)), key.group(2)), _ -> new ConcurrentHashMap<>())
                         .put(
                                 key.group(3),
-                                new Stored(key.group(3), entry.bytes(), isUnknown ? nowMs : entry.modifiedMs()));
+                                new Stored(key.group(3), entry.bytes(), isUnknown ? nowMs : firstWrittenMs.getOrDefault(entry.key(), entry.modifiedMs())));
             }
         }
         return spaces;
@@ -198,7 +205,11 @@ final class BucketStorage implements PieceStorage {
         if (!doomed.isEmpty() && (deleter == null || deleter.isDone())) {
             deleter = inBackground(() -> {
                 while (!doomed.isEmpty()) {
-                    for (String key : doomed) {
+                    List<String> keys = List.copyOf(doomed);
+FileHolds backups = new FileHolds(session());
+List<FileHolds.Hold> holds = backups.list();
+for (String key : keys) {
+backups.beforeDeletion(key, holds, Environment.currentTimeMillis());
                         deleteIfDoomed(key);
                     }
                 }
@@ -221,12 +232,24 @@ final class BucketStorage implements PieceStorage {
     public Optional<String> problem() {
         listing();
         deleteDoomed();
+sweepIfDue();
         return Optional.of(failure)
                 .filter(cause -> !cause.isEmpty())
                 .map(cause -> "the last request to " + bucket.address(PREFIX) + " has failed: " + cause);
     }
 
-    private synchronized S3Folder.Session session() throws IOException {
+    private synchronized void sweepIfDue() {
+long nowMs = Environment.currentTimeMillis();
+if (nowMs - sweptMs > SWEEP_INTERVAL.toMillis()) {
+sweptMs = nowMs;
+inBackground(() -> {
+new FileHolds(session()).sweep(nowMs);
+return null;
+});
+}
+}
+
+private synchronized S3Folder.Session session() throws IOException {
         session = session == null ? bucket.open() : session;
         return session;
     }

@@ -2,8 +2,11 @@ package org.calx.service.store;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.calx.api.internal.env.Environment;
@@ -18,13 +21,17 @@ public final class ChangeLog {
 
     static final String ID = "calx_id";
     private static final String GENERATION = PREFIX + "_generation";
-    private static final String OUTBOX = "calx_outbox";
+    private static final String FOLLOWERS = PREFIX + "_follower";
+private static final String OUTBOX = "calx_outbox";
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     /** Changes kept for a copy that stays away; after more it needs a full copy. */
     private static final long MAX_KEPT = 20_000_000;
 
-    /** Bounds how long trimming holds the write lock. */
+    /** A follower that has not trimmed for this long has been switched off. */
+private static final long FOLLOWER_GONE_MS = Duration.ofHours(1).toMillis();
+
+/** Bounds how long trimming holds the write lock. */
     private static final long MAX_TRIMMED = 200_000;
 
     /**
@@ -39,26 +46,29 @@ public final class ChangeLog {
 
     /** Starts to note changes, unless that is done already. */
     public static void install(Store store) {
-        if (store.read(READ_TIMEOUT, ChangeLog::isInstalled)) {
-            return;
-        }
-        store.transact(transaction -> {
-            remove(transaction);
-            Tables.of(transaction).forEach(table -> install(transaction, table));
-            transaction.script("CREATE TABLE " + GENERATION + " (name TEXT)");
-            return transaction.update(
-                    "INSERT INTO " + GENERATION + " VALUES (?)",
-                    Environment.randomUuid().toString());
-        });
-    }
+        if (!isInstalled(store.read(READ_TIMEOUT, Tables::all))) {
+store.transact(transaction -> {
+install(transaction);
+return null;
+});
+}
+}
 
-    static boolean isInstalled(Transaction transaction) {
-        List<String> all = Tables.all(transaction);
-        return all.contains(GENERATION)
-                && Tables.of(transaction).stream().allMatch(table -> all.contains(PREFIX + table));
-    }
+static void install(Transaction transaction) {
+if (!isInstalled(Tables.all(transaction))) {
+remove(transaction);
+Tables.of(transaction).forEach(table -> install(transaction, table));
+transaction.script("CREATE TABLE " + GENERATION + " (name TEXT)");
+transaction.update("INSERT INTO " + GENERATION + " VALUES (?)", Environment.randomUuid().toString());
+}
+}
 
-    private static void install(Transaction transaction, String table) {
+static boolean isInstalled(List<String> allTables) {
+Set<String> all = new HashSet<>(allTables);
+return all.contains(GENERATION) && Tables.of(allTables).stream().allMatch(table -> all.contains(PREFIX + table));
+}
+
+private static void install(Transaction transaction, String table) {
         Map<String, String> keys = Tables.primaryKey(transaction, table);
         String side = Tables.quote(PREFIX + table);
         List<String> columns = new ArrayList<>();
@@ -122,49 +132,82 @@ public final class ChangeLog {
     /** Forgets some of the changes that a copy has, or that are too many to keep. @param copied null if no copy is known */
     public static void trim(Store store, Position copied) {
         store.transact(transaction -> {
-            if (isInstalled(transaction)) {
-                Position now = position(transaction);
-                boolean isSame = copied != null && copied.generation().equals(now.generation());
-                now.ids().forEach((table, last) -> {
-                    long needed =
-                            Math.max(last - MAX_KEPT, isSame ? copied.ids().getOrDefault(table, 0L) : 0);
-                    long limit = Math.min(Math.min(needed, last), bound(transaction, "MIN", table) + MAX_TRIMMED);
-                    transaction.update(
-                            "DELETE FROM %1$s WHERE %2$s < (SELECT MAX(%2$s) FROM %1$s WHERE %2$s <= ?)"
-                                    .formatted(Tables.quote(PREFIX + table), ID),
-                            limit);
-                });
-            }
-            return null;
-        });
-    }
+            trim(transaction, "site", copied);
+return null;
+});
+}
 
-    /** Whether the store's service may have sent a command that it did not know of at this position. */
+static void trim(Transaction transaction, String follower, Position copied) {
+List<String> all = Tables.all(transaction);
+if (!isInstalled(all)) {
+return;
+}
+Position now = position(transaction, all);
+Map<String, Long> own = copied != null && copied.generation().equals(now.generation()) ? copied.ids() : Map.of();
+List<String> tables = List.copyOf(now.ids().keySet());
+List<String[]> followers = noteFollower(transaction, follower, tables.stream().map(table -> own.getOrDefault(table, 0L).toString()).toList());
+Map<String, Long> oldest = bounds(transaction, "MIN", tables);
+for (String table : tables) {
+long last = now.ids().get(table);
+long slowest = followers.stream().mapToLong(ids -> Long.parseLong(ids[tables.indexOf(table)])).min().orElseThrow();
+long limit = Math.min(Math.clamp(slowest, last - MAX_KEPT, last), oldest.get(table) + MAX_TRIMMED);
+if (limit > oldest.get(table)) {
+transaction.update("DELETE FROM %1$s WHERE %2$s < (SELECT MAX(%2$s) FROM %1$s WHERE %2$s <= ?)".formatted(Tables.quote(PREFIX + table), ID), limit);
+}
+}
+}
+
+/** Stores a follower's ids, which are in the order of the tables' names, and returns those of all followers. */
+private static List<String[]> noteFollower(Transaction transaction, String follower, List<String> ids) {
+long nowMs = Environment.currentTimeMillis();
+transaction.script("CREATE TABLE IF NOT EXISTS " + FOLLOWERS + " (name TEXT, ids TEXT, seen_ms BIGINT)");
+transaction.update("DELETE FROM " + FOLLOWERS + " WHERE name = ? OR seen_ms < ?", follower, nowMs - FOLLOWER_GONE_MS);
+transaction.update("INSERT INTO " + FOLLOWERS + " VALUES (?, ?, ?)", follower, String.join(",", ids), nowMs);
+return transaction.query("SELECT ids FROM " + FOLLOWERS, row -> row.getString(1).split(","));
+}
+
+/** Whether the store's service may have sent a command that it did not know of at this position. */
     public static boolean mayHaveSentSince(Store store, Position position) {
         return store.read(READ_TIMEOUT, transaction -> bound(transaction, "MAX", OUTBOX))
                 != position.ids().get(OUTBOX).longValue();
     }
 
-    static Position position(Transaction transaction) {
-        Map<String, Long> ids = new TreeMap<>();
-        Tables.of(transaction).forEach(table -> ids.put(table, bound(transaction, "MAX", table)));
-        String generation = transaction
-                .first("SELECT name FROM " + GENERATION, row -> row.getString(1))
-                .orElseThrow();
-        return new Position(generation, ids);
-    }
+    static boolean mayHaveSentSince(Transaction transaction, String schema, Position position) {
+return transaction.number("SELECT MAX(" + ID + ") FROM " + Tables.quote(schema) + "." + PREFIX + OUTBOX) != position.ids().get(OUTBOX).longValue();
+}
 
-    /** Whether every change since a position is still noted. */
-    static boolean reaches(Transaction transaction, Position since) {
-        Position now = position(transaction);
-        return now.generation().equals(since.generation())
-                && now.ids().keySet().equals(since.ids().keySet())
-                && since.ids().entrySet().stream()
-                        .allMatch(table -> table.getValue() <= now.ids().get(table.getKey())
-                                && table.getValue() >= bound(transaction, "MIN", table.getKey()));
-    }
+static Position position(Transaction transaction, List<String> allTables) {
+// A server that has taken over may have lost commits, and gives their ids to other changes.
+String name = transaction.isSqlite() ? "name" : "name || ' ' || extract(epoch FROM pg_postmaster_start_time())";
+String generation = transaction.first("SELECT " + name + " FROM " + GENERATION, row -> row.getString(1)).orElseThrow();
+return new Position(generation, bounds(transaction, "MAX", Tables.of(allTables)));
+}
 
-    private static long bound(Transaction transaction, String function, String table) {
+/** Whether every change between two positions is still noted. */
+static boolean reaches(Transaction transaction, Position since, Position now) {
+return now.generation().equals(since.generation())
+&& now.ids().keySet().equals(since.ids().keySet())
+&& since.ids().entrySet().stream().allMatch(table -> {
+long last = now.ids().get(table.getKey());
+return table.getValue() == last || table.getValue() < last && table.getValue() >= bound(transaction, "MIN", table.getKey());
+});
+}
+
+/** In one statement, since followers ask every few seconds. */
+private static Map<String, Long> bounds(Transaction transaction, String function, List<String> tables) {
+Map<String, Long> ids = new TreeMap<>();
+StringJoiner query = new StringJoiner(", ", "SELECT ", "").setEmptyValue("SELECT 0");
+tables.forEach(table -> query.add("(SELECT " + function + "(" + ID + ") FROM " + Tables.quote(PREFIX + table) + ")"));
+transaction.query(query.toString(), row -> {
+for (int i = 0; i < tables.size(); i++) {
+ids.put(tables.get(i), row.getLong(i + 1));
+}
+return ids;
+});
+return ids;
+}
+
+private static long bound(Transaction transaction, String function, String table) {
         return transaction.number("SELECT " + function + "(" + ID + ") FROM " + Tables.quote(PREFIX + table));
     }
 }

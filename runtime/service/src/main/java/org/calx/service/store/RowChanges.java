@@ -1,10 +1,14 @@
 package org.calx.service.store;
 
+import java.io.BufferedInputStream;
 import java.io.DataInput;
+import java.io.DataInputStream;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,9 +38,9 @@ public final class RowChanges {
 
     private RowChanges() {}
 
-    static void write(Connection connection, Transaction reading, ChangeLog.Position since, DataOutput out)
+    static void write(Connection connection, Transaction reading, ChangeLog.Position since, ChangeLog.Position now, DataOutput out)
             throws IOException {
-        for (var last : ChangeLog.position(reading).ids().entrySet()) {
+        for (var last : now.ids().entrySet()) {
             long after = since.ids().get(last.getKey());
             if (last.getValue() > after) {
                 try {
@@ -143,7 +147,29 @@ public final class RowChanges {
         });
     }
 
-    private static void applySection(DataInput in, Section section, Transaction transaction) throws IOException {
+    /**
+ * Applies a file of such streams, one after another, in one transaction. Internal: not a supported API.
+ *
+ * @throws IOException if the file cannot be opened
+ */
+public static void applyAll(Path file, Store copy) throws IOException {
+try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+copy.transact(transaction -> {
+try {
+for (int section = in.read(); section >= 0; section = in.read()) {
+if (section != Section.END.ordinal()) {
+applySection(in, Section.values()[section], transaction);
+}
+}
+return null;
+} catch (IOException e) {
+throw new UncheckedIOException(e);
+}
+});
+}
+}
+
+private static void applySection(DataInput in, Section section, Transaction transaction) throws IOException {
         String table = Tables.quote(in.readUTF());
         List<String> columns = new ArrayList<>();
         for (int left = in.readShort(); left > 0; left--) {

@@ -25,36 +25,45 @@ public final class Snapshot implements AutoCloseable {
     private final Transaction reading;
     private final boolean isSqlite;
 
-    Snapshot(Connection connection, String begin, StoreKey key) throws SQLException {
-        this.connection = connection;
-        isSqlite = "SQLite".equals(connection.getMetaData().getDatabaseProductName());
-        if (!isSqlite) {
-            // Otherwise the driver reads a whole table into memory.
-            connection.setAutoCommit(false);
-        }
-        reading = new Transaction(new StatementCache(connection), key);
-        reading.script(begin);
-        // Both engines choose the state at the first read.
-        Tables.all(reading);
-    }
+    private final Runnable selectSchema;
+private final List<String> allTables;
+private long lastEvent = -1;
+private ChangeLog.Position position;
 
-    /** Whether a service has ever written to the store. */
+/** @param selectSchema runs before each use, since the snapshots of a {@link StoreGroup} share a transaction */
+Snapshot(Connection connection, Transaction reading, Runnable selectSchema) {
+this.connection = connection;
+this.reading = reading;
+this.selectSchema = selectSchema;
+isSqlite = reading.isSqlite();
+// Both engines choose the state at the first read.
+allTables = Tables.all(reading());
+}
+
+private Transaction reading() {
+selectSchema.run();
+return reading;
+}
+
+/** Whether a service has ever written to the store. */
     public boolean isUsed() {
-        return Tables.all(reading).contains("calx_cursor") && lastEvent() > 0;
+        return allTables.contains("calx_cursor") && lastEvent() > 0;
     }
 
     /** The random id that tells this store and its copies from those of other venues; empty until its service has worked with it. */
     public Optional<String> identity() {
-        return Tables.all(reading).contains("calx_identity")
-                ? reading.first("SELECT id FROM calx_identity", row -> row.getString(1))
+        return allTables.contains("calx_identity")
+                ? reading().first("SELECT id FROM calx_identity", row -> row.getString(1))
                 : Optional.empty();
     }
 
     /** The latest event that the store knows of. */
     public long lastEvent() {
-        return Math.max(
-                reading.number("SELECT owner FROM calx_cursor"), reading.number("SELECT last_event FROM calx_cursor"));
-    }
+        if (lastEvent < 0) {
+lastEvent = reading().number("SELECT CASE WHEN owner > last_event THEN owner ELSE last_event END FROM calx_cursor");
+}
+return lastEvent;
+}
 
     /**
      * Writes it to a new SQLite file.
@@ -76,27 +85,30 @@ public final class Snapshot implements AutoCloseable {
 
     /** Its place in the store's {@link ChangeLog}; empty if changes are not noted. */
     public Optional<ChangeLog.Position> position() {
-        return ChangeLog.isInstalled(reading) ? Optional.of(ChangeLog.position(reading)) : Optional.empty();
-    }
+        if (position == null && ChangeLog.isInstalled(allTables)) {
+position = ChangeLog.position(reading(), allTables);
+}
+return Optional.ofNullable(position);
+}
 
     /** Whether {@link #writeChanges} can bring a copy from that position to this state. */
     public boolean hasChangesSince(ChangeLog.Position since) {
-        return ChangeLog.reaches(reading, since);
+        return position().filter(now -> ChangeLog.reaches(reading(), since, now)).isPresent();
     }
 
     /** Writes the rows that have changed since a position, for {@link RowChanges#apply}. */
     public void writeChanges(ChangeLog.Position since, DataOutput out) throws IOException {
-        RowChanges.write(connection, reading, since, out);
+        RowChanges.write(connection, reading(), since, position().orElseThrow(), out);
     }
 
     /** Replaces all rows of a store that has the same migrations, in one transaction. */
     public void copyTo(Store target) {
         target.transact(transaction -> {
             String count = "SELECT COUNT(*) FROM " + Tables.MIGRATIONS;
-            if (reading.number(count) != transaction.number(count)) {
+            if (reading().number(count) != transaction.number(count)) {
                 throw new StoreException("the store was last opened by another release; use that one", null);
             }
-            List<String> tables = Tables.of(reading);
+            List<String> tables = Tables.of(reading());
             tables.reversed().forEach(table -> transaction.update("DELETE FROM \"" + table + "\""));
             tables.forEach(table -> copy(table, transaction));
             return null;
@@ -106,7 +118,7 @@ public final class Snapshot implements AutoCloseable {
     /** For each table, the number of its rows and a digest of them that depends neither on their order nor on the engine. */
     public Map<String, String> digests() {
         Map<String, String> digests = new TreeMap<>();
-        for (String table : Tables.of(reading)) {
+        for (String table : Tables.of(reading())) {
             try (Statement statement = connection.createStatement()) {
                 statement.setFetchSize(ROWS_AT_ONCE);
                 ResultSet row = statement.executeQuery("SELECT * FROM " + Tables.quote(table));

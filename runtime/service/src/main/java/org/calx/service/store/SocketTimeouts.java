@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
+import org.calx.api.internal.env.Waits;
 
 /** Notices a PostgreSQL server that has gone without closing its connections, as in a failover. SQLite ignores these timeouts. */
 final class SocketTimeouts {
@@ -25,7 +26,14 @@ final class SocketTimeouts {
     /** An option of ours, which the driver ignores. */
     private static final Pattern PASSWORD_FILE = Pattern.compile("[?&]passwordFile=([^&]+)");
 
-    private SocketTimeouts() {}
+    private static final String TOO_MANY_CONNECTIONS = "53300";
+
+/** Long enough for other stores to close the readers that they no longer need. */
+private static final int FULL_TRIES = 40;
+
+private static final long FULL_RETRY_NS = Duration.ofMillis(250).toNanos();
+
+private SocketTimeouts() {}
 
     /** Connects to PostgreSQL. The URL's own options take precedence. */
     static Connection connect(String url) throws SQLException {
@@ -41,7 +49,7 @@ final class SocketTimeouts {
         if (passwordFile.find()) {
             settings.setProperty("password", password(passwordFile.group(1)));
         }
-        Connection connection = DriverManager.getConnection(url, settings);
+        Connection connection = connectWhenFree(url, settings);
         try {
             Poolers.adapt(connection);
             return connection;
@@ -51,7 +59,26 @@ final class SocketTimeouts {
         }
     }
 
-    /** Read for each connection, so that a new password needs no restart. */
+    private static Connection connectWhenFree(String url, Properties settings) throws SQLException {
+for (int tries = 1; ; tries++) {
+try {
+return DriverManager.getConnection(url, settings);
+} catch (SQLException e) {
+if (tries == FULL_TRIES || !TOO_MANY_CONNECTIONS.equals(e.getSQLState())) {
+throw e;
+}
+Waits.parkNanos(FULL_RETRY_NS);
+}
+}
+}
+
+/** Why a connection failed. The driver's own message may repeat a URL with a password. */
+static String cause(SQLException failure) {
+return TOO_MANY_CONNECTIONS.equals(failure.getSQLState())
+? "PostgreSQL has no free connection; raise max_connections or the user's limit" : failure.getSQLState();
+}
+
+/** Read for each connection, so that a new password needs no restart. */
     private static String password(String encodedPath) throws SQLException {
         Path file = Path.of(URLDecoder.decode(encodedPath, StandardCharsets.UTF_8));
         try {

@@ -24,12 +24,6 @@ import org.calx.support.internal.cold.ColdFiles;
 public final class Store implements AutoCloseable {
     private static final String POSTGRESQL = "jdbc:postgresql:";
 
-    /** How long a process waits for the transaction of another. */
-    private static final int LOCK_TIMEOUT_MS = 30_000;
-
-    /** After this PostgreSQL ends the transaction of a process that hangs, so that its standby can take over. */
-    private static final int IDLE_TIMEOUT_MS = 20_000;
-
     /** SQLite's default, and the length of the write-ahead log during bulk writes; in pages of 4 KiB. */
     private static final int CHECKPOINT_PAGES = 1_000;
 
@@ -40,7 +34,7 @@ public final class Store implements AutoCloseable {
     private static final int OPEN_CREATE = 0x4;
     private static final int OPEN_URI = 0x40;
     private static final int OPEN_NOMUTEX = 0x8000;
-    private static final String SQLITE_BEGIN = "BEGIN IMMEDIATE";
+    
     private static final List<String> SQLITE_ENDINGS = List.of("", "-wal", "-shm");
 
     private final StatementCache statements;
@@ -108,7 +102,14 @@ public final class Store implements AutoCloseable {
         }
     }
 
-    /** Whether a location names a SQLite file that is missing or has no bytes. */
+    /** Queries a PostgreSQL server on one connection, and creates nothing. Internal: not a supported API. */
+public static <T> T askServer(String url, Function<Transaction, T> query) {
+try (Store store = postgresql(url, "public", false)) {
+return query.apply(store.direct());
+}
+}
+
+/** Whether a location names a SQLite file that is missing or has no bytes. */
     public static boolean isMissingFile(String location) {
         return !isUrl(location) && Path.of(location).toFile().length() == 0;
     }
@@ -131,7 +132,7 @@ public final class Store implements AutoCloseable {
     /** Opens a SQLite file, and creates it and its folder if needed. @throws UserError if it cannot be opened */
     public static Store sqlite(Path file) {
         Properties settings = new Properties();
-        settings.setProperty("busy_timeout", Integer.toString(LOCK_TIMEOUT_MS));
+        settings.setProperty("busy_timeout", Integer.toString(StoreLocks.TIMEOUT_MS));
         settings.setProperty("journal_mode", "WAL");
         settings.setProperty("synchronous", Environment.isSimulated() ? "OFF" : "FULL");
         // In KiB, and taken only as needed. The default of 2 MiB holds too little of a large store's indexes.
@@ -160,7 +161,7 @@ public final class Store implements AutoCloseable {
                     () -> Environment.closeOnCrash(
                             DriverManager.getConnection("jdbc:sqlite:" + file.toUri(), settings)),
                     name,
-                    SQLITE_BEGIN,
+                    StoreLocks.SQLITE_BEGIN,
                     "BEGIN",
                     Optional.of(file));
         } catch (IOException | SQLException e) {
@@ -186,13 +187,8 @@ public final class Store implements AutoCloseable {
         String name = "the store " + shown;
         Store store = null;
         try {
-            // At a stricter default level, a transaction would not see what was committed while it waited for the lock.
-            String begin = "BEGIN ISOLATION LEVEL READ COMMITTED;"
-                    + " SET LOCAL lock_timeout = %d; SET LOCAL idle_in_transaction_session_timeout = %d;"
-                            .formatted(LOCK_TIMEOUT_MS, IDLE_TIMEOUT_MS)
-                    + " SET LOCAL search_path = \"%s\"; DO 'BEGIN PERFORM pg_advisory_xact_lock(%d); END'"
-                            .formatted(schema, checksum(schema));
-            store = new Store(
+            String begin = StoreLocks.begin(schema);
+store = new Store(
                     () -> SocketTimeouts.connect(url),
                     name,
                     begin,
@@ -201,7 +197,7 @@ public final class Store implements AutoCloseable {
             String exists = "SELECT COUNT(*) FROM pg_namespace WHERE nspname = ?";
             // A transaction would take the schema's write lock, and other services open a store only to read it.
             if (createsSchema
-                    && store.read(Duration.ofMillis(LOCK_TIMEOUT_MS), sql -> sql.number(exists, schema)) == 0) {
+                    && store.direct().number(exists, schema) == 0) {
                 store.transact(
                         sql -> sql.number(exists, schema) > 0 ? 0 : sql.update("CREATE SCHEMA \"" + schema + "\""));
             }
@@ -280,7 +276,7 @@ public final class Store implements AutoCloseable {
 
     /** Writes the tables to new pages, so that the files keep nothing of rows that older releases have overwritten. */
     void rewrite() {
-        if (begin.equals(SQLITE_BEGIN)) {
+        if (file.isPresent()) {
             new Transaction(statements, storeKey).script("VACUUM");
         }
         purge();
@@ -294,7 +290,7 @@ public final class Store implements AutoCloseable {
     public void purge() {
         // Neither engine does this inside a transaction.
         Transaction outside = new Transaction(statements, storeKey);
-        if (begin.equals(SQLITE_BEGIN)) {
+        if (file.isPresent()) {
             if (outside.number("PRAGMA wal_checkpoint(TRUNCATE)") != 0) {
                 throw new StoreException("a reader holds the write-ahead log", null);
             }
@@ -330,6 +326,9 @@ public final class Store implements AutoCloseable {
         }
         Environment.faultPoint("committed");
         commitsSinceCheckpoint++;
+if (file.isEmpty()) {
+readers.closeUnused();
+}
         transaction.runAfterCommit();
         return result;
     }
@@ -337,7 +336,7 @@ public final class Store implements AutoCloseable {
     /** Bulk writes change the same index pages in commit after commit, and a later checkpoint copies each only once. */
     private void adaptCheckpoints(Transaction transaction) {
         int pages = transaction.batchedRows() >= BULK_ROWS ? BULK_CHECKPOINT_PAGES : CHECKPOINT_PAGES;
-        if (begin.equals(SQLITE_BEGIN) && pages != checkpointPages) {
+        if (file.isPresent() && pages != checkpointPages) {
             checkpointPages = pages;
             transaction.script("PRAGMA wal_autocheckpoint = " + pages);
         }
@@ -376,8 +375,17 @@ public final class Store implements AutoCloseable {
         return readers.snapshot();
     }
 
-    /** White space does not count, so that a formatter cannot change it. */
-    private static long checksum(String text) {
+    /** Statements on the writer's connection, for which the caller begins any transaction. */
+Transaction direct() {
+return new Transaction(statements, storeKey);
+}
+
+Readers readers() {
+return readers;
+}
+
+/** White space does not count, so that a formatter cannot change it. */
+    static long checksum(String text) {
         CRC32C crc = new CRC32C();
         crc.update(text.replaceAll("\\s+", "").getBytes(StandardCharsets.UTF_8));
         return crc.getValue();

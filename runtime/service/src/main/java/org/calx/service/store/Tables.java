@@ -22,7 +22,11 @@ final class Tables {
 
     /** Those that hold the service's data. */
     static List<String> of(Transaction transaction) {
-        return all(transaction).stream()
+        return of(all(transaction));
+}
+
+static List<String> of(List<String> all) {
+return all.stream()
                 .filter(table -> !MIGRATIONS.equals(table) && !table.startsWith(ChangeLog.PREFIX))
                 .toList();
     }

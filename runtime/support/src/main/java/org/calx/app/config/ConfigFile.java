@@ -2,6 +2,7 @@ package org.calx.app.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
@@ -42,7 +43,12 @@ public final class ConfigFile {
         this.config = config;
     }
 
-    /** Reads a file that may have only these keys. */
+    /** Settings from elsewhere than a file, which {@link #with} adds. Internal: not a supported API. */
+public static ConfigFile empty() {
+return new ConfigFile(Path.of("options").toAbsolutePath(), ConfigFactory.empty());
+}
+
+/** Reads a file that may have only these keys. */
     public static ConfigFile read(Path file, Set<String> keys) {
         ConfigFile read = readWithAnyKeys(file);
         read.refuseUnknown(read.config.root().keySet(), "", keys);

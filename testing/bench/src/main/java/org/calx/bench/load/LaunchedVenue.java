@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
@@ -44,7 +45,16 @@ public final class LaunchedVenue implements AutoCloseable {
         return folder;
     }
 
-    /** The port of the page and the API. */
+    /** Makes it archive to a folder beside its own, from the next start. */
+public void addArchive() throws IOException, InterruptedException {
+Path key = folder.resolveSibling("archive.key");
+if (!Files.exists(key)) {
+String recipient = calx("backup", "key", key).lines().filter(line -> line.startsWith("age1")).findFirst().orElseThrow();
+Files.writeString(folder.resolve("venue.conf"), "archive { folder = ../archive, recipients = [" + recipient + "] }\n", StandardOpenOption.APPEND);
+}
+}
+
+/** The port of the page and the API. */
     int port() {
         return port;
     }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -32,6 +33,7 @@ import org.calx.venue.ServiceCheck;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.BackupSource;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.MoveRecord;
 import org.calx.venue.internal.ServiceState;
@@ -50,6 +52,8 @@ public final class Move {
 
     /** Held while the venue does not run, so that it cannot start halfway. */
     private Supervisor idleVenue;
+
+private Optional<String> role = Optional.empty();
 
     /** @param progress takes a line for each step */
     public Move(VenueFolder folder, Consumer<String> progress) {
@@ -87,7 +91,7 @@ public final class Move {
                 settings.addDatabase(url.get());
             }
             if (files.isPresent()) {
-                settings.addFiles(files.get());
+                settings.addFiles(files.get(), role);
             }
             if (!settings.text().isEmpty()) {
                 finish(copy(parts(file, settings.preview(), url.isPresent()), settings.text()));
@@ -104,7 +108,32 @@ public final class Move {
         }
     }
 
-    private void requireMovable() {
+    /**
+ * Makes the venue reach its bucket by a role in place of keys.
+ *
+ * @param kind {@code instance} or {@code pod}
+ */
+public Move withRole(Optional<String> kind) {
+role = kind;
+return this;
+}
+
+/**
+ * What makes an unpacked backup's {@code venue.conf} name another database.
+ *
+ * @throws UserError if the URL is wrong
+ */
+public static BackupSource.Step toDatabase(String database, Map<String, String> variables) {
+DatabaseUrl url = DatabaseUrl.parse(database, variables);
+return files -> {
+VenueFolder folder = new VenueFolder(files);
+MoveSettings settings = new MoveSettings(folder, ConfigFile.readWithAnyKeys(folder.config()), variables);
+settings.nameDatabase(url);
+MoveSettings.append(folder, "\n# From calx restore at " + Environment.now() + "." + settings.text());
+};
+}
+
+private void requireMovable() {
         LiveMark.refuseCopy(folder, "be moved");
         if (Sites.read(folder).isPresent()) {
             throw new UserError(

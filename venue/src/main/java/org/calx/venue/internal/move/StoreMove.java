@@ -16,6 +16,7 @@ import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.DatabaseFacts;
 import org.calx.venue.internal.ServiceState;
 
 /** Copies every SQLite store to PostgreSQL, also those of services that are switched off. */
@@ -51,7 +52,12 @@ final class StoreMove implements Part {
 
     @Override
     public void prepare(boolean isResumed, Runnable beforeWriting) {
-        sources.forEach((service, source) -> {
+        DatabaseFacts facts = DatabaseFacts.of(database);
+facts.shortage((int) sources.keySet().stream().filter(this::exists).count()).ifPresent(text -> {
+throw new UserError(ExitCode.CONFLICT, text);
+});
+facts.risk().ifPresent(text -> progress.accept("warning: " + text));
+sources.forEach((service, source) -> {
             StoreMark.inVenue(folder.path(), service).check(source);
             if (Store.holdsData(database, service) && !(isResumed && isOlderCopy(service, source))) {
                 throw new UserError(

@@ -14,6 +14,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.ArchiveSettings;
 import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.OwnProvider;
 
@@ -160,7 +161,11 @@ final class Risks {
                     "backups { folder = /mnt/backups, every = 6h, keep = 28, recipients = [\"RECIPIENT\"] }",
                     command("up"));
         }
-        if (file.members("nodes").size() == 1 && file.whole("runtime.file-sync-level", 0, 2, 0) == 0) {
+        if (!file.has(ArchiveSettings.KEY) && !file.has("sites")) {
+add("archive", "Losing this machine loses everything since the last backup. Restart after the edit.",
+"archive { folder = /mnt/archive, recipients = [\"RECIPIENT\"] }", command("up"));
+}
+if (file.members("nodes").size() == 1 && file.whole("runtime.file-sync-level", 0, 2, 0) == 0) {
             add(
                     "file-sync",
                     "A power cut can lose acknowledged commands of the only node. Restart after the edit.",

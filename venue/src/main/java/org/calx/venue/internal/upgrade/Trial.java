@@ -82,7 +82,7 @@ final class Trial {
             }
         }
         for (String key :
-                List.of("sites", "pinned", "backups", "targets-file", "metrics-address", "fix.address", "binary")) {
+                List.of("sites", "pinned", "backups", "archive", "targets-file", "metrics-address", "fix.address", "binary")) {
             config = config.withoutPath(key);
         }
         for (ServiceProvider service : ServiceProvider.all()) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ public final class S3Folder {
             "addressing", S3Addressing.VARIABLE,
             "key-id", "AWS_ACCESS_KEY_ID");
 
-    private static final List<String> TEXT_KEYS = List.of("url", "endpoint", "region", "addressing", "key-id");
+    private static final List<String> TEXT_KEYS = List.of("url", "endpoint", "region", "addressing", "key-id", "role", "role-endpoint");
     private static final String SECRET_FILE = "secret-file";
     private static final Pattern URL = Pattern.compile("s3://([a-z0-9][a-z0-9.-]*)((?:/[\\w.=-]+)*)/?");
 
@@ -40,6 +41,7 @@ public final class S3Folder {
     private final String section;
     private final String bucket;
     private final String prefix;
+private final Optional<S3Role> role;
 
     /**
      * Reads a section, and connects to nothing.
@@ -63,7 +65,8 @@ public final class S3Folder {
         if (file.has(key("key-id")) != file.has(key(SECRET_FILE))) {
             throw file.wrong(section, "needs both key-id and secret-file, or neither");
         }
-        if (!file.text(key("endpoint"), "https://host").matches("https?://[^/\\s]+")) {
+        role = readRole();
+if (!file.text(key("endpoint"), "https://host").matches("https?://[^/\\s]+")) {
             throw file.wrong(key("endpoint"), "must be a URL without a path, such as https://s3.example");
         }
         try {
@@ -73,7 +76,26 @@ public final class S3Folder {
         }
     }
 
-    /** Whether a text is an address such as {@code s3://bucket/folder}. */
+    private Optional<S3Role> readRole() {
+Optional<String> endpoint = Optional.ofNullable(file.text(key("role-endpoint"), null));
+if (endpoint.isPresent() && !(file.has(key("role")) && endpoint.get().matches("https?://\\S+"))) {
+throw file.wrong(key("role-endpoint"), "must be a URL, and needs role");
+}
+if (!file.has(key("role"))) {
+return Optional.empty();
+}
+if (!isRole(file.text(key("role"))) || file.has(key("key-id"))) {
+throw file.wrong(key("role"), "must be instance or pod, in place of key-id and secret-file");
+}
+return Optional.of(new S3Role(file.text(key("role")), endpoint, System.getenv()));
+}
+
+/** Whether a text is a value of the key {@code role}. */
+public static boolean isRole(String text) {
+return S3Role.INSTANCE.equals(text) || S3Role.POD.equals(text);
+}
+
+/** Whether a text is an address such as {@code s3://bucket/folder}. */
     public static boolean isAddress(String url) {
         return URL.matcher(url).matches() && !(url + "/").matches(".*/\\.+/.*");
     }
@@ -110,7 +132,7 @@ public final class S3Folder {
                     Files.readString(file.path(key(SECRET_FILE))).strip());
             variables.remove("AWS_SESSION_TOKEN");
         }
-        return new Session(new S3Client(S3Access.of(variables), TRIES, S3Client.Gate.OPEN, System.getenv()));
+        return new Session(new S3Client(S3Access.of(variables), TRIES, S3Client.Gate.OPEN, System.getenv(), role));
     }
 
     private String key(String key) {
@@ -148,7 +170,15 @@ public final class S3Folder {
             }
         }
 
-        /** Writes out the content of an object of a known size. */
+        /** Writes a small object. */
+public void put(String name, byte[] content) throws IOException {
+call(() -> {
+client.put(bucket, prefix + name, content);
+return null;
+});
+}
+
+/** Writes out the content of an object of a known size. */
         public void read(String name, long bytes, OutputStream out) throws IOException {
             for (long offset = 0; offset < bytes; offset += S3Client.PART_BYTES) {
                 out.write(read(name, offset, (int) Math.min(S3Client.PART_BYTES, bytes - offset)));

@@ -10,9 +10,11 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import org.calx.api.internal.env.Environment;
 import org.calx.support.Http;
 
 /** Addresses, signs and repeats requests, and learns a bucket's region and addressing from the answers. It follows no redirect. Thread-safe. */
@@ -21,6 +23,7 @@ final class S3Requests {
 
     private final Http http;
     private final int maxTries;
+private final Optional<S3Role> role;
     private final S3Client.Gate gate;
     private final Set<String> admitted = ConcurrentHashMap.newKeySet();
     private volatile S3Access access;
@@ -52,7 +55,8 @@ final class S3Requests {
         }
     }
 
-    S3Requests(S3Access access, Http http, int maxTries, S3Client.Gate gate) {
+    S3Requests(S3Access access, Http http, int maxTries, S3Client.Gate gate, Optional<S3Role> role) {
+this.role = role;
         this.access = access;
         this.http = http;
         this.maxTries = maxTries;
@@ -122,7 +126,8 @@ final class S3Requests {
         // The signature does not cover the content, and a bucket with Object Lock takes none without a checksum.
         Map<String, String> checksum =
                 "PUT".equals(request.verb()) ? Map.of("content-md5", S3Access.md5(request.body())) : Map.of();
-        used.sign(request.verb(), uri, "UNSIGNED-PAYLOAD", checksum, Instant.now())
+        S3Access signer = role.isPresent() ? role.get().authorize(used, Environment.now()) : used;
+signer.sign(request.verb(), uri, "UNSIGNED-PAYLOAD", checksum, Instant.now())
                 .forEach(builder::header);
         request.headers().forEach(builder::header);
         AtomicReference<HttpHeaders> headers = new AtomicReference<>();

@@ -1,0 +1,101 @@
+package org.calx.app.venue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import org.agrona.CloseHelper;
+import org.calx.api.internal.env.Environment;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.cluster.DamagedFileException;
+import org.calx.service.store.StoreException;
+import org.calx.support.internal.s3.S3Folder;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.backup.Restore;
+import org.calx.venue.internal.ArchiveSettings;
+import org.calx.venue.internal.BackupSource;
+import org.calx.venue.internal.RestorePoint;
+import org.calx.venue.internal.archive.ArchiveReader;
+import picocli.CommandLine.Option;
+
+/** The options that open a backup file or choose a point of an archive. */
+final class SourceOptions implements AutoCloseable {
+    @Option(names = "--key", paramLabel = "FILE", description = "The private key of an archive or an encrypted backup.")
+    private Path key;
+
+    @Option(names = "--at", paramLabel = "TIME", description = "Take the archive's last point at or before this time, such as 2027-01-15T09:30:00Z (default: its end).")
+    private String time;
+
+    @Option(names = "--timeline", paramLabel = "ID", description = "Take this timeline of the archive (default: the one that was live at that time).")
+    private String timeline;
+
+    @Option(names = "--role", paramLabel = "instance|pod", description = "Reach an archive in S3 by this machine's or this pod's role, in place of AWS_ACCESS_KEY_ID.")
+    private String role;
+
+    private ArchiveReader archive;
+
+    BackupSource open(String place) {
+        if (role != null && !(S3Folder.isRole(role) && place.startsWith("s3:"))) {
+            throw new UserError(ExitCode.USAGE, "--role must be instance or pod, and needs an s3:// address");
+        }
+        if (!ArchiveReader.isArchive(place)) {
+            if (time != null || timeline != null) {
+                throw new UserError(ExitCode.USAGE, "--at and --timeline need an archive's folder or s3:// address, and " + place + " is none");
+            }
+            return new BackupSource(Path.of(place), Optional.ofNullable(key));
+        }
+        if (key == null) {
+            throw new UserError(ExitCode.USAGE, place + " is encrypted; give the file of its private key with --key");
+        }
+        Optional<Instant> at = Optional.ofNullable(time).map(SourceOptions::parse);
+        try {
+            archive = ArchiveReader.open(place, Optional.ofNullable(role), key);
+            BackupSource source = archive.at(at, Optional.ofNullable(timeline));
+            archive.timelines().forEach(line -> System.out.println("the archive has " + line));
+            return source;
+        } catch (IOException e) {
+            throw new UserError(ExitCode.UNAVAILABLE, place + " cannot be read: " + e.getMessage()
+                    + (place.startsWith("s3:") ? "; check AWS_ENDPOINT_URL, and AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY or --role" : ""), e);
+        }
+    }
+
+    private static Instant parse(String text) {
+        try {
+            Instant time = OffsetDateTime.parse(text.replaceFirst(" ", "T")).toInstant();
+            if (time.isAfter(Environment.now()) || time.isBefore(Instant.EPOCH)) {
+                throw new UserError(ExitCode.USAGE, "--at must be between 1970 and now; leave it out for the archive's end");
+            }
+            return time;
+        } catch (DateTimeParseException e) {
+            throw new UserError(ExitCode.USAGE, "--at must be a time with its zone, such as 2027-01-15T09:30:00Z or 2027-01-15T17:30+08:00", e);
+        }
+    }
+
+    /** Saves what the archive has after a restored point. The restore stands if that fails. */
+    void saveAbandoned(VenueFolder folder, Restore.Verified point) {
+        try {
+            if (archive == null) {
+                Optional<ArchiveSettings> settings = ArchiveSettings.read(folder);
+                if (settings.isEmpty()) {
+                    return;
+                }
+                if (key == null) {
+                    throw new IOException("it needs --key; restore the archive itself to lose less");
+                }
+                archive = ArchiveReader.open(settings.get(), key);
+            }
+            archive.saveAbandoned(folder, point).ifPresent(count -> System.out.println(
+                    "the archive has " + count + " later commands; they and the later stores are in " + RestorePoint.abandoned(folder)));
+        } catch (IOException | UserError | DamagedFileException | StoreException e) {
+            System.err.println("calx: what the archive has after this point cannot be listed: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietClose(archive);
+    }
+}

@@ -1,0 +1,134 @@
+package org.calx.venue.internal.archive;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.service.store.ChangeLog;
+import org.calx.service.store.Store;
+import org.calx.service.store.StoreException;
+import org.calx.venue.Deployment;
+import org.calx.venue.JavaCommand;
+import org.calx.venue.Sites;
+import org.calx.venue.VenueFile;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueProcess;
+import org.calx.venue.internal.ArchiveSettings;
+import org.calx.venue.internal.ArchiveState;
+import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.LiveMark;
+
+/**
+ * Keeps the {@link Archiver} running while {@code calx up} runs. It is a process of its own, since closing a file in the venue's process
+ * would release that process's locks on it. It ends when its standard input does, so it never outlives a killed venue.
+ */
+public final class ArchiveProcess {
+    /** The option of {@code calx backup} that runs it. */
+    public static final String OPTION = "--archive";
+
+    private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final long HEAP_BYTES = 512L << 20;
+
+    private ArchiveProcess() {}
+
+    /**
+     * Starts it if this machine archives. A copy waits until it goes live.
+     *
+     * @param mainClass of the {@code calx} command
+     * @return what stops it
+     */
+    public static Runnable start(VenueFolder folder, String mainClass, Consumer<String> notices) {
+        if (ArchiveSettings.read(folder).isEmpty() || !ArchiveSettings.isTaker(folder)) {
+            switchOff(folder, notices);
+            return () -> {};
+        }
+        IoUtil.deleteIfExists(ArchiveState.file(folder).toFile());
+        Thread thread = Environment.start(Thread.ofPlatform().daemon().name("archive").unstarted(() -> {
+            try {
+                while (true) {
+                    runOnce(folder, mainClass, notices);
+                    Waits.sleep(RETRY);
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        }));
+        return () -> {
+            thread.interrupt();
+            try {
+                Waits.join(thread, STOP_TIMEOUT);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        };
+    }
+
+    private static void runOnce(VenueFolder folder, String mainClass, Consumer<String> notices) throws InterruptedException {
+        try {
+            if (LiveMark.isCopy(folder)) {
+                return;
+            }
+            ArchiveState.read(folder).orElseGet(ArchiveState::starting).write(folder);
+            Path log = Files.createDirectories(folder.logs()).resolve("archive.log");
+            VenueProcess role = new VenueProcess("archive", Deployment.Admin.SITE, 0, List.of("backup", folder.path().toString(), OPTION), "", "");
+            Process process = new ProcessBuilder(new JavaCommand(mainClass, HEAP_BYTES).of(role).command()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+            try {
+                int exitCode = process.waitFor();
+                String cause = Files.readAllLines(log).reversed().stream().findFirst().orElse("exit code " + exitCode);
+                ArchiveState last = ArchiveState.read(folder).orElseGet(ArchiveState::starting);
+                new ArchiveState(last.asOfMs(), last.event(), 0, cause, "").write(folder);
+            } finally {
+                process.destroyForcibly().onExit().join();
+            }
+        } catch (IOException | UserError e) {
+            notices.accept("the archive cannot be started: " + e.getMessage());
+        }
+    }
+
+    /** Nobody would trim the stores' change logs any more. */
+    private static void switchOff(VenueFolder folder, Consumer<String> notices) {
+        try {
+            if (ArchiveState.read(folder).isPresent() && Sites.read(folder).isEmpty() && !LiveMark.isCopy(folder)) {
+                Inventory.stores(VenueFile.read(folder).services()).forEach((service, location) -> {
+                    try (Store store = Store.at(location, service)) {
+                        ChangeLog.remove(store);
+                    }
+                });
+            }
+            IoUtil.deleteIfExists(ArchiveState.file(folder).toFile());
+        } catch (UserError | StoreException e) {
+            notices.accept("the stores note their changes for the former archive until the next start: " + e.getMessage());
+        }
+    }
+
+    /**
+     * The process's own work.
+     *
+     * @throws UserError if it cannot begin
+     */
+    public static void run(VenueFolder folder, InputStream fromParent, Consumer<String> notices) {
+        CountDownLatch stop = new CountDownLatch(1);
+        Environment.start(Thread.ofPlatform().daemon().unstarted(() -> {
+            CloseHelper.quietClose(fromParent::readAllBytes);
+            stop.countDown();
+        }));
+        try {
+            Archiver.run(folder, stop, text -> notices.accept(Environment.now() + " " + text));
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, "the archive cannot be opened: " + e, e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package org.calx.venue.internal.archive;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.agrona.IoUtil;
+import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.ArchiveSettings;
+import org.calx.venue.internal.ArchiveState;
+import org.calx.venue.internal.ColdGaps;
+import org.calx.venue.internal.HeldFiles;
+import org.calx.venue.internal.LiveMark;
+
+/** Writes a point every two seconds. The next chain's base is written beside the present chain, so the lag does not grow meanwhile. */
+public final class Archiver {
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration RENEWAL_RETRY = Duration.ofMinutes(5);
+
+    private final VenueFolder folder;
+    private final ArchiveSettings settings;
+    private final Shelf shelf;
+    private final Consumer<String> notices;
+    private ChainWriter writer;
+    private Future<ChainWriter> successor;
+    private Future<?> pruning;
+    private Chain pruned;
+    private ArchiveState state;
+    private long upkeepDueNs = Environment.nanoTime();
+    private long renewalAllowedNs = Environment.nanoTime();
+    private volatile String upkeepError = "";
+
+    private Archiver(VenueFolder folder, ArchiveSettings settings, Shelf shelf, Consumer<String> notices) throws IOException {
+        this.folder = folder;
+        this.settings = settings;
+        this.shelf = shelf;
+        this.notices = notices;
+        writer = new ChainWriter(folder, settings, shelf);
+        state = ArchiveState.read(folder).orElseGet(ArchiveState::starting);
+    }
+
+    /**
+     * Archives a running venue.
+     *
+     * @param stop ends it
+     * @throws UserError if the venue has no archive, or is a copy
+     */
+    public static void run(VenueFolder folder, CountDownLatch stop, Consumer<String> notices) throws IOException, InterruptedException {
+        LiveMark.refuseCopy(folder, "write to the archive");
+        ArchiveSettings settings = ArchiveSettings.read(folder).orElseThrow(() -> new UserError(ExitCode.USAGE, folder.config() + " has no section archive"));
+        IoUtil.delete(ChainWriter.drafts(folder).toFile(), true);
+        try (Shelf shelf = Shelf.of(settings)) {
+            Archiver archiver = new Archiver(folder, settings, shelf, notices);
+            long dueNs;
+            do {
+                long startNs = Environment.nanoTime();
+                dueNs = archiver.step() ? startNs : startNs + INTERVAL.toNanos();
+            } while (!Waits.await(stop, dueNs - Environment.nanoTime(), TimeUnit.NANOSECONDS));
+            archiver.writer.close();
+        }
+    }
+
+    /** Returns whether files are waiting. */
+    private boolean step() {
+        String error = "";
+        ArchiveState reached = state;
+        try {
+            reached = writer.write();
+        } catch (IOException | RuntimeException e) {
+            error = message(e);
+        }
+        if (!error.equals(state.error())) {
+            notices.accept(error.isEmpty() ? "the archive has caught up" : error);
+        }
+        state = new ArchiveState(reached.asOfMs(), reached.event(), reached.waitingFiles(), error, upkeepError);
+        try {
+            state.write(folder);
+            keepUp(error.isEmpty());
+        } catch (IOException | RuntimeException e) {
+            notices.accept(message(e));
+        }
+        return error.isEmpty() && state.waitingFiles() > 0;
+    }
+
+    private void keepUp(boolean isWorking) throws IOException {
+        long nowNs = Environment.nanoTime();
+        if (successor != null && successor.isDone()) {
+            if (successor.state() == Future.State.SUCCESS) {
+                writer.close();
+                writer = successor.resultNow();
+            } else {
+                renewalAllowedNs = nowNs + RENEWAL_RETRY.toNanos();
+            }
+            successor = null;
+        }
+        // The next chain needs the changes since its own base, so none are trimmed meanwhile.
+        if (successor != null || nowNs - upkeepDueNs < 0) {
+            return;
+        }
+        upkeepDueNs = nowNs + UPKEEP_INTERVAL.toNanos();
+        writer.trim();
+        if (!isWorking || pruning != null && !pruning.isDone()) {
+            return;
+        }
+        Chain chain = writer.chain();
+        boolean isOld = Math.abs(Environment.currentTimeMillis() - chain.startMs()) > settings.baseEvery().toMillis();
+        // Points are of no use once their base has gone, as with a disk that is no longer mounted.
+        if (chain.equals(pruned) && nowNs - renewalAllowedNs >= 0 && (isOld || !Chain.in(shelf, Chain.BASES).contains(chain))) {
+            successor = inBackground(this::beginChain);
+        } else if (!chain.equals(pruned) || pruning.state() == Future.State.FAILED) {
+            pruned = chain;
+            pruning = inBackground(this::prune);
+        }
+    }
+
+    private ChainWriter beginChain() throws IOException {
+        ChainWriter next = new ChainWriter(folder, settings, shelf);
+        try {
+            next.write();
+            // This one has all that has happened during the base.
+            next.write();
+            return next;
+        } catch (IOException | RuntimeException e) {
+            next.close();
+            throw e;
+        }
+    }
+
+    private List<Chain> prune() throws IOException {
+        Optional<String> gap = ColdGaps.problem(folder);
+        if (gap.isPresent()) {
+            throw new IOException(gap.get());
+        }
+        long oldestMs = Environment.currentTimeMillis() - settings.keep().toMillis();
+        List<Chain> kept = Pruning.run(shelf, oldestMs);
+        HeldFiles.use(folder, holds -> holds.release(hold -> hold.fromMs() < oldestMs && Chain.parse(hold.owner()).filter(chain -> !kept.contains(chain)).isPresent()));
+        return kept;
+    }
+
+    private <T> Future<T> inBackground(Callable<T> work) {
+        FutureTask<T> task = new FutureTask<>(() -> {
+            try {
+                T result = work.call();
+                upkeepError = "";
+                return result;
+            } catch (IOException | RuntimeException e) {
+                upkeepError = message(e);
+                throw e;
+            }
+        });
+        Environment.start(Thread.ofPlatform().daemon().name("archive-upkeep").unstarted(task));
+        return task;
+    }
+
+    private static String message(Exception failure) {
+        return failure.getMessage() == null || failure instanceof FileSystemException ? failure.toString() : failure.getMessage();
+    }
+}

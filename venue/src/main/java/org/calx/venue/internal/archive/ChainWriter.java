@@ -1,0 +1,174 @@
+package org.calx.venue.internal.archive;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.agrona.CloseHelper;
+import org.calx.api.internal.env.Environment;
+import org.calx.app.UserError;
+import org.calx.support.internal.s3.FileHolds;
+import org.calx.venue.JsonFile;
+import org.calx.venue.VenueFile;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.backup.Manifest;
+import org.calx.venue.backup.Scratch;
+import org.calx.venue.internal.ArchiveSettings;
+import org.calx.venue.internal.ArchiveState;
+import org.calx.venue.internal.ColdGaps;
+import org.calx.venue.internal.HeldFiles;
+import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.KeyFiles;
+import org.calx.venue.internal.Release;
+import org.calx.venue.internal.Roster;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Writes one chain. After a failure, the next point has all that the failed one had. One thread at a time uses it. */
+final class ChainWriter implements AutoCloseable {
+    private static final int ID_LENGTH = 8;
+
+    /** How long a chain may go on after the next was due. */
+    private static final Duration MAX_OVERRUN = Duration.ofDays(1);
+
+    private final VenueFolder folder;
+    private final ArchiveSettings settings;
+    private final Shelf shelf;
+    private final Chain chain;
+    private final Scratch drafts;
+    private final LogChanges log;
+    private final StoreChanges stores;
+    private final FileChanges files;
+    private FolderWatch watch;
+    private FileTime configTime;
+    private boolean isConfigValid;
+    private boolean isListed;
+    private long parentMs;
+    private long attemptMs;
+
+    ChainWriter(VenueFolder folder, ArchiveSettings settings, Shelf shelf) throws IOException {
+        this.folder = folder;
+        this.settings = settings;
+        this.shelf = shelf;
+        chain = new Chain(Environment.currentTimeMillis(), folder.secret("archive name").substring(0, ID_LENGTH), timeline(folder),
+                Roster.Self.read(folder).map(Roster.Self::node).orElse(0));
+        drafts = Scratch.in(drafts(folder));
+        log = new LogChanges(folder);
+        stores = new StoreChanges(folder, drafts.path());
+        files = new FileChanges(folder, shelf, chain, settings.recipients(), drafts.path().resolve("file"));
+    }
+
+    static Path drafts(VenueFolder folder) {
+        return folder.run().resolve("archive-drafts");
+    }
+
+    /** No backup, standby or other host gets this file. */
+    private static String timeline(VenueFolder folder) {
+        Path file = folder.run().resolve("timeline.json");
+        return JsonFile.read(file, String.class).orElseGet(() -> {
+            String id = Environment.randomUuid().toString().substring(0, ID_LENGTH);
+            JsonFile.write(file, id);
+            return id;
+        });
+    }
+
+    Chain chain() {
+        return chain;
+    }
+
+    /** Writes a point, of which the first is the base. */
+    ArchiveState write() throws IOException {
+        try {
+            if (parentMs == 0) {
+                claim();
+            }
+            readConfig();
+            ArchiveState state = writePoint();
+            if (!isListed) {
+                shelf.put(Chain.BASES + chain.name(), Files.writeString(drafts.path().resolve("point"), "\n"));
+                isListed = true;
+            }
+            return state;
+        } catch (IOException | RuntimeException e) {
+            stores.close();
+            log.reset();
+            throw e;
+        }
+    }
+
+    private void claim() throws IOException {
+        if (Chain.in(shelf, Chain.BASES).stream().anyMatch(other -> !other.venue().equals(chain.venue()))) {
+            throw new IOException("it holds another venue; name an empty folder in the section archive");
+        }
+        long toMs = Environment.currentTimeMillis() + settings.baseEvery().plus(MAX_OVERRUN).toMillis();
+        HeldFiles.use(folder, holds -> holds.add(new FileHolds.Hold(chain.name(), chain.startMs(), toMs, FileHolds.NO_EXPIRY)));
+    }
+
+    /** A file with a mistake is not archived, since no venue could be restored with it. */
+    private void readConfig() throws IOException {
+        FileTime time = Files.getLastModifiedTime(folder.config());
+        if (time.equals(configTime) && isConfigValid) {
+            return;
+        }
+        try {
+            stores.follow(VenueFile.read(folder).services());
+            Set<Path> storeFiles = stores.files();
+            Inventory inventory = Inventory.read(folder);
+            watch = new FolderWatch(folder.path(), path -> !storeFiles.contains(path) && !isDraft(path) && inventory.isBackedUp(path));
+            isConfigValid = true;
+        } catch (UserError e) {
+            isConfigValid = false;
+            if (parentMs == 0) {
+                throw e;
+            }
+        }
+        configTime = time;
+    }
+
+    private static boolean isDraft(Path path) {
+        return path.getFileName().toString().matches("\\.calx-backup-.*|\\..*(\\.tmp|\\.\\d+-\\d+)");
+    }
+
+    private ArchiveState writePoint() throws IOException {
+        long cutMs = Environment.currentTimeMillis();
+        Optional<KeyFiles> keys = parentMs == 0 ? Optional.of(KeyFiles.read(folder)) : Optional.empty();
+        LogChanges.End end = stores.cut(log::end);
+        attemptMs = Math.max(Environment.currentTimeMillis(), attemptMs + 1);
+        String name = new Chain.Link(chain, attemptMs, parentMs, 0).name();
+        Manifest manifest = new Manifest(Point.FORMAT, Instant.ofEpochMilli(attemptMs).toString(), end.layout().event(), end.layout().digest(), stores.lastEvents(), end.lengths());
+        Path draft = drafts.path().resolve("point");
+        ColdGaps gaps = new ColdGaps(folder);
+        List<Runnable> confirmations = new ArrayList<>();
+        try (Edits edits = new Edits(draft, settings.recipients())) {
+            Map<String, Point.Stamp> written = new TreeMap<>();
+            confirmations.add(log.write(end, edits));
+            confirmations.add(stores.write(edits, parentMs == 0 ? gaps::check : (_, _) -> {}));
+            confirmations.add(files.write(watch.list(), file -> !isConfigValid && file.equals(Point.FILES + VenueFolder.CONFIG), edits, written));
+            edits.finish(JsonMapper.shared().writeValueAsBytes(new Point(name, Release.version(), cutMs, manifest, written)));
+        }
+        if (keys.isPresent()) {
+            keys.get().requireNoneRetired();
+            gaps.save();
+        }
+        shelf.put(name, draft);
+        confirmations.forEach(Runnable::run);
+        parentMs = attemptMs;
+        return new ArchiveState(cutMs, end.event(), files.waiting(), "", "");
+    }
+
+    void trim() {
+        stores.trim("archive-" + chain.host());
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(stores, drafts);
+    }
+}

@@ -1,0 +1,117 @@
+package org.calx.venue.internal.archive;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Enumeration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.file.DurableFiles;
+import org.calx.api.internal.file.StrictFiles;
+import org.calx.support.internal.s3.S3Client;
+import org.calx.support.internal.s3.S3Folder;
+import org.calx.venue.internal.ArchiveSettings;
+
+/** The folder or bucket of an archive's objects. Each appears whole or not at all. Thread-safe. */
+interface Shelf extends AutoCloseable {
+    /** Opens the place that {@code venue.conf} names. */
+    static Shelf of(ArchiveSettings settings) throws IOException {
+        return settings.bucket().isPresent() ? new Bucket(settings.bucket().get().open()) : new Folder(settings.folder().orElseThrow());
+    }
+
+    /** The sizes in bytes of the objects in a folder, whose name ends with a slash, by their names in it. */
+    SortedMap<String, Long> list(String folder) throws IOException;
+
+    void put(String name, Path content) throws IOException;
+
+    InputStream open(String name, long bytes) throws IOException;
+
+    void delete(String name) throws IOException;
+
+    @Override
+    default void close() {}
+
+    /** On another disk or a network's file system. */
+    record Folder(Path root) implements Shelf {
+        @Override
+        public SortedMap<String, Long> list(String folder) throws IOException {
+            SortedMap<String, Long> sizes = new TreeMap<>();
+            StrictFiles.list(root.resolve(folder)).forEach(file -> sizes.put(file.getFileName().toString(), file.toFile().length()));
+            return sizes;
+        }
+
+        @Override
+        public void put(String name, Path content) throws IOException {
+            Path target = root.resolve(name);
+            Path draft = DurableFiles.createFolders(target.getParent()).resolve(".draft-" + Environment.randomUuid());
+            try {
+                DurableFiles.publish(Files.copy(content, draft), target);
+            } finally {
+                Files.deleteIfExists(draft);
+            }
+        }
+
+        @Override
+        public InputStream open(String name, long bytes) throws IOException {
+            return Files.newInputStream(root.resolve(name));
+        }
+
+        @Override
+        public void delete(String name) throws IOException {
+            Files.deleteIfExists(root.resolve(name));
+        }
+    }
+
+    /** In S3. */
+    record Bucket(S3Folder.Session session) implements Shelf {
+        @Override
+        public SortedMap<String, Long> list(String folder) throws IOException {
+            SortedMap<String, Long> sizes = new TreeMap<>();
+            session.list(folder).forEach(entry -> sizes.put(entry.key().substring(folder.length()), entry.bytes()));
+            return sizes;
+        }
+
+        @Override
+        public void put(String name, Path content) throws IOException {
+            session.put(name, content);
+        }
+
+        @Override
+        public InputStream open(String name, long bytes) {
+            return new SequenceInputStream(new Enumeration<InputStream>() {
+                private long offset;
+
+                @Override
+                public boolean hasMoreElements() {
+                    return offset < bytes;
+                }
+
+                @Override
+                public InputStream nextElement() {
+                    try {
+                        byte[] part = session.read(name, offset, (int) Math.min(S3Client.PART_BYTES, bytes - offset));
+                        offset += part.length;
+                        return new ByteArrayInputStream(part);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e.getMessage(), e);
+                    }
+                }
+            });
+        }
+
+        @Override
+        public void delete(String name) throws IOException {
+            session.delete(name);
+        }
+
+        @Override
+        public void close() {
+            session.close();
+        }
+    }
+}
