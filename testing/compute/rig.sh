@@ -3,7 +3,7 @@
 # Needs root, and: apt-get install podman runc docker-registry openssh-server busybox-static jq curl time
 set -euo pipefail
 PATH=$PATH:/usr/sbin
-for program in podman runc docker-registry busybox jq curl time; do
+for program in ${programs:-podman runc docker-registry busybox jq curl time}; do
   type -P $program >/dev/null || { echo "$program is missing; install the packages that testing/compute/rig.sh names" >&2 && exit 5; }
 done
 root=$(realpath "$(dirname "${BASH_SOURCE[0]}")/../..")

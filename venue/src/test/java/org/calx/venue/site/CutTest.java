@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -28,6 +27,7 @@ import org.calx.service.ServiceHost;
 import org.calx.service.ServiceProvider;
 import org.calx.service.store.ChangeLog;
 import org.calx.service.store.Store;
+import org.calx.service.store.StoreGroup;
 import org.calx.venue.JsonFile;
 import org.calx.venue.NewVenue;
 import org.calx.venue.ProcessFiles;
@@ -213,11 +213,9 @@ class CutTest {
     @Test
     void noStoreOfACutHasSeenACommandThatItsSenderDoesNotKnow() {
         AtomicBoolean isRunning = new AtomicBoolean(true);
-        try (Store sender = Store.sqlite(east.path().resolve("people.sqlite"));
-                Store reader = Store.sqlite(east.path().resolve("services/records.db"))) {
-            ChangeLog.install(sender);
-            ChangeLog.install(reader);
-            CompletableFuture<Void> services = CompletableFuture.runAsync(
+        try (StoreGroup group = new StoreGroup(Map.of("identity", east.path().resolve("people.sqlite").toString(), "records", east.path().resolve("services/records.db").toString()))) {
+assertConsistent(group);
+CompletableFuture<Void> services = CompletableFuture.runAsync(
                     () -> {
                         for (long command = 2; isRunning.get(); command++) {
                             long id = command;
@@ -230,7 +228,7 @@ class CutTest {
                     task -> Thread.ofPlatform().start(task));
             try {
                 for (int i = 0; i < 8; i++) {
-                    assertConsistent(sender, reader);
+                    assertConsistent(group);
                 }
             } finally {
                 isRunning.set(false);
@@ -278,14 +276,12 @@ class CutTest {
         assertThatThrownBy(() -> Promotion.unfence(east, true)).hasMessageContaining("promoted");
     }
 
-    private static void assertConsistent(Store sender, Store reader) {
-        try (StoreCut cut = StoreCut.take(new TreeMap<>(Map.of("identity", sender, "records", reader)))) {
-            assertThat(cut.snapshots().get("records").lastEvent())
-                    .isLessThanOrEqualTo(cut.snapshots().get("identity").lastEvent());
-        }
-    }
+    private static void assertConsistent(StoreGroup group) {
+group.cutFollowing(event -> event);
+assertThat(group.snapshots().get("records").lastEvent()).isLessThanOrEqualTo(group.snapshots().get("identity").lastEvent());
+}
 
-    private byte[] stream() throws IOException {
+private byte[] stream() throws IOException {
         return stream(true);
     }
 

@@ -18,6 +18,7 @@ import org.calx.service.internal.shares.FairShares;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.DataHandler;
 import org.calx.support.internal.s3.BucketMark;
+import org.calx.support.internal.s3.FileHolds;
 import org.calx.support.internal.s3.S3Folder;
 import org.calx.testkit.process.MemoryBucket;
 import org.calx.testkit.process.Poll;
@@ -124,7 +125,28 @@ class BucketStorageTest {
                 .hasMessageContaining("are in s3://files/v/");
     }
 
-    private FileStore onHost(String name) {
+    @Test
+void filesStayWhileABackupNamesThem() throws IOException {
+FileStore store = onHost("a");
+String id = upload(store, WEIGHTS);
+try (S3Folder.Session session = bucket.orElseThrow().open()) {
+FileHolds holds = new FileHolds(session);
+holds.add(new FileHolds.Hold("manual", 1_000, 2_000, 9_000));
+store.retainArchive(ALICE, SPACE, null);
+Poll.until("the pieces are deleted", () -> store.problem().isEmpty() && server.objects.keySet().stream().noneMatch(key -> key.startsWith("v/job-files/")));
+holds.sweep(9_000);
+assertThat(onHost("b").shares.bySpace(ALICE)).as("they count for no quota").isEmpty();
+assertThat(holds.bringBack(Long.MAX_VALUE)).as("a later backup lacks them").isZero();
+
+holds.bringBack(1_500);
+holds.sweep(9_001);
+}
+archives(onHost("c")).download(id, folder.resolve("outputs"));
+assertThat(folder.resolve("outputs")).hasBinaryContent(WEIGHTS);
+assertThat(server.objects.keySet()).allMatch(key -> key.startsWith("v/job-files/"));
+}
+
+private FileStore onHost(String name) {
         return new FileStore(folder.resolve(name), 1 << 20, new Tickets(Instant::now), new FairShares(), bucket);
     }
 

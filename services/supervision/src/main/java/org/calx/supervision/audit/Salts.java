@@ -8,7 +8,7 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.calx.api.internal.env.Environment;
 
-/** Unpredictable bytes at the speed of the log: salt n is block n of AES in counter mode under a random key. Not thread-safe. */
+/** Unpredictable bytes at the speed of the log: salt n is block n of AES in counter mode under a secret key. Not thread-safe. */
 final class Salts {
     static final int KEY_BYTES = 16;
 
@@ -23,19 +23,20 @@ final class Salts {
     private int count;
 
     Salts() {
-        drawKey();
-    }
+        byte[] drawn = new byte[KEY_BYTES];
+RANDOM.nextBytes(drawn);
+start(drawn, 0);
+}
 
-    /** Starts again at salt 0 of a new key. */
-    void drawKey() {
-        key = new byte[KEY_BYTES];
-        RANDOM.nextBytes(key);
-        init(cipher, key, counter(0));
-        usedBytes = ready.length;
-        count = 0;
-    }
+/** Goes on with another key, from its salt of this number. */
+void start(byte[] next, int first) {
+key = next;
+init(cipher, key, counter(first));
+usedBytes = ready.length;
+count = first;
+}
 
-    byte[] key() {
+byte[] key() {
         return key;
     }
 

@@ -1,5 +1,6 @@
 package org.calx.supervision.audit;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,12 @@ final class SegmentEncoder {
         out.bytes(key);
     }
 
-    /** Writes nothing. */
+    /** A segment that begins within a block has the number of its first salt after the key. */
+void saltKey(byte[] key, int firstSalt) {
+saltKey(firstSalt == 0 ? key : ByteBuffer.allocate(key.length + Integer.BYTES).put(key).putInt(firstSalt).array());
+}
+
+/** Writes nothing. */
     Shape shapeOf(Row row) {
         List<Shape> shapes = shapesByKind.computeIfAbsent(row.kind(), _ -> new ArrayList<>());
         for (Shape shape : shapes) {

@@ -3,7 +3,6 @@ package org.calx.supervision.audit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.calx.service.Secrets;
 import org.calx.service.store.Transaction;
 import org.calx.supervision.audit.internal.ByteWriter;
 
@@ -15,7 +14,10 @@ final class SegmentWriter {
     /** A segment ends where the log's size is a multiple of this. */
     static final int SEGMENT_ENTRIES = 4_096;
 
-    private final MerkleTree tree;
+    /** Entries share the key of their salts in blocks of this many, wherever transactions and restarts fall. */
+static final int BLOCK_ENTRIES = 256;
+
+private final MerkleTree tree;
     private final Row row = new Row();
     private final Salts salts = new Salts();
     private final LeafHasher hasher = new LeafHasher();
@@ -26,6 +28,7 @@ final class SegmentWriter {
     private SegmentEncoder encoder;
 
     private SegmentIndex index;
+private byte[] saltSeed;
     private long firstLeaf;
     private long storedLeaves;
     private int storedBytes;
@@ -39,23 +42,24 @@ final class SegmentWriter {
 
     void append(Transaction transaction, long sequence, long timeNs, Record event) {
         if (encoder == null) {
-            closeInherited(transaction);
+            resumeSalts(transaction);
+closeInherited(transaction);
             begin();
         }
         if (transaction != keyed) {
-            // So that a copy of the store says nothing about the salts of later entries.
             keyed = transaction;
             hashes = AuditLog.hashes(transaction);
-            salts.drawKey();
+            
         }
         row.fill(sequence, timeNs, event);
         Shape shape = encoder.shapeOf(row);
         long personId = personOf(shape);
         // This may store a chunk, so it comes before any byte of the entry.
         Optional<byte[]> personKey = personId == 0 ? Optional.empty() : keyOf(transaction, personId, sequence);
-        drawSalts();
+        byte[] sealingKey = personId == 0 ? null : personKey.orElseGet(() -> AuditSeeds.nextPersonKey(transaction, personId));
+drawSalts();
         if (personId != 0) {
-            seal(shape, personKey);
+            seal(shape, sealingKey, personKey.isPresent());
             shape = encoder.shapeOf(row);
         }
         encoder.add(shape, row);
@@ -72,7 +76,17 @@ final class SegmentWriter {
         }
     }
 
-    private void begin() {
+    private void resumeSalts(Transaction transaction) {
+saltSeed = AuditSeeds.ofSalts(transaction);
+salts.start(AuditSeeds.saltKey(saltSeed, tree.root()), 0);
+List<StoredEntry> open = new Segments(transaction).open();
+if (!open.isEmpty()) {
+StoredEntry last = open.getLast();
+salts.start(last.saltKey(), last.firstSalt() + last.values().length);
+}
+}
+
+private void begin() {
         firstLeaf = tree.size();
         storedLeaves = firstLeaf;
         storedBytes = 0;
@@ -113,23 +127,25 @@ final class SegmentWriter {
     }
 
     private void drawSalts() {
-        if (salts.count() == 0) {
-            encoder.saltKey(salts.key());
-        }
-        if (entrySalts.length < row.count * Entry.SALT_BYTES) {
+        if (tree.size() % BLOCK_ENTRIES == 0) {
+salts.start(AuditSeeds.saltKey(saltSeed, tree.root()), 0);
+}
+if (salts.count() == 0 || tree.size() == firstLeaf) {
+encoder.saltKey(salts.key(), salts.count());
+}
+if (entrySalts.length < row.count * Entry.SALT_BYTES) {
             entrySalts = new byte[row.count * Entry.SALT_BYTES];
         }
         salts.next(entrySalts, row.count);
     }
 
-    /** Without a key, only commitments that cannot be opened are kept. */
-    private void seal(Shape shape, Optional<byte[]> personKey) {
-        byte[] key = personKey.orElseGet(() -> Secrets.randomBytes(Salts.KEY_BYTES));
-        for (int field : shape.personalFields) {
+    /** Unless the key is kept, only commitments that cannot be opened are stored. */
+private void seal(Shape shape, byte[] key, boolean isKeyKept) {
+for (int field : shape.personalFields) {
             if (!row.isEmpty(field)) {
                 byte[] nonce = Arrays.copyOfRange(entrySalts, field * Entry.SALT_BYTES, (field + 1) * Entry.SALT_BYTES);
                 PersonalField sealed = PersonalField.seal(row, field, key, nonce);
-                row.values[field] = personKey.isPresent() ? sealed : sealed.withheld();
+                row.values[field] = isKeyKept ? sealed : sealed.withheld();
             }
         }
     }

@@ -109,16 +109,19 @@ class AuditLogTest {
     }
 
     @Test
-    void noStoredKeyYieldsPersonalSaltsOrThoseOfAnotherTransaction() {
+    void noStoredKeyYieldsPersonalSaltsOrThoseOfAnotherBlock() {
         store.transact(t -> {
             log.append(t, 1, 0, new Priced(1, "A"));
             return log.append(t, 2, 0, new Named(7, "Ada"));
         });
-        store.transact(t -> log.append(t, 3, 0, new Priced(2, "A")));
+        store.transact(t -> {
+IntStream.rangeClosed(3, SegmentWriter.BLOCK_ENTRIES + 1).forEach(id -> log.append(t, id, 0, new Priced(2, "A")));
+return null;
+});
 
-        byte[] saltKey = store.transact(t -> new Segments(t).open().getFirst().saltKey());
-        String derived = new String(Salts.of(saltKey, 0, 1_000), ISO_8859_1);
-        assertThat(all().stream().map(each -> derived.contains(lastSalt(each)))).containsExactly(true, false, false);
+byte[] saltKey = store.transact(t -> new Segments(t).open().getFirst().saltKey());
+        String derived = new String(Salts.of(saltKey, 0, 10_000), ISO_8859_1);
+        assertThat(Stream.of(0, 1, SegmentWriter.BLOCK_ENTRIES).map(all()::get).map(each -> derived.contains(lastSalt(each)))).containsExactly(true, false, false);
     }
 
     @Test
@@ -144,9 +147,10 @@ class AuditLogTest {
             return log.checkpoint(t, key);
         });
         SegmentEncoder forged = new SegmentEncoder(0);
-        forged.saltKey(store.transact(t -> new Segments(t).open().getFirst().saltKey()));
+        List<StoredEntry> honest = store.transact(t -> new Segments(t).open());
         Row row = new Row();
         for (int id = 1; id <= 3 * tile; id++) {
+forged.saltKey(honest.get(id - 1).saltKey(), honest.get(id - 1).firstSalt());
             row.fill(id, 0, new Priced(id, id == tile + 40 ? "B" : "A"));
             forged.add(forged.shapeOf(row), row);
         }

@@ -1,0 +1,119 @@
+package org.calx.venue.internal.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.calx.app.UserError;
+import org.calx.venue.internal.AgeFile;
+import org.calx.venue.internal.AgeKeys;
+import org.calx.venue.internal.ArchiveState;
+import org.calx.venue.internal.DatabaseFacts;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChainsTest {
+    private static final long START_MS = 1_800_000_000_000L;
+
+    @TempDir
+    Path temp;
+
+    private Shelf shelf;
+
+    @BeforeEach
+    void open() {
+        shelf = new Shelf.Folder(temp.resolve("archive"));
+    }
+
+    @Test
+    void aTimeFindsTheTimelineThatWasLive() throws IOException {
+        chain("original", 0, "", 0, 10, 22);
+        chain("original", 0, "", 20, 30);
+        chain("restored", 0, "", 50, 60);
+        // The original has been started again by mistake.
+        chain("original", 0, "", 55, 70);
+
+        assertThat(secondAt(-1, null)).isEmpty();
+        assertThat(secondAt(25, null)).contains(22L);
+        assertThat(secondAt(49, null)).contains(30L);
+        assertThat(secondAt(99, null)).contains(60L);
+        assertThat(secondAt(99, "original")).contains(70L);
+    }
+
+    @Test
+    void theSecondHostCountsOnceTheFirstHasStopped() throws IOException {
+        chain("hostzero", 0, "", 0, 10);
+        chain("host_one", 1, "", 1, 11, 21);
+
+        assertThat(secondAt(12, null)).contains(10L);
+        assertThat(secondAt(99, null)).contains(21L);
+    }
+
+    @Test
+    void pruningKeepsAllThatTheOldestTimeNeeds() throws IOException {
+        chain("original", 0, "a1\nb2", 0, 10);
+        Chain needed = chain("original", 0, "b2", 20, 30);
+        Chain newest = chain("restored", 0, "c3", 90, 95);
+
+        assertThat(Pruning.run(shelf, START_MS + 15_000)).hasSize(3);
+        assertThat(Pruning.run(shelf, START_MS + 80_000)).containsExactly(needed, newest);
+        assertThat(shelf.list(Chain.FILES)).containsOnlyKeys("b2", "c3");
+        assertThat(Pruning.run(shelf, Long.MAX_VALUE)).containsExactly(newest);
+        assertThat(shelf.list("points/")).containsOnlyKeys(newest.name());
+    }
+
+    @Test
+    void anObjectThatIsChangedOrCutShortIsRejected() throws IOException {
+        Path key = temp.resolve("key");
+        try (Edits edits = new Edits(temp.resolve("object"), List.of(AgeKeys.create(key)))) {
+            edits.copy("a/b", Files.writeString(temp.resolve("text"), "abcdef"), 0, 5);
+            edits.copy("a/b", Files.writeString(temp.resolve("text"), "ABCDEF"), 2, 4);
+            edits.finish(new byte[] {7});
+        }
+        byte[] object = Files.readAllBytes(temp.resolve("object"));
+        assertThat(Edits.apply(AgeFile.decrypt(new ByteArrayInputStream(object), key), temp)).containsExactly(7);
+        assertThat(temp.resolve("a/b")).hasContent("abCD");
+
+        for (int at = 0; at < object.length; at += 3) {
+            byte[] changed = object.clone();
+            changed[at] ^= 1;
+            for (byte[] damaged : List.of(changed, Arrays.copyOf(object, at))) {
+                assertThatThrownBy(() -> Edits.apply(AgeFile.decrypt(new ByteArrayInputStream(damaged), key), temp)).isInstanceOfAny(IOException.class, UserError.class);
+            }
+        }
+    }
+
+    @Test
+    void statusNamesALagAndAStandbyThatCanLoseCommits() {
+        ArchiveState state = new ArchiveState(0, 9, 0, "the disk is full", "");
+        assertThat(state.problem(Instant.ofEpochSecond(15))).isEmpty();
+        assertThat(state.problem(Instant.ofEpochSecond(16)).orElseThrow()).contains("the disk is full");
+        assertThat(new DatabaseFacts(1, false, true, 20).risk().orElseThrow()).contains("synchronous_standby_names");
+        assertThat(new DatabaseFacts(1, true, true, 20).risk()).isEmpty();
+    }
+
+    private Optional<Long> secondAt(long second, String timeline) throws IOException {
+        return new ArchiveReader(shelf, temp).find(START_MS + 1_000 * second, Optional.ofNullable(timeline)).map(link -> (link.timeMs() - START_MS) / 1_000);
+    }
+
+    private Chain chain(String timeline, int host, String largeFiles, long... seconds) throws IOException {
+        Chain chain = new Chain(START_MS + 1_000 * seconds[0], "thevenue", timeline, host);
+        Path content = Files.writeString(temp.resolve("content"), largeFiles);
+        List<String> names = new ArrayList<>(List.of(Chain.USES + chain.name() + ".0", Chain.BASES + chain.name()));
+        largeFiles.lines().forEach(id -> names.add(Chain.FILES + id));
+        Arrays.stream(seconds).forEach(second -> names.add(new Chain.Link(chain, START_MS + 1_000 * second, 0, 0).name()));
+        for (String name : names) {
+            shelf.put(name, content);
+        }
+        return chain;
+    }
+}
