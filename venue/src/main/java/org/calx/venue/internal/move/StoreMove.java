@@ -25,6 +25,7 @@ final class StoreMove implements Part {
     private final String database;
     private final Map<String, String> sources;
     private final Consumer<String> progress;
+private DatabaseFacts facts;
 
     StoreMove(VenueFolder folder, ConfigFile file, String database, Consumer<String> progress) {
         this.folder = folder;
@@ -52,11 +53,11 @@ final class StoreMove implements Part {
 
     @Override
     public void prepare(boolean isResumed, Runnable beforeWriting) {
-        DatabaseFacts facts = DatabaseFacts.of(database);
+        facts = DatabaseFacts.of(database);
 facts.shortage((int) sources.keySet().stream().filter(this::exists).count()).ifPresent(text -> {
 throw new UserError(ExitCode.CONFLICT, text);
 });
-facts.risk().ifPresent(text -> progress.accept("warning: " + text));
+
 sources.forEach((service, source) -> {
             StoreMark.inVenue(folder.path(), service).check(source);
             if (Store.holdsData(database, service) && !(isResumed && isOlderCopy(service, source))) {
@@ -108,6 +109,7 @@ sources.forEach((service, source) -> {
     @Override
     public void copy() {
         sources.keySet().stream().filter(this::exists).forEach(this::copy);
+facts.risk().ifPresent(text -> progress.accept("warning: " + text));
     }
 
     private void copy(String service) {
