@@ -16,7 +16,7 @@ up() { start venue "$root/calx" up "$1" && venue=${daemons[0]} && await grep lis
 job() {
   printf 'resources: {cores: 1, hours: 1}\nvolumes: {data: training}\ncommand: %s\n' "$1" >job.yaml
   await holds public/grid.get_prices '.[0].available > 0'
-  calx compute run job.yaml >run.log 2>&1
+  calx compute run job.yaml --yes >run.log 2>&1
 }
 
 start_s3() {

@@ -37,7 +37,8 @@ public record Sites(Site self, Site other, Pinned pinned) {
             "page-url",
             "proxy",
             "runtime",
-            "backups", "archive",
+            "backups",
+            "archive",
             "targets-file",
             "metrics-address",
             "services");

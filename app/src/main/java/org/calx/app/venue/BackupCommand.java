@@ -47,14 +47,17 @@ public final class BackupCommand implements Callable<Integer> {
             description = "Encrypt it for this public key, from calx backup key. Repeat it for several.")
     private List<String> recipients = List.of();
 
-    @Option(names = "--keep-files", paramLabel = "DAYS", description = "If customers' files are in a bucket, how long it keeps those of this backup (default: 35).")
-private int keepFilesDays = 35;
+    @Option(
+            names = "--keep-files",
+            paramLabel = "DAYS",
+            description = "If customers' files are in a bucket, how long it keeps those of this backup (default: 35).")
+    private int keepFilesDays = 35;
 
-/** For {@code calx up}. */
-@Option(names = ArchiveProcess.OPTION, hidden = true)
-private boolean archives;
+    /** For {@code calx up}. */
+    @Option(names = ArchiveProcess.OPTION, hidden = true)
+    private boolean archives;
 
-/** For the schedule. */
+    /** For the schedule. */
     @Option(names = "--pieces", hidden = true)
     private Path pieces;
 
@@ -65,13 +68,13 @@ private boolean archives;
     @Override
     public Integer call() {
         if (archives && path != null) {
-ArchiveProcess.run(VenueFolder.of(path), System.in, System.err::println);
-return ExitCode.OK;
-}
-if (keepFilesDays < 0) {
-throw new UserError(ExitCode.USAGE, "--keep-files must be 0 or more days");
-}
-if (path == null || out == null) {
+            ArchiveProcess.run(VenueFolder.of(path), System.in, System.err::println);
+            return ExitCode.OK;
+        }
+        if (keepFilesDays < 0) {
+            throw new UserError(ExitCode.USAGE, "--keep-files must be 0 or more days");
+        }
+        if (path == null || out == null) {
             throw new UserError(ExitCode.USAGE, "give the venue and a new file: calx backup DIR --out FILE");
         }
         try {
@@ -80,10 +83,15 @@ if (path == null || out == null) {
             throw new UserError(ExitCode.USAGE, "--recipient is not a public key: " + e.getMessage(), e);
         }
         if (keepFilesDays > 0) {
-Instant now = Environment.now();
-HeldFiles.forBackup(VenueFolder.of(path), "manual", now, now.plus(Duration.ofDays(keepFilesDays)).toEpochMilli()).ifPresent(text -> System.err.println("calx: " + text));
-}
-Manifest manifest = write(VenueFolder.of(path));
+            Instant now = Environment.now();
+            HeldFiles.forBackup(
+                            VenueFolder.of(path),
+                            "manual",
+                            now,
+                            now.plus(Duration.ofDays(keepFilesDays)).toEpochMilli())
+                    .ifPresent(text -> System.err.println("calx: " + text));
+        }
+        Manifest manifest = write(VenueFolder.of(path));
         if (!linksCold) {
             Proof.BACKUP.write(VenueFolder.of(path), manifest.created() + "\n");
         }
@@ -149,10 +157,10 @@ Manifest manifest = write(VenueFolder.of(path));
             description = "Replay a backup and compare its state digest with the one that the venue had.")
     static final class Verify implements Callable<Integer> {
         @Parameters(paramLabel = "FILE", description = "The backup, or an archive's folder or s3:// address.")
-private String place;
+        private String place;
 
         @Mixin
-private SourceOptions options;
+        private SourceOptions options;
 
         @Option(names = "--event", paramLabel = "N", description = "Also print the digest after this event.")
         private Long event;
@@ -172,12 +180,12 @@ private SourceOptions options;
                 throw new UserError(ExitCode.USAGE, "--digest needs --event, since every command changes the digest");
             }
             BackupSource source;
-Restore.Verified verified;
-try (SourceOptions opened = options) {
-source = opened.open(place);
-verified = Restore.verify(source, workFolder, Optional.ofNullable(event));
-}
-if (digest != null && verified.digests().stream().noneMatch(digest::equalsIgnoreCase)) {
+            Restore.Verified verified;
+            try (SourceOptions opened = options) {
+                source = opened.open(place);
+                verified = Restore.verify(source, workFolder, Optional.ofNullable(event));
+            }
+            if (digest != null && verified.digests().stream().noneMatch(digest::equalsIgnoreCase)) {
                 throw new UserError(
                         ExitCode.FAILED,
                         "%s has digest %s at event %d, not %s"

@@ -39,8 +39,11 @@ public final class MoveCommand implements Callable<Integer> {
                     + " and AWS_ENDPOINT_URL or AWS_REGION.")
     private String files;
 
-@Option(names = "--role", paramLabel = "instance|pod", description = "Reach the bucket by this machine's or this pod's role, in place of keys.")
-private String role;
+    @Option(
+            names = "--role",
+            paramLabel = "instance|pod",
+            description = "Reach the bucket by this machine's or this pod's role, in place of keys.")
+    private String role;
 
     @Override
     public Integer call() {
@@ -48,9 +51,10 @@ private String role;
             throw new UserError(ExitCode.USAGE, "give --database, --files or both");
         }
         if (role != null && (files == null || !S3Folder.isRole(role))) {
-throw new UserError(ExitCode.USAGE, "--role must be instance or pod, and needs --files");
-}
-new Move(VenueFolder.of(path), System.out::println).withRole(Optional.ofNullable(role))
+            throw new UserError(ExitCode.USAGE, "--role must be instance or pod, and needs --files");
+        }
+        new Move(VenueFolder.of(path), System.out::println)
+                .withRole(Optional.ofNullable(role))
                 .run(Optional.ofNullable(database), Optional.ofNullable(files), System.getenv());
         return ExitCode.OK;
     }

@@ -16,10 +16,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code calx restore}. */
-@Command(name = "restore", description = "Verify a backup, or a point of an archive, and make a venue's folder from it.")
+@Command(
+        name = "restore",
+        description = "Verify a backup, or a point of an archive, and make a venue's folder from it.")
 public final class RestoreCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "FILE", description = "The backup, or an archive's folder or s3:// address.")
-private String place;
+    private String place;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "DIR", description = "A new or empty folder.")
     private Path positional;
@@ -33,14 +35,19 @@ private String place;
             description = "Use this venue.conf, for other addresses or databases.")
     private Path config;
 
-    @Option(names = "--database", paramLabel = "URL", description = "Put the stores into this empty PostgreSQL database. The password may be in PGPASSWORD.")
-private String database;
+    @Option(
+            names = "--database",
+            paramLabel = "URL",
+            description = "Put the stores into this empty PostgreSQL database. The password may be in PGPASSWORD.")
+    private String database;
 
-@Option(names = "--go-live", description = "Make it the live venue at once. Be sure that the original never runs again.")
-private boolean goesLive;
+    @Option(
+            names = "--go-live",
+            description = "Make it the live venue at once. Be sure that the original never runs again.")
+    private boolean goesLive;
 
-@Mixin
-private SourceOptions options;
+    @Mixin
+    private SourceOptions options;
 
     @Override
     public Integer call() {
@@ -49,19 +56,21 @@ private SourceOptions options;
         }
         Path folder = named == null ? positional : named;
         if (database != null && config != null) {
-throw new UserError(ExitCode.USAGE, "with --config, name the database in that file and not with --database");
-}
-Restore.Verified restored;
-try (SourceOptions opened = options) {
-BackupSource source = opened.open(place);
-if (database != null) {
-source.setEdit(Move.toDatabase(database, System.getenv()));
-}
-restored = Restore.restore(source, folder, Optional.ofNullable(config));
-System.out.println("restored " + BackupCommand.origin(source, restored.manifest()) + ": " + BackupCommand.summary(restored.manifest()));
-opened.saveAbandoned(VenueFolder.of(folder), restored);
-}
-System.out.println("its log ends with event " + restored.lastEvent() + "; start it with: calx up "
+            throw new UserError(
+                    ExitCode.USAGE, "with --config, name the database in that file and not with --database");
+        }
+        Restore.Verified restored;
+        try (SourceOptions opened = options) {
+            BackupSource source = opened.open(place);
+            if (database != null) {
+                source.setEdit(Move.toDatabase(database, System.getenv()));
+            }
+            restored = Restore.restore(source, folder, Optional.ofNullable(config));
+            System.out.println("restored " + BackupCommand.origin(source, restored.manifest()) + ": "
+                    + BackupCommand.summary(restored.manifest()));
+            opened.saveAbandoned(VenueFolder.of(folder), restored);
+        }
+        System.out.println("its log ends with event " + restored.lastEvent() + "; start it with: calx up "
                 + VenueFolder.quoted(folder));
         System.err.printf("""
                 calx: keys, users and bank accounts that were removed since the backup are back, and freezes since then are lifted.
@@ -70,11 +79,13 @@ System.out.println("its log ends with event " + restored.lastEvent() + "; start 
                 calx: closings, explained items, sweeps and invoices since the backup are lost. Invoice numbers start a new series.
                 """, VenueFolder.quoted(folder));
         BackupCommand.warnOfFilesLeftOut(folder);
-if (goesLive) {
-GoLive.declare(VenueFolder.of(folder)).forEach(System.out::println);
-} else {
-System.err.println("calx: it is a copy, cut off from banks, Kafka, chains and providers. If it replaces the original: calx go-live " + VenueFolder.quoted(folder));
-}
+        if (goesLive) {
+            GoLive.declare(VenueFolder.of(folder)).forEach(System.out::println);
+        } else {
+            System.err.println(
+                    "calx: it is a copy, cut off from banks, Kafka, chains and providers. If it replaces the original: calx go-live "
+                            + VenueFolder.quoted(folder));
+        }
         return ExitCode.OK;
     }
 }

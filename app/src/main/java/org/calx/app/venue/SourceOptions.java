@@ -26,13 +26,23 @@ final class SourceOptions implements AutoCloseable {
     @Option(names = "--key", paramLabel = "FILE", description = "The private key of an archive or an encrypted backup.")
     private Path key;
 
-    @Option(names = "--at", paramLabel = "TIME", description = "Take the archive's last point at or before this time, such as 2027-01-15T09:30:00Z (default: its end).")
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description =
+                    "Take the archive's last point at or before this time, such as 2027-01-15T09:30:00Z (default: its end).")
     private String time;
 
-    @Option(names = "--timeline", paramLabel = "ID", description = "Take this timeline of the archive (default: the one that was live at that time).")
+    @Option(
+            names = "--timeline",
+            paramLabel = "ID",
+            description = "Take this timeline of the archive (default: the one that was live at that time).")
     private String timeline;
 
-    @Option(names = "--role", paramLabel = "instance|pod", description = "Reach an archive in S3 by this machine's or this pod's role, in place of AWS_ACCESS_KEY_ID.")
+    @Option(
+            names = "--role",
+            paramLabel = "instance|pod",
+            description = "Reach an archive in S3 by this machine's or this pod's role, in place of AWS_ACCESS_KEY_ID.")
     private String role;
 
     private ArchiveReader archive;
@@ -43,7 +53,9 @@ final class SourceOptions implements AutoCloseable {
         }
         if (!ArchiveReader.isArchive(place)) {
             if (time != null || timeline != null) {
-                throw new UserError(ExitCode.USAGE, "--at and --timeline need an archive's folder or s3:// address, and " + place + " is none");
+                throw new UserError(
+                        ExitCode.USAGE,
+                        "--at and --timeline need an archive's folder or s3:// address, and " + place + " is none");
             }
             return new BackupSource(Path.of(place), Optional.ofNullable(key));
         }
@@ -57,8 +69,13 @@ final class SourceOptions implements AutoCloseable {
             archive.timelines().forEach(line -> System.out.println("the archive has " + line));
             return source;
         } catch (IOException e) {
-            throw new UserError(ExitCode.UNAVAILABLE, place + " cannot be read: " + e.getMessage()
-                    + (place.startsWith("s3:") ? "; check AWS_ENDPOINT_URL, and AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY or --role" : ""), e);
+            throw new UserError(
+                    ExitCode.UNAVAILABLE,
+                    place + " cannot be read: " + e.getMessage()
+                            + (place.startsWith("s3:")
+                                    ? "; check AWS_ENDPOINT_URL, and AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY or --role"
+                                    : ""),
+                    e);
         }
     }
 
@@ -66,11 +83,15 @@ final class SourceOptions implements AutoCloseable {
         try {
             Instant time = OffsetDateTime.parse(text.replaceFirst(" ", "T")).toInstant();
             if (time.isAfter(Environment.now()) || time.isBefore(Instant.EPOCH)) {
-                throw new UserError(ExitCode.USAGE, "--at must be between 1970 and now; leave it out for the archive's end");
+                throw new UserError(
+                        ExitCode.USAGE, "--at must be between 1970 and now; leave it out for the archive's end");
             }
             return time;
         } catch (DateTimeParseException e) {
-            throw new UserError(ExitCode.USAGE, "--at must be a time with its zone, such as 2027-01-15T09:30:00Z or 2027-01-15T17:30+08:00", e);
+            throw new UserError(
+                    ExitCode.USAGE,
+                    "--at must be a time with its zone, such as 2027-01-15T09:30:00Z or 2027-01-15T17:30+08:00",
+                    e);
         }
     }
 
@@ -87,8 +108,9 @@ final class SourceOptions implements AutoCloseable {
                 }
                 archive = ArchiveReader.open(settings.get(), key);
             }
-            archive.saveAbandoned(folder, point).ifPresent(count -> System.out.println(
-                    "the archive has " + count + " later commands; they and the later stores are in " + RestorePoint.abandoned(folder)));
+            archive.saveAbandoned(folder, point)
+                    .ifPresent(count -> System.out.println("the archive has " + count
+                            + " later commands; they and the later stores are in " + RestorePoint.abandoned(folder)));
         } catch (IOException | UserError | DamagedFileException | StoreException e) {
             System.err.println("calx: what the archive has after this point cannot be listed: " + e.getMessage());
         }

@@ -185,7 +185,7 @@ public final class UpCommand implements Callable<Integer> {
         }
         Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);
         Runnable stopArchiving = ArchiveProcess.start(folder, Main.class.getName(), UpCommand::notice);
-Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
+        Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
         Runnable stopWatching = IdleStores.start(folder, UpCommand::notice);
         Runnable stopExporting =
                 StatusExporter.start(folder, () -> VenueHealth.of(folder).healthy(), UpCommand::notice);
@@ -204,7 +204,7 @@ Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
             stopExporting.run();
             stopWatching.run();
             stopMoving.run();
-stopArchiving.run();
+            stopArchiving.run();
             stopBackups.run();
         };
     }

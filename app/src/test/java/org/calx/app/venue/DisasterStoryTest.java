@@ -23,8 +23,13 @@ class DisasterStoryTest {
         ForeignProgram.assumeOnPath("weed", "psql", "bwrap", "jq");
         assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
 
-        try (Running story = Launcher.shell(Map.of(), "exec \"$1\"", Launcher.root().resolve("testing/compute/disaster.sh").toString())) {
-            assertThat(story.exitCode(Duration.ofMinutes(29))).as("%s%s", story.output(), story.errors()).isZero();
+        try (Running story = Launcher.shell(
+                Map.of(),
+                "exec \"$1\"",
+                Launcher.root().resolve("testing/compute/disaster.sh").toString())) {
+            assertThat(story.exitCode(Duration.ofMinutes(29)))
+                    .as("%s%s", story.output(), story.errors())
+                    .isZero();
             story.output().forEach(System.out::println);
         }
     }

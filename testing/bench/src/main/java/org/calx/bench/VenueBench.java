@@ -86,10 +86,12 @@ final class VenueBench implements Callable<Integer> {
             description = "Keep the venue here, or go on with the one that is.")
     Path keep;
 
-    @Option(names = "--archive", description = "Archive continuously to a folder beside the venue. The CPU times include that process.")
-boolean archives;
+    @Option(
+            names = "--archive",
+            description = "Archive continuously to a folder beside the venue. The CPU times include that process.")
+    boolean archives;
 
-@Parameters(paramLabel = "OPTION", description = "After --: options of calx init.")
+    @Parameters(paramLabel = "OPTION", description = "After --: options of calx init.")
     List<String> initOptions = List.of();
 
     @Override
@@ -103,9 +105,9 @@ boolean archives;
         }
         try (LaunchedVenue venue = new LaunchedVenue(launcher, parent.resolve("venue"), options)) {
             if (archives) {
-venue.addArchive();
-}
-VenuePhases measured = new VenuePhases(venue, result);
+                venue.addArchive();
+            }
+            VenuePhases measured = new VenuePhases(venue, result);
             for (Phase phase : EnumSet.copyOf(phases)) {
                 run(phase, measured, venue, result);
             }

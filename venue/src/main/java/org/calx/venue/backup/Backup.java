@@ -65,8 +65,8 @@ public final class Backup {
     private final Set<Path> storeFiles = new HashSet<>();
     private final Map<String, InputStream> segments = new TreeMap<>();
     private SourceNode.Mark mark;
-private StoreGroup stores = new StoreGroup(Map.of());
-private long cutMs;
+    private StoreGroup stores = new StoreGroup(Map.of());
+    private long cutMs;
 
     private Backup(VenueFolder folder, SourceNode node) {
         this.folder = folder;
@@ -211,11 +211,11 @@ private long cutMs;
         // A backup without a store would in time replace the last one that has it.
         services.forEach(new LostStores(folder)::check);
         Map<String, String> locations = Inventory.stores(services);
-locations.values().forEach(location -> storeFiles.addAll(Inventory.filesOfStore(location)));
-stores = new StoreGroup(locations);
-KeyFiles keys = KeyFiles.read(folder);
+        locations.values().forEach(location -> storeFiles.addAll(Inventory.filesOfStore(location)));
+        stores = new StoreGroup(locations);
+        KeyFiles keys = KeyFiles.read(folder);
         NodeExtent extent = cut();
-stores.closeWriters();
+        stores.closeWriters();
         try (OutputStream bytes = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16);
                 ZipOutputStream zip =
                         new ZipOutputStream(recipients.isEmpty() ? bytes : AgeFile.encrypt(bytes, recipients))) {
@@ -241,7 +241,7 @@ stores.closeWriters();
         zip.putNextEntry(new ZipEntry(Manifest.ENTRY));
         ObjectNode fields = JsonMapper.shared().valueToTree(manifest);
         fields.put(Manifest.VERSION, Release.version());
-fields.put(BackupSource.CUT_MS, cutMs);
+        fields.put(BackupSource.CUT_MS, cutMs);
         zip.write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(fields));
         return manifest;
     }
@@ -255,10 +255,10 @@ fields.put(BackupSource.CUT_MS, cutMs);
             }
             mark = node.mark();
             cutMs = Environment.currentTimeMillis();
-NodeExtent extent = stores.cutLocked(event -> {
-node.await(event, mark);
-return node.extent();
-});
+            NodeExtent extent = stores.cutLocked(event -> {
+                node.await(event, mark);
+                return node.extent();
+            });
             if (extent.layout().equals(layout) && open(extent)) {
                 return extent;
             }
@@ -309,20 +309,19 @@ return node.extent();
     private Map<String, Long> addStores(Entries entries, Path scratch, ColdGaps gaps) throws IOException {
         Map<String, Long> cursors = new TreeMap<>();
         for (String service : stores.snapshots().keySet()) {
-Snapshot snapshot = stores.snapshots().get(service);
-Path copy = scratch.resolve(service + ".db");
-                    snapshot.writeTo(
-                            copy,
-                            store -> ServiceHost.migrate(
-                                    ServiceProvider.named(service).orElseThrow(), store));
-                    cursors.put(service, snapshot.lastEvent());
-                    entries.add(Manifest.STORES + service + ".db", copy);
-                    if (entries.copiesCold()) {
-                        gaps.check(service, copy);
-                    }
-                    Files.delete(copy);
-}
-stores.close();
+            Snapshot snapshot = stores.snapshots().get(service);
+            Path copy = scratch.resolve(service + ".db");
+            snapshot.writeTo(
+                    copy,
+                    store -> ServiceHost.migrate(ServiceProvider.named(service).orElseThrow(), store));
+            cursors.put(service, snapshot.lastEvent());
+            entries.add(Manifest.STORES + service + ".db", copy);
+            if (entries.copiesCold()) {
+                gaps.check(service, copy);
+            }
+            Files.delete(copy);
+        }
+        stores.close();
         return cursors;
     }
 }

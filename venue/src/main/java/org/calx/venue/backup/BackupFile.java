@@ -28,10 +28,10 @@ public final class BackupFile {
     static Manifest unpack(BackupSource source, Path folder) throws IOException {
         Path file = source.file();
         if (source.content().isPresent()) {
-source.content().get().run(folder);
-return finish(source, folder);
-}
-if (!Files.isRegularFile(file)) {
+            source.content().get().run(folder);
+            return finish(source, folder);
+        }
+        if (!Files.isRegularFile(file)) {
             throw new UserError(ExitCode.NOT_FOUND, file + (Files.exists(file) ? " is not a file" : " does not exist"));
         }
         try (InputStream bytes = Files.newInputStream(file)) {
@@ -71,7 +71,7 @@ if (!Files.isRegularFile(file)) {
         JsonNode fields = JsonMapper.shared().readTree(folder.resolve(Manifest.ENTRY));
         source.setVersion(fields.path(Manifest.VERSION).asString(""));
         source.setCutMs(fields.path(BackupSource.CUT_MS).asLong(0));
-Manifest manifest = JsonMapper.shared().treeToValue(fields, Manifest.class);
+        Manifest manifest = JsonMapper.shared().treeToValue(fields, Manifest.class);
         if (manifest.format() != Manifest.FORMAT && manifest.format() != Manifest.FORMAT_WITH_PARTS) {
             throw new UserError(
                     ExitCode.CONFLICT, file + " has format " + manifest.format() + "; use the release that wrote it");
@@ -88,7 +88,7 @@ Manifest manifest = JsonMapper.shared().treeToValue(fields, Manifest.class);
             }
         }
         source.edit().run(folder.resolve(Manifest.FILES));
-return manifest;
+        return manifest;
     }
 
     /** A path below a folder. @throws ZipException if the name leads elsewhere */

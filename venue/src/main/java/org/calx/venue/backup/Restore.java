@@ -92,9 +92,9 @@ public final class Restore {
     /** The same for a file that may be encrypted. */
     public static Verified restore(BackupSource source, Path target, Optional<Path> config) {
         return restore(source, target, (unpacked, folder, manifest) -> {
-install(unpacked, folder, config, manifest);
-new RestorePoint(source.cutMs()).write(folder);
-});
+            install(unpacked, folder, config, manifest);
+            new RestorePoint(source.cutMs()).write(folder);
+        });
     }
 
     /**

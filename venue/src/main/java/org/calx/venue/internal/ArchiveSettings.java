@@ -17,7 +17,8 @@ import org.calx.venue.VenueFolder;
  * @param keep how far back the venue can be restored
  * @param baseEvery the time between two full copies, which bounds the work of a restore
  */
-public record ArchiveSettings(Optional<Path> folder, Optional<S3Folder> bucket, List<String> recipients, Duration keep, Duration baseEvery) {
+public record ArchiveSettings(
+        Optional<Path> folder, Optional<S3Folder> bucket, List<String> recipients, Duration keep, Duration baseEvery) {
     /** The section's name. */
     public static final String KEY = "archive";
 
@@ -46,7 +47,8 @@ public record ArchiveSettings(Optional<Path> folder, Optional<S3Folder> bucket, 
             file.refuseUnknown(KEY, Set.of("folder", "recipients", "keep", "base-every"));
             folder = Optional.of(Upkeep.outside(venue, file, "archive.folder"));
         }
-        return Optional.of(new ArchiveSettings(folder,
+        return Optional.of(new ArchiveSettings(
+                folder,
                 folder.isPresent() ? Optional.empty() : Optional.of(bucket(file)),
                 Upkeep.recipients(file, "archive.recipients"),
                 file.duration("archive.keep", Duration.ofHours(1), MAX_KEEP, DEFAULT_KEEP),
@@ -56,9 +58,11 @@ public record ArchiveSettings(Optional<Path> folder, Optional<S3Folder> bucket, 
     /** A section that names no server or keys takes those of customers' files. */
     private static S3Folder bucket(ConfigFile file) {
         ConfigFile completed = file;
-        if (file.has(S3Folder.FILES) && Set.of("url", "recipients", "keep", "base-every").containsAll(file.names(KEY))) {
+        if (file.has(S3Folder.FILES)
+                && Set.of("url", "recipients", "keep", "base-every").containsAll(file.names(KEY))) {
             for (String key : file.names(S3Folder.FILES)) {
-                completed = "url".equals(key) ? completed : completed.withCopy(S3Folder.FILES + "." + key, KEY + "." + key);
+                completed =
+                        "url".equals(key) ? completed : completed.withCopy(S3Folder.FILES + "." + key, KEY + "." + key);
             }
         }
         return new S3Folder(completed, KEY, "recipients", "keep", "base-every");

@@ -60,15 +60,21 @@ public record ArchiveState(long asOfMs, long event, int waitingFiles, String err
 
     /** A line for {@code calx status}. */
     public String summary(Instant now) {
-        return event == 0 ? "archive: the first full copy is being written"
-                : String.format(Locale.ROOT, "archive: %.1f s behind, at event %d%s", lagMs(now) / 1e3, event,
+        return event == 0
+                ? "archive: the first full copy is being written"
+                : String.format(
+                        Locale.ROOT,
+                        "archive: %.1f s behind, at event %d%s",
+                        lagMs(now) / 1e3,
+                        event,
                         waitingFiles == 0 ? "" : "; " + waitingFiles + " large files are still being copied");
     }
 
     /** Why it needs an operator; empty if it does not. */
     public Optional<String> problem(Instant now) {
         if (lagMs(now) > (event == 0 && error.isEmpty() ? MAX_FIRST_COPY : MAX_LAG).toMillis()) {
-            return Optional.of("the archive lacks everything since " + Instant.ofEpochMilli(asOfMs).truncatedTo(ChronoUnit.SECONDS)
+            return Optional.of("the archive lacks everything since "
+                    + Instant.ofEpochMilli(asOfMs).truncatedTo(ChronoUnit.SECONDS)
                     + (error.isEmpty() ? "" : ": " + error) + "; see log/archive.log");
         }
         return upkeepError.isEmpty() ? Optional.empty() : Optional.of("the archive cannot be renewed: " + upkeepError);

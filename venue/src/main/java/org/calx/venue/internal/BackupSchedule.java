@@ -82,10 +82,7 @@ public final class BackupSchedule implements AutoCloseable {
     }
 
     static Optional<Upkeep.Backups> settings(VenueFolder folder) {
-        return Upkeep.read(folder)
-                .backups()
-                .filter(_ ->
-                        ArchiveSettings.isTaker(folder));
+        return Upkeep.read(folder).backups().filter(_ -> ArchiveSettings.isTaker(folder));
     }
 
     /** How far this machine's slowest ready node is, which a backup that begins now will have; empty if none is ready. */
@@ -132,7 +129,7 @@ public final class BackupSchedule implements AutoCloseable {
                 LogHold.set(folder, true, notices);
                 Optional<BackupMark> mark = folder.allNodeData().isEmpty() ? Optional.empty() : present();
                 Optional<String> unheld = HeldFiles.forBackup(folder, shelf.owner(), now, FileHolds.NO_EXPIRY);
-shelf.add(now, writer);
+                shelf.add(now, writer);
                 for (Path node : mark.isPresent() ? folder.allNodeData() : List.<Path>of()) {
                     mark.get().write(node);
                 }
@@ -140,10 +137,10 @@ shelf.add(now, writer);
                 gap.ifPresent(notices);
                 shelf.keepNewest(gap.isEmpty() ? settings.keep() : Integer.MAX_VALUE, now);
                 if (unheld.isEmpty()) {
-HeldFiles.use(folder, holds -> holds.release(shelf::hasDropped));
-}
-gap = gap.or(() -> unheld);
-due = now.plus(settings.every());
+                    HeldFiles.use(folder, holds -> holds.release(shelf::hasDropped));
+                }
+                gap = gap.or(() -> unheld);
+                due = now.plus(settings.every());
             } else {
                 due = now.plus(CHECK_INTERVAL);
             }
@@ -179,7 +176,8 @@ due = now.plus(settings.every());
 
     private static void runCommand(VenueFolder folder, String mainClass, Upkeep.Backups settings, Path file)
             throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of("backup", folder.path().toString(), "--out", file.toString(), "--keep-files=0"));
+        List<String> arguments = new ArrayList<>(
+                List.of("backup", folder.path().toString(), "--out", file.toString(), "--keep-files=0"));
         settings.recipients().forEach(key -> arguments.addAll(List.of("--recipient", key)));
         if (settings.isIncremental()) {
             arguments.addAll(List.of(

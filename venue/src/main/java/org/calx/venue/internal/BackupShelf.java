@@ -51,17 +51,19 @@ final class BackupShelf {
     }
 
     /** The name under which its backups hold customers' files. */
-String owner() {
-return prefix + "shelf";
-}
+    String owner() {
+        return prefix + "shelf";
+    }
 
-/** Whether a hold is that of a backup that is older than all that are left. */
-boolean hasDropped(FileHolds.Hold hold) {
-List<Kept> kept = all();
-return hold.owner().equals(owner()) && !kept.isEmpty() && hold.fromMs() < kept.getLast().time.toEpochMilli();
-}
+    /** Whether a hold is that of a backup that is older than all that are left. */
+    boolean hasDropped(FileHolds.Hold hold) {
+        List<Kept> kept = all();
+        return hold.owner().equals(owner())
+                && !kept.isEmpty()
+                && hold.fromMs() < kept.getLast().time.toEpochMilli();
+    }
 
-/** When the newest was begun. One from the future, left by a wrong clock, must not put off the next. */
+    /** When the newest was begun. One from the future, left by a wrong clock, must not put off the next. */
     Optional<Instant> newest(Instant now) {
         return all().stream().map(Kept::time).filter(time -> !time.isAfter(now)).findFirst();
     }

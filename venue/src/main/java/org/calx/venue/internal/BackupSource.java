@@ -11,20 +11,20 @@ import org.calx.app.UserError;
 /** A backup file that is being read, with the key that opens it. */
 public final class BackupSource {
     /** A further field of a backup's manifest: when its stores were cut, in milliseconds since 1970. */
-public static final String CUT_MS = "cutMs";
+    public static final String CUT_MS = "cutMs";
 
-/** Makes or changes the unpacked form of a backup. */
-public interface Step {
-/** Works in a folder. */
-void run(Path folder) throws IOException;
-}
+    /** Makes or changes the unpacked form of a backup. */
+    public interface Step {
+        /** Works in a folder. */
+        void run(Path folder) throws IOException;
+    }
 
-private final Path file;
+    private final Path file;
     private final Optional<Path> keyFile;
     private String version = "";
-private long cutMs;
-private Step content;
-private Step edit = _ -> {};
+    private long cutMs;
+    private Step content;
+    private Step edit = _ -> {};
 
     public BackupSource(Path file, Optional<Path> keyFile) {
         this.file = file;
@@ -32,35 +32,35 @@ private Step edit = _ -> {};
     }
 
     /** Takes the unpacked content from elsewhere than the file, which then only names it. */
-public BackupSource withContent(Step unpacker) {
-content = unpacker;
-return this;
-}
+    public BackupSource withContent(Step unpacker) {
+        content = unpacker;
+        return this;
+    }
 
-/** Empty for a backup file. */
-public Optional<Step> content() {
-return Optional.ofNullable(content);
-}
+    /** Empty for a backup file. */
+    public Optional<Step> content() {
+        return Optional.ofNullable(content);
+    }
 
-/** Changes the venue's own files once they are unpacked. */
-public void setEdit(Step edit) {
-this.edit = edit;
-}
+    /** Changes the venue's own files once they are unpacked. */
+    public void setEdit(Step edit) {
+        this.edit = edit;
+    }
 
-public Step edit() {
-return edit;
-}
+    public Step edit() {
+        return edit;
+    }
 
-/** See {@link #CUT_MS}; known once the manifest is read, and 0 for a release before 0.6.0. */
-public long cutMs() {
-return cutMs;
-}
+    /** See {@link #CUT_MS}; known once the manifest is read, and 0 for a release before 0.6.0. */
+    public long cutMs() {
+        return cutMs;
+    }
 
-public void setCutMs(long cutMs) {
-this.cutMs = cutMs;
-}
+    public void setCutMs(long cutMs) {
+        this.cutMs = cutMs;
+    }
 
-public Path file() {
+    public Path file() {
         return file;
     }
 

@@ -42,40 +42,58 @@ public record DatabaseFacts(long standbys, boolean isSynchronous, boolean isDura
     public static DatabaseFacts of(String url) {
         // The options come first, so that the URL's own take precedence.
         String impatient = url.replaceFirst("\\?|$", "?loginTimeout=" + TIMEOUT.toSeconds() + "&");
-        return Store.askServer(impatient, sql -> sql.first(QUERY, row -> new DatabaseFacts(row.getLong(1), row.getBoolean(2), row.getBoolean(3), row.getLong(4)))).orElseThrow();
+        return Store.askServer(
+                        impatient,
+                        sql -> sql.first(
+                                QUERY,
+                                row -> new DatabaseFacts(
+                                        row.getLong(1), row.getBoolean(2), row.getBoolean(3), row.getLong(4))))
+                .orElseThrow();
     }
 
     /** Why the server is too small for so many stores; empty if it is not. */
     public Optional<String> shortage(int stores) {
         int needed = stores + SHARED_CONNECTIONS;
-        return connections >= needed ? Optional.empty() : Optional.of(
-                "PostgreSQL allows %d connections, and %d stores with their backups need %d; raise max_connections or the CONNECTION LIMIT"
-                        .formatted(connections, stores, needed));
+        return connections >= needed
+                ? Optional.empty()
+                : Optional.of(
+                        "PostgreSQL allows %d connections, and %d stores with their backups need %d; raise max_connections or the CONNECTION LIMIT"
+                                .formatted(connections, stores, needed));
     }
 
     /** How the server could lose commits that it has confirmed; empty if it cannot. */
     public Optional<String> risk() {
         if (!isDurable) {
-            return Optional.of("PostgreSQL confirms commits before they are stored, without synchronous replication; set synchronous_commit = on");
+            return Optional.of(
+                    "PostgreSQL confirms commits before they are stored, without synchronous replication; set synchronous_commit = on");
         }
         if (isSynchronous) {
             return Optional.empty();
         }
-        return Optional.of(standbys == 0 ? "PostgreSQL shows no standby; if you add one, use synchronous replication"
-                : "PostgreSQL's standby lacks synchronous replication, so a failover loses commits; set synchronous_standby_names"
-                        + " and synchronous_commit = on, or database.read-replicas = true in venue.conf if it is never promoted");
+        return Optional.of(
+                standbys == 0
+                        ? "PostgreSQL shows no standby; if you add one, use synchronous replication"
+                        : "PostgreSQL's standby lacks synchronous replication, so a failover loses commits; set synchronous_standby_names"
+                                + " and synchronous_commit = on, or database.read-replicas = true in venue.conf if it is never promoted");
     }
 
     /** A standby that lags fails {@code calx status}, unless the operator has declared it a mere replica. */
     static Optional<String> problem(VenueFolder folder) {
         boolean hasReplicas = Upkeep.ofOwnSite(folder).yes("database.read-replicas", false);
-        return ofVenue(folder).filter(facts -> facts.standbys > 0 && !hasReplicas).flatMap(facts -> facts.risk().stream()).findFirst();
+        return ofVenue(folder)
+                .filter(facts -> facts.standbys > 0 && !hasReplicas)
+                .flatMap(facts -> facts.risk().stream())
+                .findFirst();
     }
 
     /** The risks of servers without a standby, which do not fail {@code calx status}. */
     public static List<String> notes(VenueFolder folder) {
         try {
-            return ofVenue(folder).filter(facts -> facts.standbys == 0).flatMap(facts -> facts.risk().stream()).distinct().toList();
+            return ofVenue(folder)
+                    .filter(facts -> facts.standbys == 0)
+                    .flatMap(facts -> facts.risk().stream())
+                    .distinct()
+                    .toList();
         } catch (UserError _) {
             // The other notes report a wrong venue.conf.
             return List.of();
@@ -84,8 +102,12 @@ public record DatabaseFacts(long standbys, boolean isSynchronous, boolean isDura
 
     private static Stream<DatabaseFacts> ofVenue(VenueFolder folder) {
         ConfigFile file = Upkeep.ofOwnSite(folder);
-        return ServiceProvider.all().stream().map(provider -> new ServiceState(file, provider.name()).store())
-                .filter(Store::isUrl).distinct().filter(_ -> !LiveMark.isCopy(folder)).flatMap(url -> {
+        return ServiceProvider.all().stream()
+                .map(provider -> new ServiceState(file, provider.name()).store())
+                .filter(Store::isUrl)
+                .distinct()
+                .filter(_ -> !LiveMark.isCopy(folder))
+                .flatMap(url -> {
                     try {
                         return Stream.of(of(url));
                     } catch (UserError | StoreException _) {

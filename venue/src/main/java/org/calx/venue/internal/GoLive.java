@@ -48,7 +48,7 @@ public final class GoLive {
                     "stop this copy first: a venue with two sites asks the other one at its start whether it may run");
         }
         VenueDefinition venue = VenueFile.read(folder);
-RestorePoint.bringBackFiles(folder);
+        RestorePoint.bringBackFiles(folder);
         List<RegisteredService> heldBack = Isolation.heldBack(folder, venue.services());
         if (!LiveMark.isRestored(folder) && !SiteState.isStandby(folder)) {
             heldBack.forEach(GoLive::noteLoss);

@@ -40,7 +40,10 @@ public final class HeldFiles {
     public static Optional<String> forBackup(VenueFolder folder, String owner, Instant now, long expiryMs) {
         try {
             if (!LiveMark.isCopy(folder)) {
-                use(folder, holds -> holds.add(new FileHolds.Hold(owner, now.toEpochMilli(), now.plus(CUT_TIME).toEpochMilli(), expiryMs)));
+                use(
+                        folder,
+                        holds -> holds.add(new FileHolds.Hold(
+                                owner, now.toEpochMilli(), now.plus(CUT_TIME).toEpochMilli(), expiryMs)));
             }
             return Optional.empty();
         } catch (IOException e) {

@@ -80,7 +80,7 @@ final class ProcessState {
                 files("keys/host-authority\\.pem", BACKUP),
                 files("keys/host\\.pem|run/tls-endpoints", NOWHERE),
                 output("log", NOWHERE),
-files("run/(archive|timeline|restore-point)\\.json|run/(archive-drafts|abandoned)(/.*)?", NOWHERE),
+                files("run/(archive|timeline|restore-point)\\.json|run/(archive-drafts|abandoned)(/.*)?", NOWHERE),
                 output(OwnProvider.NAME, NOWHERE),
                 files(
                         "run/(backups|cold|cold-gaps|cold-scrub|disk|host-sync|launch|move|move-pause|own-provider|processes|targets|time-confirmed|upgrade|version)\\.json",

@@ -38,8 +38,12 @@ public record RestorePoint(long timeMs) {
                 Files.delete(file(folder));
             }
         } catch (IOException e) {
-            throw new UserError(ExitCode.UNAVAILABLE, "customers' files cannot be put back: " + e.getMessage()
-                    + "; run calx go-live when the bucket answers, or delete " + file(folder) + " to go on without them", e);
+            throw new UserError(
+                    ExitCode.UNAVAILABLE,
+                    "customers' files cannot be put back: " + e.getMessage()
+                            + "; run calx go-live when the bucket answers, or delete " + file(folder)
+                            + " to go on without them",
+                    e);
         }
     }
 

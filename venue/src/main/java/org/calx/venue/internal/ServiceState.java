@@ -82,7 +82,7 @@ public record ServiceState(ConfigFile file, String name) {
             return Optional.empty();
         }
         file.refuseUnknown("database", Set.of("url", "password-file", "read-replicas"));
-file.yes("database.read-replicas", false);
+        file.yes("database.read-replicas", false);
         String url = file.text("database.url");
         if (!Store.isUrl(url)) {
             throw file.wrong("database.url", "must be a URL such as jdbc:postgresql://host/database?user=calx");

@@ -16,8 +16,8 @@ public enum StatusCheck {
     COPY,
     COLD,
     BACKUP,
-ARCHIVE,
-DATABASE,
+    ARCHIVE,
+    DATABASE,
     CERTIFICATE,
     ONE_HOST,
     HOST_SYNC,
@@ -50,8 +50,8 @@ DATABASE,
                 case COLD -> ColdMover.problem(folder).filter(_ -> isRunning);
                 case BACKUP -> BackupSchedule.problem(folder, now).filter(_ -> isRunning);
                 case ARCHIVE -> ArchiveState.read(folder).filter(_ -> isRunning).flatMap(state -> state.problem(now));
-case DATABASE -> isRunning ? DatabaseFacts.problem(folder) : Optional.empty();
-case CERTIFICATE -> CertificateExpiry.problem(folder, now);
+                case DATABASE -> isRunning ? DatabaseFacts.problem(folder) : Optional.empty();
+                case CERTIFICATE -> CertificateExpiry.problem(folder, now);
                 case ONE_HOST -> LocalState.problem(folder);
                 case HOST_SYNC -> HostSync.problem(folder).filter(_ -> isRunning);
                 case MOVE -> MoveRecord.problem(folder);

@@ -102,7 +102,7 @@ public record Upkeep(
         S3Folder.ofFiles(file);
         ServiceState.database(file);
         ArchiveSettings.read(folder, file);
-metricsAddress(file);
+        metricsAddress(file);
         return new Upkeep(
                 nodeText(file),
                 file.has("backups") ? Optional.of(backups(folder, file)) : Optional.empty(),
@@ -145,32 +145,33 @@ metricsAddress(file);
     }
 
     static Path outside(VenueFolder folder, ConfigFile file, String key) {
-Path target = file.path(key);
-if (new VenueFolder(target).path().startsWith(folder.path())) {
-throw file.wrong(key, "must be outside the venue's folder, best on another disk");
-}
-return target;
-}
+        Path target = file.path(key);
+        if (new VenueFolder(target).path().startsWith(folder.path())) {
+            throw file.wrong(key, "must be outside the venue's folder, best on another disk");
+        }
+        return target;
+    }
 
-static List<String> recipients(ConfigFile file, String key) {
-List<String> recipients = file.texts(key);
-if (recipients.isEmpty()) {
-throw file.wrong(key, "must list a public key; create one with: calx backup key FILE");
-}
-try {
-recipients.forEach(AgeKeys::recipient);
-} catch (IllegalArgumentException e) {
-throw file.wrong(key, "has a wrong key: " + e.getMessage());
-}
-return recipients;
-}
+    static List<String> recipients(ConfigFile file, String key) {
+        List<String> recipients = file.texts(key);
+        if (recipients.isEmpty()) {
+            throw file.wrong(key, "must list a public key; create one with: calx backup key FILE");
+        }
+        try {
+            recipients.forEach(AgeKeys::recipient);
+        } catch (IllegalArgumentException e) {
+            throw file.wrong(key, "has a wrong key: " + e.getMessage());
+        }
+        return recipients;
+    }
 
-private static Backups backups(VenueFolder folder, ConfigFile file) {
-file.refuseUnknown("backups", BACKUP_KEYS);
-Path target = outside(folder, file, "backups.folder");
-List<String> recipients = recipients(file, "backups.recipients");
-return new Backups(target,
-file.duration("backups.every", Duration.ofMinutes(1), Duration.ofDays(31), Duration.ofDays(1)),
+    private static Backups backups(VenueFolder folder, ConfigFile file) {
+        file.refuseUnknown("backups", BACKUP_KEYS);
+        Path target = outside(folder, file, "backups.folder");
+        List<String> recipients = recipients(file, "backups.recipients");
+        return new Backups(
+                target,
+                file.duration("backups.every", Duration.ofMinutes(1), Duration.ofDays(31), Duration.ofDays(1)),
                 file.whole("backups.keep", 1, MAX_BACKUPS, DEFAULT_BACKUPS),
                 recipients,
                 file.yes("backups.incremental", false));

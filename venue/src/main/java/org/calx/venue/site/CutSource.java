@@ -32,18 +32,18 @@ final class CutSource implements AutoCloseable {
     private final VenueFolder folder;
     private final List<RegisteredService> services;
     private final AtomicReference<Connected> idle = new AtomicReference<>();
-private Rules rules;
+    private Rules rules;
     private FileTime configTime;
     private boolean isConfigValid;
 
     private record Connected(Map<String, String> locations, StoreGroup stores) implements AutoCloseable {
-@Override
-public void close() {
-stores.close();
-}
-}
+        @Override
+        public void close() {
+            stores.close();
+        }
+    }
 
-private record Rules(Sites sites, FolderFiles files) {
+    private record Rules(Sites sites, FolderFiles files) {
         boolean withholds(RegisteredService service) {
             return sites.withholds() && sites.pinned().services().contains(service.name());
         }
@@ -94,9 +94,9 @@ private record Rules(Sites sites, FolderFiles files) {
         }
         CutWriter writer = new CutWriter(folder, out);
         Map<String, ChangeLog.Position> positions = new TreeMap<>();
-long lastEvent = addStores(now, request, writer, positions);
-Cut cut = new Cut(Math.max(event, lastEvent), mark, isFinal, positions, senders, Map.of(), List.of());
-Map<String, FolderFiles.Stamp> ours = now.files().list(request.hasAllFiles());
+        long lastEvent = addStores(now, request, writer, positions);
+        Cut cut = new Cut(Math.max(event, lastEvent), mark, isFinal, positions, senders, Map.of(), List.of());
+        Map<String, FolderFiles.Stamp> ours = now.files().list(request.hasAllFiles());
         Map<String, FolderFiles.Stamp> theirs = new TreeMap<>(request.files());
         // A short listing lacks older cold files. One that is gone without a bucket to go to is lost, and the standby's
         // copy must stay.
@@ -109,37 +109,39 @@ Map<String, FolderFiles.Stamp> ours = now.files().list(request.hasAllFiles());
     }
 
     /** Adds the stores and fills in their positions. Returns the latest event that any of them knows of. */
-private long addStores(Rules now, Cut.Request request, CutWriter writer, Map<String, ChangeLog.Position> positions) throws IOException {
-List<RegisteredService> copied = services.stream().filter(service -> !now.withholds(service)).toList();
-Map<String, String> locations = Inventory.stores(copied);
-// A cut for a standby that has gone may still be waiting for its socket, so each takes its own connections.
-Connected connected = idle.getAndSet(null);
-if (connected == null || !connected.locations.equals(locations)) {
-CloseHelper.quietClose(connected);
-// A standby deletes its copy of a store that a cut leaves out.
-copied.forEach(new LostStores(folder)::check);
-connected = new Connected(locations, new StoreGroup(locations));
-}
-try {
-long event = connected.stores.cutFollowing(last -> last);
-for (RegisteredService service : copied) {
-Snapshot snapshot = connected.stores.snapshots().get(service.name());
-if (snapshot == null) {
-new LostStores(folder).check(service);
-} else {
-writer.addStore(service.name(), snapshot, request.stores().get(service.name()));
-positions.put(service.name(), snapshot.position().orElseThrow());
-}
-}
-connected.stores.release();
-connected = idle.getAndSet(connected);
-return event;
-} finally {
-CloseHelper.quietClose(connected);
-}
-}
+    private long addStores(Rules now, Cut.Request request, CutWriter writer, Map<String, ChangeLog.Position> positions)
+            throws IOException {
+        List<RegisteredService> copied =
+                services.stream().filter(service -> !now.withholds(service)).toList();
+        Map<String, String> locations = Inventory.stores(copied);
+        // A cut for a standby that has gone may still be waiting for its socket, so each takes its own connections.
+        Connected connected = idle.getAndSet(null);
+        if (connected == null || !connected.locations.equals(locations)) {
+            CloseHelper.quietClose(connected);
+            // A standby deletes its copy of a store that a cut leaves out.
+            copied.forEach(new LostStores(folder)::check);
+            connected = new Connected(locations, new StoreGroup(locations));
+        }
+        try {
+            long event = connected.stores.cutFollowing(last -> last);
+            for (RegisteredService service : copied) {
+                Snapshot snapshot = connected.stores.snapshots().get(service.name());
+                if (snapshot == null) {
+                    new LostStores(folder).check(service);
+                } else {
+                    writer.addStore(service.name(), snapshot, request.stores().get(service.name()));
+                    positions.put(service.name(), snapshot.position().orElseThrow());
+                }
+            }
+            connected.stores.release();
+            connected = idle.getAndSet(connected);
+            return event;
+        } finally {
+            CloseHelper.quietClose(connected);
+        }
+    }
 
-/** Forgets the changes that the standby has. It has connections of its own, so that waiting for a busy service delays no cut. */
+    /** Forgets the changes that the standby has. It has connections of its own, so that waiting for a busy service delays no cut. */
     void trim(Map<String, ChangeLog.Position> copied) throws IOException {
         Rules now = readRules();
         for (RegisteredService service : services) {
@@ -147,11 +149,11 @@ CloseHelper.quietClose(connected);
             if (Store.isUrl(location) || Files.exists(Path.of(location))) {
                 try (Store store = Store.at(location, service.name())) {
                     if (!now.withholds(service)) {
-ChangeLog.trim(store, copied.get(service.name()));
-} else if (ArchiveState.read(folder).isEmpty()) {
-ChangeLog.remove(store);
-}
-}
+                        ChangeLog.trim(store, copied.get(service.name()));
+                    } else if (ArchiveState.read(folder).isEmpty()) {
+                        ChangeLog.remove(store);
+                    }
+                }
             }
         }
     }

@@ -66,11 +66,11 @@ public final class LostCommands {
     private LostCommands() {}
 
     /**
- * Passes on the commands that matter. Internal: not a supported API.
- *
- * @param lastRecorded the last event that is known to be committed
- */
-public static Consumer<LoggedCommand> filter(long lastRecorded, Consumer<Lost> lost) {
+     * Passes on the commands that matter. Internal: not a supported API.
+     *
+     * @param lastRecorded the last event that is known to be committed
+     */
+    public static Consumer<LoggedCommand> filter(long lastRecorded, Consumer<Lost> lost) {
         return command -> {
             if (!command.header().isHousekeeping()
                     && command.events().getLast() instanceof ExchangeEvent.CommandResult result

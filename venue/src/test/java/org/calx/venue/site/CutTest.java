@@ -213,9 +213,13 @@ class CutTest {
     @Test
     void noStoreOfACutHasSeenACommandThatItsSenderDoesNotKnow() {
         AtomicBoolean isRunning = new AtomicBoolean(true);
-        try (StoreGroup group = new StoreGroup(Map.of("identity", east.path().resolve("people.sqlite").toString(), "records", east.path().resolve("services/records.db").toString()))) {
-assertConsistent(group);
-CompletableFuture<Void> services = CompletableFuture.runAsync(
+        try (StoreGroup group = new StoreGroup(Map.of(
+                "identity",
+                east.path().resolve("people.sqlite").toString(),
+                "records",
+                east.path().resolve("services/records.db").toString()))) {
+            assertConsistent(group);
+            CompletableFuture<Void> services = CompletableFuture.runAsync(
                     () -> {
                         for (long command = 2; isRunning.get(); command++) {
                             long id = command;
@@ -277,11 +281,12 @@ CompletableFuture<Void> services = CompletableFuture.runAsync(
     }
 
     private static void assertConsistent(StoreGroup group) {
-group.cutFollowing(event -> event);
-assertThat(group.snapshots().get("records").lastEvent()).isLessThanOrEqualTo(group.snapshots().get("identity").lastEvent());
-}
+        group.cutFollowing(event -> event);
+        assertThat(group.snapshots().get("records").lastEvent())
+                .isLessThanOrEqualTo(group.snapshots().get("identity").lastEvent());
+    }
 
-private byte[] stream() throws IOException {
+    private byte[] stream() throws IOException {
         return stream(true);
     }
 

@@ -45,7 +45,7 @@ final class BucketStorage implements PieceStorage {
 
     private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
 
-private final S3Folder bucket;
+    private final S3Folder bucket;
     private final Path drafts;
 
     /** Objects that are out of the list and have yet to be deleted. */
@@ -57,7 +57,7 @@ private final S3Folder bucket;
     private S3Folder.Session session;
     private Future<Map<Space, Map<String, Stored>>> listing;
     private Future<?> deleter;
-private long sweptMs = Environment.currentTimeMillis();
+    private long sweptMs = Environment.currentTimeMillis();
     private volatile String failure = "";
 
     /** Connects to nothing yet. */
@@ -81,8 +81,8 @@ private long sweptMs = Environment.currentTimeMillis();
                 .forEach(File::delete);
         Map<Space, Map<String, Stored>> spaces = new ConcurrentHashMap<>();
         List<S3Client.Entry> entries = session().list(PREFIX);
-Map<String, Long> firstWrittenMs = FileHolds.firstWrittenMs(entries);
-for (S3Client.Entry entry : entries) {
+        Map<String, Long> firstWrittenMs = FileHolds.firstWrittenMs(entries);
+        for (S3Client.Entry entry : entries) {
             Matcher key = KEY.matcher(entry.key());
             if (key.matches()) {
                 // S3 does not record when an upload was last asked for.
@@ -91,7 +91,12 @@ for (S3Client.Entry entry : entries) {
                                 new Space(Integer.parseInt(key.group(1)), key.group(2)), _ -> new ConcurrentHashMap<>())
                         .put(
                                 key.group(3),
-                                new Stored(key.group(3), entry.bytes(), isUnknown ? nowMs : firstWrittenMs.getOrDefault(entry.key(), entry.modifiedMs())));
+                                new Stored(
+                                        key.group(3),
+                                        entry.bytes(),
+                                        isUnknown
+                                                ? nowMs
+                                                : firstWrittenMs.getOrDefault(entry.key(), entry.modifiedMs())));
             }
         }
         return spaces;
@@ -206,10 +211,10 @@ for (S3Client.Entry entry : entries) {
             deleter = inBackground(() -> {
                 while (!doomed.isEmpty()) {
                     List<String> keys = List.copyOf(doomed);
-FileHolds backups = new FileHolds(session());
-List<FileHolds.Hold> holds = backups.list();
-for (String key : keys) {
-backups.beforeDeletion(key, holds, Environment.currentTimeMillis());
+                    FileHolds backups = new FileHolds(session());
+                    List<FileHolds.Hold> holds = backups.list();
+                    for (String key : keys) {
+                        backups.beforeDeletion(key, holds, Environment.currentTimeMillis());
                         deleteIfDoomed(key);
                     }
                 }
@@ -232,24 +237,24 @@ backups.beforeDeletion(key, holds, Environment.currentTimeMillis());
     public Optional<String> problem() {
         listing();
         deleteDoomed();
-sweepIfDue();
+        sweepIfDue();
         return Optional.of(failure)
                 .filter(cause -> !cause.isEmpty())
                 .map(cause -> "the last request to " + bucket.address(PREFIX) + " has failed: " + cause);
     }
 
     private synchronized void sweepIfDue() {
-long nowMs = Environment.currentTimeMillis();
-if (nowMs - sweptMs > SWEEP_INTERVAL.toMillis()) {
-sweptMs = nowMs;
-inBackground(() -> {
-new FileHolds(session()).sweep(nowMs);
-return null;
-});
-}
-}
+        long nowMs = Environment.currentTimeMillis();
+        if (nowMs - sweptMs > SWEEP_INTERVAL.toMillis()) {
+            sweptMs = nowMs;
+            inBackground(() -> {
+                new FileHolds(session()).sweep(nowMs);
+                return null;
+            });
+        }
+    }
 
-private synchronized S3Folder.Session session() throws IOException {
+    private synchronized S3Folder.Session session() throws IOException {
         session = session == null ? bucket.open() : session;
         return session;
     }

@@ -126,27 +126,34 @@ class BucketStorageTest {
     }
 
     @Test
-void filesStayWhileABackupNamesThem() throws IOException {
-FileStore store = onHost("a");
-String id = upload(store, WEIGHTS);
-try (S3Folder.Session session = bucket.orElseThrow().open()) {
-FileHolds holds = new FileHolds(session);
-holds.add(new FileHolds.Hold("manual", 1_000, 2_000, 9_000));
-store.retainArchive(ALICE, SPACE, null);
-Poll.until("the pieces are deleted", () -> store.problem().isEmpty() && server.objects.keySet().stream().noneMatch(key -> key.startsWith("v/job-files/")));
-holds.sweep(9_000);
-assertThat(onHost("b").shares.bySpace(ALICE)).as("they count for no quota").isEmpty();
-assertThat(holds.bringBack(Long.MAX_VALUE)).as("a later backup lacks them").isZero();
+    void filesStayWhileABackupNamesThem() throws IOException {
+        FileStore store = onHost("a");
+        String id = upload(store, WEIGHTS);
+        try (S3Folder.Session session = bucket.orElseThrow().open()) {
+            FileHolds holds = new FileHolds(session);
+            holds.add(new FileHolds.Hold("manual", 1_000, 2_000, 9_000));
+            store.retainArchive(ALICE, SPACE, null);
+            Poll.until(
+                    "the pieces are deleted",
+                    () -> store.problem().isEmpty()
+                            && server.objects.keySet().stream().noneMatch(key -> key.startsWith("v/job-files/")));
+            holds.sweep(9_000);
+            assertThat(onHost("b").shares.bySpace(ALICE))
+                    .as("they count for no quota")
+                    .isEmpty();
+            assertThat(holds.bringBack(Long.MAX_VALUE))
+                    .as("a later backup lacks them")
+                    .isZero();
 
-holds.bringBack(1_500);
-holds.sweep(9_001);
-}
-archives(onHost("c")).download(id, folder.resolve("outputs"));
-assertThat(folder.resolve("outputs")).hasBinaryContent(WEIGHTS);
-assertThat(server.objects.keySet()).allMatch(key -> key.startsWith("v/job-files/"));
-}
+            holds.bringBack(1_500);
+            holds.sweep(9_001);
+        }
+        archives(onHost("c")).download(id, folder.resolve("outputs"));
+        assertThat(folder.resolve("outputs")).hasBinaryContent(WEIGHTS);
+        assertThat(server.objects.keySet()).allMatch(key -> key.startsWith("v/job-files/"));
+    }
 
-private FileStore onHost(String name) {
+    private FileStore onHost(String name) {
         return new FileStore(folder.resolve(name), 1 << 20, new Tickets(Instant::now), new FairShares(), bucket);
     }
 

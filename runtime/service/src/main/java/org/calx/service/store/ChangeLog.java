@@ -22,16 +22,16 @@ public final class ChangeLog {
     static final String ID = "calx_id";
     private static final String GENERATION = PREFIX + "_generation";
     private static final String FOLLOWERS = PREFIX + "_follower";
-private static final String OUTBOX = "calx_outbox";
+    private static final String OUTBOX = "calx_outbox";
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     /** Changes kept for a copy that stays away; after more it needs a full copy. */
     private static final long MAX_KEPT = 20_000_000;
 
     /** A follower that has not trimmed for this long has been switched off. */
-private static final long FOLLOWER_GONE_MS = Duration.ofHours(1).toMillis();
+    private static final long FOLLOWER_GONE_MS = Duration.ofHours(1).toMillis();
 
-/** Bounds how long trimming holds the write lock. */
+    /** Bounds how long trimming holds the write lock. */
     private static final long MAX_TRIMMED = 200_000;
 
     /**
@@ -47,28 +47,31 @@ private static final long FOLLOWER_GONE_MS = Duration.ofHours(1).toMillis();
     /** Starts to note changes, unless that is done already. */
     public static void install(Store store) {
         if (!isInstalled(store.read(READ_TIMEOUT, Tables::all))) {
-store.transact(transaction -> {
-install(transaction);
-return null;
-});
-}
-}
+            store.transact(transaction -> {
+                install(transaction);
+                return null;
+            });
+        }
+    }
 
-static void install(Transaction transaction) {
-if (!isInstalled(Tables.all(transaction))) {
-remove(transaction);
-Tables.of(transaction).forEach(table -> install(transaction, table));
-transaction.script("CREATE TABLE " + GENERATION + " (name TEXT)");
-transaction.update("INSERT INTO " + GENERATION + " VALUES (?)", Environment.randomUuid().toString());
-}
-}
+    static void install(Transaction transaction) {
+        if (!isInstalled(Tables.all(transaction))) {
+            remove(transaction);
+            Tables.of(transaction).forEach(table -> install(transaction, table));
+            transaction.script("CREATE TABLE " + GENERATION + " (name TEXT)");
+            transaction.update(
+                    "INSERT INTO " + GENERATION + " VALUES (?)",
+                    Environment.randomUuid().toString());
+        }
+    }
 
-static boolean isInstalled(List<String> allTables) {
-Set<String> all = new HashSet<>(allTables);
-return all.contains(GENERATION) && Tables.of(allTables).stream().allMatch(table -> all.contains(PREFIX + table));
-}
+    static boolean isInstalled(List<String> allTables) {
+        Set<String> all = new HashSet<>(allTables);
+        return all.contains(GENERATION)
+                && Tables.of(allTables).stream().allMatch(table -> all.contains(PREFIX + table));
+    }
 
-private static void install(Transaction transaction, String table) {
+    private static void install(Transaction transaction, String table) {
         Map<String, String> keys = Tables.primaryKey(transaction, table);
         String side = Tables.quote(PREFIX + table);
         List<String> columns = new ArrayList<>();
@@ -133,81 +136,100 @@ private static void install(Transaction transaction, String table) {
     public static void trim(Store store, Position copied) {
         store.transact(transaction -> {
             trim(transaction, "site", copied);
-return null;
-});
-}
+            return null;
+        });
+    }
 
-static void trim(Transaction transaction, String follower, Position copied) {
-List<String> all = Tables.all(transaction);
-if (!isInstalled(all)) {
-return;
-}
-Position now = position(transaction, all);
-Map<String, Long> own = copied != null && copied.generation().equals(now.generation()) ? copied.ids() : Map.of();
-List<String> tables = List.copyOf(now.ids().keySet());
-List<String[]> followers = noteFollower(transaction, follower, tables.stream().map(table -> own.getOrDefault(table, 0L).toString()).toList());
-Map<String, Long> oldest = bounds(transaction, "MIN", tables);
-for (String table : tables) {
-long last = now.ids().get(table);
-long slowest = followers.stream().mapToLong(ids -> Long.parseLong(ids[tables.indexOf(table)])).min().orElseThrow();
-long limit = Math.min(Math.clamp(slowest, last - MAX_KEPT, last), oldest.get(table) + MAX_TRIMMED);
-if (limit > oldest.get(table)) {
-transaction.update("DELETE FROM %1$s WHERE %2$s < (SELECT MAX(%2$s) FROM %1$s WHERE %2$s <= ?)".formatted(Tables.quote(PREFIX + table), ID), limit);
-}
-}
-}
+    static void trim(Transaction transaction, String follower, Position copied) {
+        List<String> all = Tables.all(transaction);
+        if (!isInstalled(all)) {
+            return;
+        }
+        Position now = position(transaction, all);
+        Map<String, Long> own =
+                copied != null && copied.generation().equals(now.generation()) ? copied.ids() : Map.of();
+        List<String> tables = List.copyOf(now.ids().keySet());
+        List<String[]> followers = noteFollower(
+                transaction,
+                follower,
+                tables.stream()
+                        .map(table -> own.getOrDefault(table, 0L).toString())
+                        .toList());
+        Map<String, Long> oldest = bounds(transaction, "MIN", tables);
+        for (String table : tables) {
+            long last = now.ids().get(table);
+            long slowest = followers.stream()
+                    .mapToLong(ids -> Long.parseLong(ids[tables.indexOf(table)]))
+                    .min()
+                    .orElseThrow();
+            long limit = Math.min(Math.clamp(slowest, last - MAX_KEPT, last), oldest.get(table) + MAX_TRIMMED);
+            if (limit > oldest.get(table)) {
+                transaction.update(
+                        "DELETE FROM %1$s WHERE %2$s < (SELECT MAX(%2$s) FROM %1$s WHERE %2$s <= ?)"
+                                .formatted(Tables.quote(PREFIX + table), ID),
+                        limit);
+            }
+        }
+    }
 
-/** Stores a follower's ids, which are in the order of the tables' names, and returns those of all followers. */
-private static List<String[]> noteFollower(Transaction transaction, String follower, List<String> ids) {
-long nowMs = Environment.currentTimeMillis();
-transaction.script("CREATE TABLE IF NOT EXISTS " + FOLLOWERS + " (name TEXT, ids TEXT, seen_ms BIGINT)");
-transaction.update("DELETE FROM " + FOLLOWERS + " WHERE name = ? OR seen_ms < ?", follower, nowMs - FOLLOWER_GONE_MS);
-transaction.update("INSERT INTO " + FOLLOWERS + " VALUES (?, ?, ?)", follower, String.join(",", ids), nowMs);
-return transaction.query("SELECT ids FROM " + FOLLOWERS, row -> row.getString(1).split(","));
-}
+    /** Stores a follower's ids, which are in the order of the tables' names, and returns those of all followers. */
+    private static List<String[]> noteFollower(Transaction transaction, String follower, List<String> ids) {
+        long nowMs = Environment.currentTimeMillis();
+        transaction.script("CREATE TABLE IF NOT EXISTS " + FOLLOWERS + " (name TEXT, ids TEXT, seen_ms BIGINT)");
+        transaction.update(
+                "DELETE FROM " + FOLLOWERS + " WHERE name = ? OR seen_ms < ?", follower, nowMs - FOLLOWER_GONE_MS);
+        transaction.update("INSERT INTO " + FOLLOWERS + " VALUES (?, ?, ?)", follower, String.join(",", ids), nowMs);
+        return transaction.query(
+                "SELECT ids FROM " + FOLLOWERS, row -> row.getString(1).split(","));
+    }
 
-/** Whether the store's service may have sent a command that it did not know of at this position. */
+    /** Whether the store's service may have sent a command that it did not know of at this position. */
     public static boolean mayHaveSentSince(Store store, Position position) {
         return store.read(READ_TIMEOUT, transaction -> bound(transaction, "MAX", OUTBOX))
                 != position.ids().get(OUTBOX).longValue();
     }
 
     static boolean mayHaveSentSince(Transaction transaction, String schema, Position position) {
-return transaction.number("SELECT MAX(" + ID + ") FROM " + Tables.quote(schema) + "." + PREFIX + OUTBOX) != position.ids().get(OUTBOX).longValue();
-}
+        return transaction.number("SELECT MAX(" + ID + ") FROM " + Tables.quote(schema) + "." + PREFIX + OUTBOX)
+                != position.ids().get(OUTBOX).longValue();
+    }
 
-static Position position(Transaction transaction, List<String> allTables) {
-// A server that has taken over may have lost commits, and gives their ids to other changes.
-String name = transaction.isSqlite() ? "name" : "name || ' ' || extract(epoch FROM pg_postmaster_start_time())";
-String generation = transaction.first("SELECT " + name + " FROM " + GENERATION, row -> row.getString(1)).orElseThrow();
-return new Position(generation, bounds(transaction, "MAX", Tables.of(allTables)));
-}
+    static Position position(Transaction transaction, List<String> allTables) {
+        // A server that has taken over may have lost commits, and gives their ids to other changes.
+        String name = transaction.isSqlite() ? "name" : "name || ' ' || extract(epoch FROM pg_postmaster_start_time())";
+        String generation = transaction
+                .first("SELECT " + name + " FROM " + GENERATION, row -> row.getString(1))
+                .orElseThrow();
+        return new Position(generation, bounds(transaction, "MAX", Tables.of(allTables)));
+    }
 
-/** Whether every change between two positions is still noted. */
-static boolean reaches(Transaction transaction, Position since, Position now) {
-return now.generation().equals(since.generation())
-&& now.ids().keySet().equals(since.ids().keySet())
-&& since.ids().entrySet().stream().allMatch(table -> {
-long last = now.ids().get(table.getKey());
-return table.getValue() == last || table.getValue() < last && table.getValue() >= bound(transaction, "MIN", table.getKey());
-});
-}
+    /** Whether every change between two positions is still noted. */
+    static boolean reaches(Transaction transaction, Position since, Position now) {
+        return now.generation().equals(since.generation())
+                && now.ids().keySet().equals(since.ids().keySet())
+                && since.ids().entrySet().stream().allMatch(table -> {
+                    long last = now.ids().get(table.getKey());
+                    return table.getValue() == last
+                            || table.getValue() < last && table.getValue() >= bound(transaction, "MIN", table.getKey());
+                });
+    }
 
-/** In one statement, since followers ask every few seconds. */
-private static Map<String, Long> bounds(Transaction transaction, String function, List<String> tables) {
-Map<String, Long> ids = new TreeMap<>();
-StringJoiner query = new StringJoiner(", ", "SELECT ", "").setEmptyValue("SELECT 0");
-tables.forEach(table -> query.add("(SELECT " + function + "(" + ID + ") FROM " + Tables.quote(PREFIX + table) + ")"));
-transaction.query(query.toString(), row -> {
-for (int i = 0; i < tables.size(); i++) {
-ids.put(tables.get(i), row.getLong(i + 1));
-}
-return ids;
-});
-return ids;
-}
+    /** In one statement, since followers ask every few seconds. */
+    private static Map<String, Long> bounds(Transaction transaction, String function, List<String> tables) {
+        Map<String, Long> ids = new TreeMap<>();
+        StringJoiner query = new StringJoiner(", ", "SELECT ", "").setEmptyValue("SELECT 0");
+        tables.forEach(
+                table -> query.add("(SELECT " + function + "(" + ID + ") FROM " + Tables.quote(PREFIX + table) + ")"));
+        transaction.query(query.toString(), row -> {
+            for (int i = 0; i < tables.size(); i++) {
+                ids.put(tables.get(i), row.getLong(i + 1));
+            }
+            return ids;
+        });
+        return ids;
+    }
 
-private static long bound(Transaction transaction, String function, String table) {
+    private static long bound(Transaction transaction, String function, String table) {
         return transaction.number("SELECT " + function + "(" + ID + ") FROM " + Tables.quote(PREFIX + table));
     }
 }

@@ -16,7 +16,7 @@ import org.calx.api.internal.env.Waits;
 /** The connections on which a store is read beside its writer. They are opened on first use. */
 final class Readers implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 4;
-private static final long UNUSED_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long UNUSED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long CANCEL_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Opens a connection to the store. */
@@ -31,7 +31,7 @@ private static final long UNUSED_NS = TimeUnit.SECONDS.toNanos(5);
     private final Semaphore free = new Semaphore(MAX_CONNECTIONS, true);
     private final Queue<StatementCache> idle = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
-private volatile long allUsedNs;
+    private volatile long allUsedNs;
 
     Readers(Connector connector, String begin, StoreKey key) {
         this.key = key;
@@ -49,9 +49,9 @@ private volatile long allUsedNs;
             throw new StoreException("interrupted while waiting for a reader", null);
         }
         StatementCache reader = idle.poll();
-if (idle.isEmpty()) {
-allUsedNs = Environment.nanoTime();
-}
+        if (idle.isEmpty()) {
+            allUsedNs = Environment.nanoTime();
+        }
         try {
             reader = reader == null ? new StatementCache(connector.connect()) : reader;
             SocketTimeouts.extend(reader.connection(), timeout);
@@ -98,44 +98,44 @@ allUsedNs = Environment.nanoTime();
     }
 
     /** Closes a connection that has not been needed for a while, since a server has few. */
-void closeUnused() {
-if (!idle.isEmpty() && Environment.nanoTime() - allUsedNs > UNUSED_NS) {
-CloseHelper.quietClose(idle.poll());
-}
-}
+    void closeUnused() {
+        if (!idle.isEmpty() && Environment.nanoTime() - allUsedNs > UNUSED_NS) {
+            CloseHelper.quietClose(idle.poll());
+        }
+    }
 
-Snapshot snapshot() {
-StatementCache reader = forSnapshots();
-try {
-return new Snapshot(reader.connection(), beginOn(reader), () -> {});
-} catch (StoreException e) {
-CloseHelper.quietClose(reader);
-throw e;
-}
-}
+    Snapshot snapshot() {
+        StatementCache reader = forSnapshots();
+        try {
+            return new Snapshot(reader.connection(), beginOn(reader), () -> {});
+        } catch (StoreException e) {
+            CloseHelper.quietClose(reader);
+            throw e;
+        }
+    }
 
-/** A new connection, which the caller closes. */
-StatementCache forSnapshots() {
-Connection connection = null;
-try {
-connection = connector.connect();
-// Otherwise PostgreSQL's driver reads a whole table into memory.
-connection.setAutoCommit("SQLite".equals(connection.getMetaData().getDatabaseProductName()));
-return new StatementCache(connection);
-} catch (SQLException e) {
-CloseHelper.quietClose(connection);
-throw new StoreException("no snapshot can be taken: " + SocketTimeouts.cause(e), e);
-}
-}
+    /** A new connection, which the caller closes. */
+    StatementCache forSnapshots() {
+        Connection connection = null;
+        try {
+            connection = connector.connect();
+            // Otherwise PostgreSQL's driver reads a whole table into memory.
+            connection.setAutoCommit("SQLite".equals(connection.getMetaData().getDatabaseProductName()));
+            return new StatementCache(connection);
+        } catch (SQLException e) {
+            CloseHelper.quietClose(connection);
+            throw new StoreException("no snapshot can be taken: " + SocketTimeouts.cause(e), e);
+        }
+    }
 
-Transaction beginOn(StatementCache reader) {
-Transaction reading = new Transaction(reader, key);
-// The driver begins by itself, and the server would log a warning for a second BEGIN.
-reading.script(begin.replace("BEGIN ISOLATION", "SET TRANSACTION ISOLATION"));
-return reading;
-}
+    Transaction beginOn(StatementCache reader) {
+        Transaction reading = new Transaction(reader, key);
+        // The driver begins by itself, and the server would log a warning for a second BEGIN.
+        reading.script(begin.replace("BEGIN ISOLATION", "SET TRANSACTION ISOLATION"));
+        return reading;
+    }
 
-@Override
+    @Override
     public void close() {
         closed = true;
         for (StatementCache each = idle.poll(); each != null; each = idle.poll()) {

@@ -38,7 +38,12 @@ public final class RowChanges {
 
     private RowChanges() {}
 
-    static void write(Connection connection, Transaction reading, ChangeLog.Position since, ChangeLog.Position now, DataOutput out)
+    static void write(
+            Connection connection,
+            Transaction reading,
+            ChangeLog.Position since,
+            ChangeLog.Position now,
+            DataOutput out)
             throws IOException {
         for (var last : now.ids().entrySet()) {
             long after = since.ids().get(last.getKey());
@@ -148,28 +153,28 @@ public final class RowChanges {
     }
 
     /**
- * Applies a file of such streams, one after another, in one transaction. Internal: not a supported API.
- *
- * @throws IOException if the file cannot be opened
- */
-public static void applyAll(Path file, Store copy) throws IOException {
-try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-copy.transact(transaction -> {
-try {
-for (int section = in.read(); section >= 0; section = in.read()) {
-if (section != Section.END.ordinal()) {
-applySection(in, Section.values()[section], transaction);
-}
-}
-return null;
-} catch (IOException e) {
-throw new UncheckedIOException(e);
-}
-});
-}
-}
+     * Applies a file of such streams, one after another, in one transaction. Internal: not a supported API.
+     *
+     * @throws IOException if the file cannot be opened
+     */
+    public static void applyAll(Path file, Store copy) throws IOException {
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+            copy.transact(transaction -> {
+                try {
+                    for (int section = in.read(); section >= 0; section = in.read()) {
+                        if (section != Section.END.ordinal()) {
+                            applySection(in, Section.values()[section], transaction);
+                        }
+                    }
+                    return null;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        }
+    }
 
-private static void applySection(DataInput in, Section section, Transaction transaction) throws IOException {
+    private static void applySection(DataInput in, Section section, Transaction transaction) throws IOException {
         String table = Tables.quote(in.readUTF());
         List<String> columns = new ArrayList<>();
         for (int left = in.readShort(); left > 0; left--) {

@@ -26,26 +26,26 @@ public final class Snapshot implements AutoCloseable {
     private final boolean isSqlite;
 
     private final Runnable selectSchema;
-private final List<String> allTables;
-private long lastEvent = -1;
-private ChangeLog.Position position;
+    private final List<String> allTables;
+    private long lastEvent = -1;
+    private ChangeLog.Position position;
 
-/** @param selectSchema runs before each use, since the snapshots of a {@link StoreGroup} share a transaction */
-Snapshot(Connection connection, Transaction reading, Runnable selectSchema) {
-this.connection = connection;
-this.reading = reading;
-this.selectSchema = selectSchema;
-isSqlite = reading.isSqlite();
-// Both engines choose the state at the first read.
-allTables = Tables.all(reading());
-}
+    /** @param selectSchema runs before each use, since the snapshots of a {@link StoreGroup} share a transaction */
+    Snapshot(Connection connection, Transaction reading, Runnable selectSchema) {
+        this.connection = connection;
+        this.reading = reading;
+        this.selectSchema = selectSchema;
+        isSqlite = reading.isSqlite();
+        // Both engines choose the state at the first read.
+        allTables = Tables.all(reading());
+    }
 
-private Transaction reading() {
-selectSchema.run();
-return reading;
-}
+    private Transaction reading() {
+        selectSchema.run();
+        return reading;
+    }
 
-/** Whether a service has ever written to the store. */
+    /** Whether a service has ever written to the store. */
     public boolean isUsed() {
         return allTables.contains("calx_cursor") && lastEvent() > 0;
     }
@@ -60,10 +60,11 @@ return reading;
     /** The latest event that the store knows of. */
     public long lastEvent() {
         if (lastEvent < 0) {
-lastEvent = reading().number("SELECT CASE WHEN owner > last_event THEN owner ELSE last_event END FROM calx_cursor");
-}
-return lastEvent;
-}
+            lastEvent = reading()
+                    .number("SELECT CASE WHEN owner > last_event THEN owner ELSE last_event END FROM calx_cursor");
+        }
+        return lastEvent;
+    }
 
     /**
      * Writes it to a new SQLite file.
@@ -86,14 +87,16 @@ return lastEvent;
     /** Its place in the store's {@link ChangeLog}; empty if changes are not noted. */
     public Optional<ChangeLog.Position> position() {
         if (position == null && ChangeLog.isInstalled(allTables)) {
-position = ChangeLog.position(reading(), allTables);
-}
-return Optional.ofNullable(position);
-}
+            position = ChangeLog.position(reading(), allTables);
+        }
+        return Optional.ofNullable(position);
+    }
 
     /** Whether {@link #writeChanges} can bring a copy from that position to this state. */
     public boolean hasChangesSince(ChangeLog.Position since) {
-        return position().filter(now -> ChangeLog.reaches(reading(), since, now)).isPresent();
+        return position()
+                .filter(now -> ChangeLog.reaches(reading(), since, now))
+                .isPresent();
     }
 
     /** Writes the rows that have changed since a position, for {@link RowChanges#apply}. */

@@ -28,12 +28,12 @@ final class SocketTimeouts {
 
     private static final String TOO_MANY_CONNECTIONS = "53300";
 
-/** Long enough for other stores to close the readers that they no longer need. */
-private static final int FULL_TRIES = 40;
+    /** Long enough for other stores to close the readers that they no longer need. */
+    private static final int FULL_TRIES = 40;
 
-private static final long FULL_RETRY_NS = Duration.ofMillis(250).toNanos();
+    private static final long FULL_RETRY_NS = Duration.ofMillis(250).toNanos();
 
-private SocketTimeouts() {}
+    private SocketTimeouts() {}
 
     /** Connects to PostgreSQL. The URL's own options take precedence. */
     static Connection connect(String url) throws SQLException {
@@ -60,25 +60,26 @@ private SocketTimeouts() {}
     }
 
     private static Connection connectWhenFree(String url, Properties settings) throws SQLException {
-for (int tries = 1; ; tries++) {
-try {
-return DriverManager.getConnection(url, settings);
-} catch (SQLException e) {
-if (tries == FULL_TRIES || !TOO_MANY_CONNECTIONS.equals(e.getSQLState())) {
-throw e;
-}
-Waits.parkNanos(FULL_RETRY_NS);
-}
-}
-}
+        for (int tries = 1; ; tries++) {
+            try {
+                return DriverManager.getConnection(url, settings);
+            } catch (SQLException e) {
+                if (tries == FULL_TRIES || !TOO_MANY_CONNECTIONS.equals(e.getSQLState())) {
+                    throw e;
+                }
+                Waits.parkNanos(FULL_RETRY_NS);
+            }
+        }
+    }
 
-/** Why a connection failed. The driver's own message may repeat a URL with a password. */
-static String cause(SQLException failure) {
-return TOO_MANY_CONNECTIONS.equals(failure.getSQLState())
-? "PostgreSQL has no free connection; raise max_connections or the user's limit" : failure.getSQLState();
-}
+    /** Why a connection failed. The driver's own message may repeat a URL with a password. */
+    static String cause(SQLException failure) {
+        return TOO_MANY_CONNECTIONS.equals(failure.getSQLState())
+                ? "PostgreSQL has no free connection; raise max_connections or the user's limit"
+                : failure.getSQLState();
+    }
 
-/** Read for each connection, so that a new password needs no restart. */
+    /** Read for each connection, so that a new password needs no restart. */
     private static String password(String encodedPath) throws SQLException {
         Path file = Path.of(URLDecoder.decode(encodedPath, StandardCharsets.UTF_8));
         try {

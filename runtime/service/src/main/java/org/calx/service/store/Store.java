@@ -30,11 +30,7 @@ public final class Store implements AutoCloseable {
     private static final int IDLE_CHECKPOINT_COMMITS = 32;
     private static final int BULK_CHECKPOINT_PAGES = 50_000;
     private static final int BULK_ROWS = 2_000;
-    private static final int OPEN_READWRITE = 0x2;
-    private static final int OPEN_CREATE = 0x4;
-    private static final int OPEN_URI = 0x40;
-    private static final int OPEN_NOMUTEX = 0x8000;
-    
+
     private static final List<String> SQLITE_ENDINGS = List.of("", "-wal", "-shm");
 
     private final StatementCache statements;
@@ -88,12 +84,15 @@ public final class Store implements AutoCloseable {
         if (isMissingFile(location)) {
             return false;
         }
-        try (Store store = isUrl(location) ? postgresql(location, service, false) : sqlite(Path.of(location));
-                Snapshot snapshot = store.snapshot()) {
-            if (snapshot.isUsed()) {
-                StoreOwner.require(store, service);
+        try (Store store = isUrl(location) ? postgresql(location, service, false) : sqlite(Path.of(location))) {
+            // Closed first, or services that start together could take all connections and each wait for one more.
+            try (Snapshot snapshot = store.snapshot()) {
+                if (!snapshot.isUsed()) {
+                    return false;
+                }
             }
-            return snapshot.isUsed();
+            StoreOwner.require(store, service);
+            return true;
         } catch (StoreException e) {
             throw new UserError(
                     ExitCode.UNAVAILABLE,
@@ -103,13 +102,13 @@ public final class Store implements AutoCloseable {
     }
 
     /** Queries a PostgreSQL server on one connection, and creates nothing. Internal: not a supported API. */
-public static <T> T askServer(String url, Function<Transaction, T> query) {
-try (Store store = postgresql(url, "public", false)) {
-return query.apply(store.direct());
-}
-}
+    public static <T> T askServer(String url, Function<Transaction, T> query) {
+        try (Store store = postgresql(url, "public", false)) {
+            return query.apply(store.direct());
+        }
+    }
 
-/** Whether a location names a SQLite file that is missing or has no bytes. */
+    /** Whether a location names a SQLite file that is missing or has no bytes. */
     public static boolean isMissingFile(String location) {
         return !isUrl(location) && Path.of(location).toFile().length() == 0;
     }
@@ -131,21 +130,7 @@ return query.apply(store.direct());
 
     /** Opens a SQLite file, and creates it and its folder if needed. @throws UserError if it cannot be opened */
     public static Store sqlite(Path file) {
-        Properties settings = new Properties();
-        settings.setProperty("busy_timeout", Integer.toString(StoreLocks.TIMEOUT_MS));
-        settings.setProperty("journal_mode", "WAL");
-        settings.setProperty("synchronous", Environment.isSimulated() ? "OFF" : "FULL");
-        // In KiB, and taken only as needed. The default of 2 MiB holds too little of a large store's indexes.
-        settings.setProperty("cache_size", "-65536");
-        // A backup holds a snapshot for long; afterwards the write-ahead log shrinks to this again.
-        settings.setProperty("journal_size_limit", Long.toString(256L << 20));
-        settings.setProperty("foreign_keys", "true");
-        // Otherwise the driver runs a query after each insert.
-        settings.setProperty("jdbc.get_generated_keys", "false");
-        // The driver locks each connection already.
-        settings.setProperty("open_mode", Integer.toString(OPEN_READWRITE | OPEN_CREATE | OPEN_URI | OPEN_NOMUTEX));
-        // Erased rows must not linger in free pages.
-        settings.setProperty("secure_delete", "true");
+        Properties settings = SqliteSettings.create();
         String name = "the store " + file;
         try {
             // SQLite would delete the log, which holds the last commits of a store that may yet be put back.
@@ -188,7 +173,7 @@ return query.apply(store.direct());
         Store store = null;
         try {
             String begin = StoreLocks.begin(schema);
-store = new Store(
+            store = new Store(
                     () -> SocketTimeouts.connect(url),
                     name,
                     begin,
@@ -196,8 +181,7 @@ store = new Store(
                     Optional.empty());
             String exists = "SELECT COUNT(*) FROM pg_namespace WHERE nspname = ?";
             // A transaction would take the schema's write lock, and other services open a store only to read it.
-            if (createsSchema
-                    && store.direct().number(exists, schema) == 0) {
+            if (createsSchema && store.direct().number(exists, schema) == 0) {
                 store.transact(
                         sql -> sql.number(exists, schema) > 0 ? 0 : sql.update("CREATE SCHEMA \"" + schema + "\""));
             }
@@ -326,9 +310,9 @@ store = new Store(
         }
         Environment.faultPoint("committed");
         commitsSinceCheckpoint++;
-if (file.isEmpty()) {
-readers.closeUnused();
-}
+        if (file.isEmpty()) {
+            readers.closeUnused();
+        }
         transaction.runAfterCommit();
         return result;
     }
@@ -376,15 +360,15 @@ readers.closeUnused();
     }
 
     /** Statements on the writer's connection, for which the caller begins any transaction. */
-Transaction direct() {
-return new Transaction(statements, storeKey);
-}
+    Transaction direct() {
+        return new Transaction(statements, storeKey);
+    }
 
-Readers readers() {
-return readers;
-}
+    Readers readers() {
+        return readers;
+    }
 
-/** White space does not count, so that a formatter cannot change it. */
+    /** White space does not count, so that a formatter cannot change it. */
     static long checksum(String text) {
         CRC32C crc = new CRC32C();
         crc.update(text.replaceAll("\\s+", "").getBytes(StandardCharsets.UTF_8));

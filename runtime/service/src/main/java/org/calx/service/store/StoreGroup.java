@@ -64,12 +64,16 @@ public final class StoreGroup implements AutoCloseable {
             List<String> senders = new ArrayList<>();
             T end = whileLocked(locked, () -> {
                 takeSnapshots();
-                snapshots.keySet().stream().filter(service -> snapshots.get(service).position().isEmpty()).forEach(unnoted::add);
+                snapshots.keySet().stream()
+                        .filter(service -> snapshots.get(service).position().isEmpty())
+                        .forEach(unnoted::add);
                 if (!unnoted.isEmpty()) {
                     return null;
                 }
                 T found = logEnd.apply(lastEvent());
-                snapshots.keySet().stream().filter(service -> !locked.contains(service) && mayHaveSent(service)).forEach(senders::add);
+                snapshots.keySet().stream()
+                        .filter(service -> !locked.contains(service) && mayHaveSent(service))
+                        .forEach(senders::add);
                 return found;
             });
             if (unnoted.isEmpty() && senders.isEmpty()) {
@@ -82,7 +86,9 @@ public final class StoreGroup implements AutoCloseable {
     }
 
     private boolean mayHaveSent(String service) {
-        return ChangeLog.mayHaveSentSince(writer(service).direct(), isUrl(service) ? service : "main",
+        return ChangeLog.mayHaveSentSince(
+                writer(service).direct(),
+                isUrl(service) ? service : "main",
                 snapshots.get(service).position().orElseThrow());
     }
 
@@ -93,7 +99,8 @@ public final class StoreGroup implements AutoCloseable {
         try {
             for (String service : services) {
                 boolean isFirst = !locks.containsKey(locations.get(service));
-                Transaction lock = locks.computeIfAbsent(locations.get(service), _ -> writer(service).direct());
+                Transaction lock = locks.computeIfAbsent(
+                        locations.get(service), _ -> writer(service).direct());
                 lock.script(isFirst ? begin(service) : StoreLocks.lock(service));
             }
             return work.get();
@@ -109,8 +116,10 @@ public final class StoreGroup implements AutoCloseable {
     private void takeSnapshots() {
         Map<String, String> schemas = new HashMap<>();
         locations.forEach((service, location) -> {
-            StatementCache reader = readers.computeIfAbsent(location, _ -> writer(service).readers().forSnapshots());
-            Transaction reading = readings.computeIfAbsent(location, _ -> writer(service).readers().beginOn(reader));
+            StatementCache reader = readers.computeIfAbsent(
+                    location, _ -> writer(service).readers().forSnapshots());
+            Transaction reading = readings.computeIfAbsent(
+                    location, _ -> writer(service).readers().beginOn(reader));
             Snapshot snapshot = new Snapshot(reader.connection(), reading, () -> {
                 if (isUrl(service) && !service.equals(schemas.put(location, service))) {
                     reading.script(StoreLocks.select(service));

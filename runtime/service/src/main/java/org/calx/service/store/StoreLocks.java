@@ -15,7 +15,8 @@ final class StoreLocks {
     /** At a stricter default level, a transaction would not see what was committed while it waited for the lock. */
     static String begin(String schema) {
         return "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = " + TIMEOUT_MS
-                + "; SET LOCAL idle_in_transaction_session_timeout = " + IDLE_TIMEOUT_MS + "; " + select(schema) + "; " + lock(schema);
+                + "; SET LOCAL idle_in_transaction_session_timeout = " + IDLE_TIMEOUT_MS + "; " + select(schema) + "; "
+                + lock(schema);
     }
 
     static String select(String schema) {

@@ -23,10 +23,10 @@ final class Tables {
     /** Those that hold the service's data. */
     static List<String> of(Transaction transaction) {
         return of(all(transaction));
-}
+    }
 
-static List<String> of(List<String> all) {
-return all.stream()
+    static List<String> of(List<String> all) {
+        return all.stream()
                 .filter(table -> !MIGRATIONS.equals(table) && !table.startsWith(ChangeLog.PREFIX))
                 .toList();
     }

@@ -20,12 +20,20 @@ class StoreGroupTest {
 
     @Test
     void aDozenStoresAreCutWithTwoConnections() {
-        Store.askServer(Engine.url(), sql -> sql.update("CREATE ROLE frugal LOGIN CONNECTION LIMIT 2; GRANT CREATE ON DATABASE postgres TO frugal"));
-        IntStream.rangeClosed(1, 12).forEach(event -> create("group-" + event, Engine.url().replace("user=postgres", "user=frugal"), event));
+        Store.askServer(
+                Engine.url(),
+                sql -> sql.update(
+                        "CREATE ROLE frugal LOGIN CONNECTION LIMIT 2; GRANT CREATE ON DATABASE postgres TO frugal"));
+        IntStream.rangeClosed(1, 12)
+                .forEach(
+                        event -> create("group-" + event, Engine.url().replace("user=postgres", "user=frugal"), event));
         try (StoreGroup group = new StoreGroup(locations)) {
             assertThat(group.<Long>cutLocked(event -> event)).isEqualTo(12);
             assertThat(group.<Long>cutFollowing(event -> event)).isEqualTo(12);
-            assertThat(group.snapshots().values()).extracting(Snapshot::digests).hasSize(12).doesNotHaveDuplicates();
+            assertThat(group.snapshots().values())
+                    .extracting(Snapshot::digests)
+                    .hasSize(12)
+                    .doesNotHaveDuplicates();
         }
     }
 
@@ -33,11 +41,13 @@ class StoreGroupTest {
     @EnumSource
     void aCommandDuringACutRepeatsItAndChangesStayForTheSlowerFollower(Engine engine) {
         create("sender", engine == Engine.SQLITE ? temp.resolve("sender.db").toString() : Engine.url(), 1);
-        try (StoreGroup group = new StoreGroup(locations); Store store = Store.at(locations.get("sender"), "sender")) {
+        try (StoreGroup group = new StoreGroup(locations);
+                Store store = Store.at(locations.get("sender"), "sender")) {
             ChangeLog.Position before = cut(group).position().orElseThrow();
             long lastEvent = group.cutFollowing(event -> {
                 if (event == 1) {
-                    store.transact(sql -> sql.update("INSERT INTO calx_outbox VALUES (1)") + sql.update("UPDATE calx_cursor SET last_event = 2"));
+                    store.transact(sql -> sql.update("INSERT INTO calx_outbox VALUES (1)")
+                            + sql.update("UPDATE calx_cursor SET last_event = 2"));
                 }
                 return event;
             });
@@ -60,7 +70,10 @@ class StoreGroupTest {
     private void create(String service, String location, long event) {
         locations.put(service, location);
         try (Store store = Store.at(location, service)) {
-            store.migrate("runtime", List.of("CREATE TABLE calx_outbox (id BIGINT PRIMARY KEY); CREATE TABLE calx_cursor (owner BIGINT, last_event BIGINT)"));
+            store.migrate(
+                    "runtime",
+                    List.of(
+                            "CREATE TABLE calx_outbox (id BIGINT PRIMARY KEY); CREATE TABLE calx_cursor (owner BIGINT, last_event BIGINT)"));
             store.transact(sql -> sql.update("INSERT INTO calx_cursor VALUES (0, ?)", event));
         }
     }

@@ -44,11 +44,11 @@ public final class ConfigFile {
     }
 
     /** Settings from elsewhere than a file, which {@link #with} adds. Internal: not a supported API. */
-public static ConfigFile empty() {
-return new ConfigFile(Path.of("options").toAbsolutePath(), ConfigFactory.empty());
-}
+    public static ConfigFile empty() {
+        return new ConfigFile(Path.of("options").toAbsolutePath(), ConfigFactory.empty());
+    }
 
-/** Reads a file that may have only these keys. */
+    /** Reads a file that may have only these keys. */
     public static ConfigFile read(Path file, Set<String> keys) {
         ConfigFile read = readWithAnyKeys(file);
         read.refuseUnknown(read.config.root().keySet(), "", keys);

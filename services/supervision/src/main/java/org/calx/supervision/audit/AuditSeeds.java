@@ -31,18 +31,26 @@ final class AuditSeeds {
     /** A new person's key. Its seed is replaced by a hash of itself, so nothing that stays in the store gives an erased key again. */
     static byte[] nextPersonKey(Transaction transaction, long accountId) {
         byte[] seed = seed(transaction, PERSONS);
-        transaction.update("UPDATE audit_person SET secret = ? WHERE account = ?",
-                PersonKeys.SECRET.seal(transaction, derive(seed, "next".getBytes(UTF_8)), PERSONS), PERSONS);
+        transaction.update(
+                "UPDATE audit_person SET secret = ? WHERE account = ?",
+                PersonKeys.SECRET.seal(transaction, derive(seed, "next".getBytes(UTF_8)), PERSONS),
+                PERSONS);
         return derive(seed, ("key of " + accountId).getBytes(UTF_8));
     }
 
     private static byte[] seed(Transaction transaction, long number) {
-        return PersonKeys.find(transaction, number).map(PersonKeys.PersonKey::secret)
+        return PersonKeys.find(transaction, number)
+                .map(PersonKeys.PersonKey::secret)
                 .orElseGet(() -> PersonKeys.add(transaction, number, 0, Secrets.randomBytes(Salts.KEY_BYTES)));
     }
 
     /** Half of a SHA-256, which unlike a whole one cannot be extended. */
     private static byte[] derive(byte[] seed, byte[] purpose) {
-        return Arrays.copyOf(Sha256.of(ByteBuffer.allocate(seed.length + purpose.length).put(seed).put(purpose).array()), Salts.KEY_BYTES);
+        return Arrays.copyOf(
+                Sha256.of(ByteBuffer.allocate(seed.length + purpose.length)
+                        .put(seed)
+                        .put(purpose)
+                        .array()),
+                Salts.KEY_BYTES);
     }
 }

@@ -46,15 +46,21 @@ final class PersonKeys {
 
     /** The key for what an officer writes. After an erasure that is new, and goes with the next erasure. */
     static byte[] findOrCreate(Transaction transaction, long accountId, long leaf) {
-        return find(transaction, accountId).map(PersonKey::secret).orElseGet(() -> add(transaction, accountId, leaf, AuditSeeds.nextPersonKey(transaction, accountId)));
-}
+        return find(transaction, accountId)
+                .map(PersonKey::secret)
+                .orElseGet(() -> add(transaction, accountId, leaf, AuditSeeds.nextPersonKey(transaction, accountId)));
+    }
 
-static byte[] add(Transaction transaction, long accountId, long leaf, byte[] secret) {
-transaction.update("INSERT INTO audit_person VALUES (?, ?, ?)", accountId, leaf, SECRET.seal(transaction, secret, accountId));
-return secret;
-}
+    static byte[] add(Transaction transaction, long accountId, long leaf, byte[] secret) {
+        transaction.update(
+                "INSERT INTO audit_person VALUES (?, ?, ?)",
+                accountId,
+                leaf,
+                SECRET.seal(transaction, secret, accountId));
+        return secret;
+    }
 
-static Optional<PersonKey> find(Transaction transaction, long accountId) {
+    static Optional<PersonKey> find(Transaction transaction, long accountId) {
         return transaction.first(
                 "SELECT first_leaf, secret FROM audit_person WHERE account = ?",
                 row -> new PersonKey(row.getLong(1), SECRET.open(transaction, row.getBytes(2), accountId)),

@@ -24,19 +24,19 @@ final class Salts {
 
     Salts() {
         byte[] drawn = new byte[KEY_BYTES];
-RANDOM.nextBytes(drawn);
-start(drawn, 0);
-}
+        RANDOM.nextBytes(drawn);
+        start(drawn, 0);
+    }
 
-/** Goes on with another key, from its salt of this number. */
-void start(byte[] next, int first) {
-key = next;
-init(cipher, key, counter(first));
-usedBytes = ready.length;
-count = first;
-}
+    /** Goes on with another key, from its salt of this number. */
+    void start(byte[] next, int first) {
+        key = next;
+        init(cipher, key, counter(first));
+        usedBytes = ready.length;
+        count = first;
+    }
 
-byte[] key() {
+    byte[] key() {
         return key;
     }
 

@@ -40,10 +40,10 @@ final class SegmentDecoder {
             if (tag == SegmentEncoder.SALT_KEY_TAG) {
                 saltKey = in.bytes();
                 nextSalt = 0;
-if (saltKey.length == Salts.KEY_BYTES + Integer.BYTES) {
-nextSalt = ByteBuffer.wrap(saltKey).getInt(Salts.KEY_BYTES);
-saltKey = Arrays.copyOf(saltKey, Salts.KEY_BYTES);
-}
+                if (saltKey.length == Salts.KEY_BYTES + Integer.BYTES) {
+                    nextSalt = ByteBuffer.wrap(saltKey).getInt(Salts.KEY_BYTES);
+                    saltKey = Arrays.copyOf(saltKey, Salts.KEY_BYTES);
+                }
             } else if (tag == SegmentEncoder.SHAPE_TAG) {
                 shapes.add(Shape.read(in, lastByName));
             } else {

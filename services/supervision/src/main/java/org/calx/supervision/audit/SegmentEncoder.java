@@ -37,11 +37,17 @@ final class SegmentEncoder {
     }
 
     /** A segment that begins within a block has the number of its first salt after the key. */
-void saltKey(byte[] key, int firstSalt) {
-saltKey(firstSalt == 0 ? key : ByteBuffer.allocate(key.length + Integer.BYTES).put(key).putInt(firstSalt).array());
-}
+    void saltKey(byte[] key, int firstSalt) {
+        saltKey(
+                firstSalt == 0
+                        ? key
+                        : ByteBuffer.allocate(key.length + Integer.BYTES)
+                                .put(key)
+                                .putInt(firstSalt)
+                                .array());
+    }
 
-/** Writes nothing. */
+    /** Writes nothing. */
     Shape shapeOf(Row row) {
         List<Shape> shapes = shapesByKind.computeIfAbsent(row.kind(), _ -> new ArrayList<>());
         for (Shape shape : shapes) {

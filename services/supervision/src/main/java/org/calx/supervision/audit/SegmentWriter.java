@@ -15,9 +15,9 @@ final class SegmentWriter {
     static final int SEGMENT_ENTRIES = 4_096;
 
     /** Entries share the key of their salts in blocks of this many, wherever transactions and restarts fall. */
-static final int BLOCK_ENTRIES = 256;
+    static final int BLOCK_ENTRIES = 256;
 
-private final MerkleTree tree;
+    private final MerkleTree tree;
     private final Row row = new Row();
     private final Salts salts = new Salts();
     private final LeafHasher hasher = new LeafHasher();
@@ -28,7 +28,7 @@ private final MerkleTree tree;
     private SegmentEncoder encoder;
 
     private SegmentIndex index;
-private byte[] saltSeed;
+    private byte[] saltSeed;
     private long firstLeaf;
     private long storedLeaves;
     private int storedBytes;
@@ -43,21 +43,21 @@ private byte[] saltSeed;
     void append(Transaction transaction, long sequence, long timeNs, Record event) {
         if (encoder == null) {
             resumeSalts(transaction);
-closeInherited(transaction);
+            closeInherited(transaction);
             begin();
         }
         if (transaction != keyed) {
             keyed = transaction;
             hashes = AuditLog.hashes(transaction);
-            
         }
         row.fill(sequence, timeNs, event);
         Shape shape = encoder.shapeOf(row);
         long personId = personOf(shape);
         // This may store a chunk, so it comes before any byte of the entry.
         Optional<byte[]> personKey = personId == 0 ? Optional.empty() : keyOf(transaction, personId, sequence);
-        byte[] sealingKey = personId == 0 ? null : personKey.orElseGet(() -> AuditSeeds.nextPersonKey(transaction, personId));
-drawSalts();
+        byte[] sealingKey =
+                personId == 0 ? null : personKey.orElseGet(() -> AuditSeeds.nextPersonKey(transaction, personId));
+        drawSalts();
         if (personId != 0) {
             seal(shape, sealingKey, personKey.isPresent());
             shape = encoder.shapeOf(row);
@@ -77,16 +77,16 @@ drawSalts();
     }
 
     private void resumeSalts(Transaction transaction) {
-saltSeed = AuditSeeds.ofSalts(transaction);
-salts.start(AuditSeeds.saltKey(saltSeed, tree.root()), 0);
-List<StoredEntry> open = new Segments(transaction).open();
-if (!open.isEmpty()) {
-StoredEntry last = open.getLast();
-salts.start(last.saltKey(), last.firstSalt() + last.values().length);
-}
-}
+        saltSeed = AuditSeeds.ofSalts(transaction);
+        salts.start(AuditSeeds.saltKey(saltSeed, tree.root()), 0);
+        List<StoredEntry> open = new Segments(transaction).open();
+        if (!open.isEmpty()) {
+            StoredEntry last = open.getLast();
+            salts.start(last.saltKey(), last.firstSalt() + last.values().length);
+        }
+    }
 
-private void begin() {
+    private void begin() {
         firstLeaf = tree.size();
         storedLeaves = firstLeaf;
         storedBytes = 0;
@@ -128,20 +128,20 @@ private void begin() {
 
     private void drawSalts() {
         if (tree.size() % BLOCK_ENTRIES == 0) {
-salts.start(AuditSeeds.saltKey(saltSeed, tree.root()), 0);
-}
-if (salts.count() == 0 || tree.size() == firstLeaf) {
-encoder.saltKey(salts.key(), salts.count());
-}
-if (entrySalts.length < row.count * Entry.SALT_BYTES) {
+            salts.start(AuditSeeds.saltKey(saltSeed, tree.root()), 0);
+        }
+        if (salts.count() == 0 || tree.size() == firstLeaf) {
+            encoder.saltKey(salts.key(), salts.count());
+        }
+        if (entrySalts.length < row.count * Entry.SALT_BYTES) {
             entrySalts = new byte[row.count * Entry.SALT_BYTES];
         }
         salts.next(entrySalts, row.count);
     }
 
     /** Unless the key is kept, only commitments that cannot be opened are stored. */
-private void seal(Shape shape, byte[] key, boolean isKeyKept) {
-for (int field : shape.personalFields) {
+    private void seal(Shape shape, byte[] key, boolean isKeyKept) {
+        for (int field : shape.personalFields) {
             if (!row.isEmpty(field)) {
                 byte[] nonce = Arrays.copyOfRange(entrySalts, field * Entry.SALT_BYTES, (field + 1) * Entry.SALT_BYTES);
                 PersonalField sealed = PersonalField.seal(row, field, key, nonce);

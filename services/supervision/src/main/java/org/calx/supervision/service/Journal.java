@@ -35,7 +35,7 @@ final class Journal {
     private final List<Alert> raised = new ArrayList<>();
     private final SavedState saved;
     private long thinnedSize = -1;
-private long eventNs;
+    private long eventNs;
     private BiConsumer<Transaction, Alert> alerts;
     private Transaction checked;
     private AuditLog log;
@@ -60,15 +60,15 @@ private long eventNs;
         return clockNs.getAsLong();
     }
 
-/** Handles an event of the exchange. What follows from it gets the event's time, so that a replay gives the same entries. */
-void during(long timeNs, Runnable handling) {
-eventNs = timeNs;
-try {
-handling.run();
-} finally {
-eventNs = 0;
-}
-}
+    /** Handles an event of the exchange. What follows from it gets the event's time, so that a replay gives the same entries. */
+    void during(long timeNs, Runnable handling) {
+        eventNs = timeNs;
+        try {
+            handling.run();
+        } finally {
+            eventNs = 0;
+        }
+    }
 
     /** Appends an event of supervision's own. @return its leaf */
     long record(Transaction transaction, Record event) {

@@ -145,10 +145,10 @@ final class Supervision implements Service {
     @Override
     public void onEvent(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {
         journal.during(timestampNs, () -> handle(transaction, sequence, timestampNs, event));
-}
+    }
 
-private void handle(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {
-journal.append(transaction, sequence, timestampNs, (Record) event);
+    private void handle(Transaction transaction, long sequence, long timestampNs, ExchangeEvent event) {
+        journal.append(transaction, sequence, timestampNs, (Record) event);
         if (Accounts.onEvent(transaction, event)) {
             screening.restart();
         }

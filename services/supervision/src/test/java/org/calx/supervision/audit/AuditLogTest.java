@@ -115,13 +115,17 @@ class AuditLogTest {
             return log.append(t, 2, 0, new Named(7, "Ada"));
         });
         store.transact(t -> {
-IntStream.rangeClosed(3, SegmentWriter.BLOCK_ENTRIES + 1).forEach(id -> log.append(t, id, 0, new Priced(2, "A")));
-return null;
-});
+            IntStream.rangeClosed(3, SegmentWriter.BLOCK_ENTRIES + 1)
+                    .forEach(id -> log.append(t, id, 0, new Priced(2, "A")));
+            return null;
+        });
 
-byte[] saltKey = store.transact(t -> new Segments(t).open().getFirst().saltKey());
+        byte[] saltKey = store.transact(t -> new Segments(t).open().getFirst().saltKey());
         String derived = new String(Salts.of(saltKey, 0, 10_000), ISO_8859_1);
-        assertThat(Stream.of(0, 1, SegmentWriter.BLOCK_ENTRIES).map(all()::get).map(each -> derived.contains(lastSalt(each)))).containsExactly(true, false, false);
+        assertThat(Stream.of(0, 1, SegmentWriter.BLOCK_ENTRIES)
+                        .map(all()::get)
+                        .map(each -> derived.contains(lastSalt(each))))
+                .containsExactly(true, false, false);
     }
 
     @Test
@@ -150,7 +154,7 @@ byte[] saltKey = store.transact(t -> new Segments(t).open().getFirst().saltKey()
         List<StoredEntry> honest = store.transact(t -> new Segments(t).open());
         Row row = new Row();
         for (int id = 1; id <= 3 * tile; id++) {
-forged.saltKey(honest.get(id - 1).saltKey(), honest.get(id - 1).firstSalt());
+            forged.saltKey(honest.get(id - 1).saltKey(), honest.get(id - 1).firstSalt());
             row.fill(id, 0, new Priced(id, id == tile + 40 ? "B" : "A"));
             forged.add(forged.shapeOf(row), row);
         }

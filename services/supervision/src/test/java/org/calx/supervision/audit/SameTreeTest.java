@@ -36,7 +36,9 @@ class SameTreeTest {
             append(behind, 257, 301);
             append(behind, 302, LAST_EVENT);
 
-            assertThat(behind.transact(sql -> new AuditLog(sql).checkpoint(sql, key)).text()).isEqualTo(signed.text());
+            assertThat(behind.transact(sql -> new AuditLog(sql).checkpoint(sql, key))
+                            .text())
+                    .isEqualTo(signed.text());
             assertThat(LogCheck.run(behind, key, List.of(signed))).isEmpty();
         }
     }
@@ -45,7 +47,8 @@ class SameTreeTest {
     private static void append(Store store, int first, int last) {
         store.transact(sql -> {
             AuditLog log = new AuditLog(sql);
-            IntStream.rangeClosed(first, last).forEach(event -> log.append(sql, event, event, new Named(event % 150, "Ada")));
+            IntStream.rangeClosed(first, last)
+                    .forEach(event -> log.append(sql, event, event, new Named(event % 150, "Ada")));
             return null;
         });
     }

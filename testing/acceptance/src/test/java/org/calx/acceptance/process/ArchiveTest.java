@@ -30,7 +30,11 @@ class ArchiveTest {
         Path key = temp.resolve("backup.key");
         Path archive = temp.resolve("archive");
         Calx.output("init", live, "--with", "records", "--hours", "always", "--http", 0);
-        Files.writeString(live.resolve("venue.conf"), "archive { folder = ../archive, recipients = [%s] }\n".formatted(Calx.output("backup", "key", key).strip()), StandardOpenOption.APPEND);
+        Files.writeString(
+                live.resolve("venue.conf"),
+                "archive { folder = ../archive, recipients = [%s] }\n"
+                        .formatted(Calx.output("backup", "key", key).strip()),
+                StandardOpenOption.APPEND);
         String large = "weights ".repeat(100_000);
         Files.writeString(live.resolve("early.txt"), "in the base");
         Instant beforeMistake;
@@ -49,20 +53,31 @@ class ArchiveTest {
             assertThat(Calx.run("status", live).out()).containsPattern("archive: [\\d.]+ s behind");
         }
 
-        assertThat(Calx.run("restore", archive, copy, "--key", key, "--at", "2020-01-01T00:00Z").err()).contains("no such point", "timeline");
-        assertThat(Calx.output("restore", archive, copy, "--key", key, "--at", beforeMistake)).contains("records", "later commands");
+        assertThat(Calx.run("restore", archive, copy, "--key", key, "--at", "2020-01-01T00:00Z")
+                        .err())
+                .contains("no such point", "timeline");
+        assertThat(Calx.output("restore", archive, copy, "--key", key, "--at", beforeMistake))
+                .contains("records", "later commands");
         assertThat(copy.resolve("large.txt")).hasContent(large);
         assertThat(copy.resolve("early.txt")).doesNotExist();
-        assertThat(copy.resolve("run/abandoned/commands.jsonl")).content().contains(":4321000000").doesNotContain(":700000000");
+        assertThat(copy.resolve("run/abandoned/commands.jsonl"))
+                .content()
+                .contains(":4321000000")
+                .doesNotContain(":700000000");
 
         try (Stream<Path> points = Files.walk(archive.resolve("points"))) {
-            Files.delete(points.filter(path -> path.toString().endsWith("-0.age")).findFirst().orElseThrow());
+            Files.delete(points.filter(path -> path.toString().endsWith("-0.age"))
+                    .findFirst()
+                    .orElseThrow());
         }
-        assertThat(Calx.run("backup", "verify", archive, "--key", key).err()).contains("lacks the point before", "--at");
+        assertThat(Calx.run("backup", "verify", archive, "--key", key).err())
+                .contains("lacks the point before", "--at");
     }
 
     private static void awaitPoint(Path venue) {
         long nowMs = System.currentTimeMillis();
-        Poll.slowlyUntil("the archive has all that has happened", () -> ArchiveState.read(new VenueFolder(venue)).filter(state -> state.event() > 0 && state.asOfMs() > nowMs).isPresent());
+        Poll.slowlyUntil("the archive has all that has happened", () -> ArchiveState.read(new VenueFolder(venue))
+                .filter(state -> state.event() > 0 && state.asOfMs() > nowMs)
+                .isPresent());
     }
 }

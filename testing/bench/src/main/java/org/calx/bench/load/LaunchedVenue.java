@@ -46,15 +46,22 @@ public final class LaunchedVenue implements AutoCloseable {
     }
 
     /** Makes it archive to a folder beside its own, from the next start. */
-public void addArchive() throws IOException, InterruptedException {
-Path key = folder.resolveSibling("archive.key");
-if (!Files.exists(key)) {
-String recipient = calx("backup", "key", key).lines().filter(line -> line.startsWith("age1")).findFirst().orElseThrow();
-Files.writeString(folder.resolve("venue.conf"), "archive { folder = ../archive, recipients = [" + recipient + "] }\n", StandardOpenOption.APPEND);
-}
-}
+    public void addArchive() throws IOException, InterruptedException {
+        Path key = folder.resolveSibling("archive.key");
+        if (!Files.exists(key)) {
+            String recipient = calx("backup", "key", key)
+                    .lines()
+                    .filter(line -> line.startsWith("age1"))
+                    .findFirst()
+                    .orElseThrow();
+            Files.writeString(
+                    folder.resolve("venue.conf"),
+                    "archive { folder = ../archive, recipients = [" + recipient + "] }\n",
+                    StandardOpenOption.APPEND);
+        }
+    }
 
-/** The port of the page and the API. */
+    /** The port of the page and the API. */
     int port() {
         return port;
     }

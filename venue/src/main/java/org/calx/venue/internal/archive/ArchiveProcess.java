@@ -54,16 +54,17 @@ public final class ArchiveProcess {
             return () -> {};
         }
         IoUtil.deleteIfExists(ArchiveState.file(folder).toFile());
-        Thread thread = Environment.start(Thread.ofPlatform().daemon().name("archive").unstarted(() -> {
-            try {
-                while (true) {
-                    runOnce(folder, mainClass, notices);
-                    Waits.sleep(RETRY);
-                }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        }));
+        Thread thread =
+                Environment.start(Thread.ofPlatform().daemon().name("archive").unstarted(() -> {
+                    try {
+                        while (true) {
+                            runOnce(folder, mainClass, notices);
+                            Waits.sleep(RETRY);
+                        }
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                    }
+                }));
         return () -> {
             thread.interrupt();
             try {
@@ -74,18 +75,30 @@ public final class ArchiveProcess {
         };
     }
 
-    private static void runOnce(VenueFolder folder, String mainClass, Consumer<String> notices) throws InterruptedException {
+    private static void runOnce(VenueFolder folder, String mainClass, Consumer<String> notices)
+            throws InterruptedException {
         try {
             if (LiveMark.isCopy(folder)) {
                 return;
             }
             ArchiveState.read(folder).orElseGet(ArchiveState::starting).write(folder);
             Path log = Files.createDirectories(folder.logs()).resolve("archive.log");
-            VenueProcess role = new VenueProcess("archive", Deployment.Admin.SITE, 0, List.of("backup", folder.path().toString(), OPTION), "", "");
-            Process process = new ProcessBuilder(new JavaCommand(mainClass, HEAP_BYTES).of(role).command()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+            VenueProcess role = new VenueProcess(
+                    "archive",
+                    Deployment.Admin.SITE,
+                    0,
+                    List.of("backup", folder.path().toString(), OPTION),
+                    "",
+                    "");
+            Process process = new ProcessBuilder(
+                            new JavaCommand(mainClass, HEAP_BYTES).of(role).command())
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
             try {
                 int exitCode = process.waitFor();
-                String cause = Files.readAllLines(log).reversed().stream().findFirst().orElse("exit code " + exitCode);
+                String cause =
+                        Files.readAllLines(log).reversed().stream().findFirst().orElse("exit code " + exitCode);
                 ArchiveState last = ArchiveState.read(folder).orElseGet(ArchiveState::starting);
                 new ArchiveState(last.asOfMs(), last.event(), 0, cause, "").write(folder);
             } finally {
@@ -108,7 +121,8 @@ public final class ArchiveProcess {
             }
             IoUtil.deleteIfExists(ArchiveState.file(folder).toFile());
         } catch (UserError | StoreException e) {
-            notices.accept("the stores note their changes for the former archive until the next start: " + e.getMessage());
+            notices.accept(
+                    "the stores note their changes for the former archive until the next start: " + e.getMessage());
         }
     }
 

@@ -78,8 +78,11 @@ public final class ArchiveReader implements AutoCloseable {
         Optional<Chain.Link> found = find(time.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE), timeline);
         if (found.isEmpty()) {
             List<String> lines = timelines();
-            throw new UserError(ExitCode.NOT_FOUND, lines.isEmpty() ? "there is no archive at that place; give the url or folder of the section archive"
-                    : "the archive has no such point; it has " + String.join("; ", lines));
+            throw new UserError(
+                    ExitCode.NOT_FOUND,
+                    lines.isEmpty()
+                            ? "there is no archive at that place; give the url or folder of the section archive"
+                            : "the archive has no such point; it has " + String.join("; ", lines));
         }
         chosen = found.get();
         return new BackupSource(Path.of("timeline " + chosen.chain().timeline()), Optional.of(keyFile))
@@ -92,24 +95,41 @@ public final class ArchiveReader implements AutoCloseable {
         List<String> byAge = chains.stream().map(Chain::timeline).distinct().toList();
         Map<Integer, Chain.Link> byHost = new TreeMap<>();
         for (String each : timeline.map(List::of).orElse(byAge.reversed())) {
-            List<Chain> own = chains.reversed().stream().filter(chain -> chain.timeline().equals(each) && chain.startMs() <= timeMs && !byHost.containsKey(chain.host())).toList();
+            List<Chain> own = chains.reversed().stream()
+                    .filter(chain -> chain.timeline().equals(each)
+                            && chain.startMs() <= timeMs
+                            && !byHost.containsKey(chain.host()))
+                    .toList();
             // A chain goes on while the next one's base is written.
             for (Chain chain : own.subList(0, Math.min(2, own.size()))) {
-                Optional.ofNullable(chain.links(shelf).floorEntry(timeMs)).ifPresent(link ->
-                        byHost.merge(chain.host(), link.getValue(), (one, other) -> one.timeMs() >= other.timeMs() ? one : other));
+                Optional.ofNullable(chain.links(shelf).floorEntry(timeMs))
+                        .ifPresent(link -> byHost.merge(
+                                chain.host(),
+                                link.getValue(),
+                                (one, other) -> one.timeMs() >= other.timeMs() ? one : other));
             }
         }
-        return byHost.values().stream().max(Comparator.comparingLong(link -> link.timeMs() + (link.chain().host() == 0 ? FIRST_HOST_LEAD_MS : 0)));
+        return byHost.values().stream()
+                .max(Comparator.comparingLong(
+                        link -> link.timeMs() + (link.chain().host() == 0 ? FIRST_HOST_LEAD_MS : 0)));
     }
 
     /** A line for each timeline with the times that it covers, oldest first. */
     public List<String> timelines() throws IOException {
         Map<String, String> lines = new LinkedHashMap<>();
         for (Chain chain : Chain.in(shelf, Chain.BASES)) {
-            Long firstMs = lines.containsKey(chain.timeline()) ? null : chain.links(shelf).ceilingKey(0L);
+            Long firstMs = lines.containsKey(chain.timeline())
+                    ? null
+                    : chain.links(shelf).ceilingKey(0L);
             if (firstMs != null) {
-                long lastMs = find(Long.MAX_VALUE, Optional.of(chain.timeline())).map(Chain.Link::timeMs).orElse(firstMs);
-                lines.put(chain.timeline(), "timeline %s from %s to %s".formatted(chain.timeline(), Instant.ofEpochMilli(firstMs), Instant.ofEpochMilli(lastMs)));
+                long lastMs = find(Long.MAX_VALUE, Optional.of(chain.timeline()))
+                        .map(Chain.Link::timeMs)
+                        .orElse(firstMs);
+                lines.put(
+                        chain.timeline(),
+                        "timeline %s from %s to %s"
+                                .formatted(
+                                        chain.timeline(), Instant.ofEpochMilli(firstMs), Instant.ofEpochMilli(lastMs)));
             }
         }
         return List.copyOf(lines.values());
@@ -124,7 +144,8 @@ public final class ArchiveReader implements AutoCloseable {
     public OptionalLong saveAbandoned(VenueFolder restored, Restore.Verified point) throws IOException {
         long pointMs = Instant.parse(point.manifest().created()).toEpochMilli();
         Optional<Chain.Link> start = chosen == null ? find(pointMs, Optional.empty()) : Optional.of(chosen);
-        Optional<Chain.Link> end = find(Long.MAX_VALUE, start.map(link -> link.chain().timeline()));
+        Optional<Chain.Link> end =
+                find(Long.MAX_VALUE, start.map(link -> link.chain().timeline()));
         if (end.isEmpty() || end.get().timeMs() <= pointMs) {
             return OptionalLong.empty();
         }
@@ -134,7 +155,8 @@ public final class ArchiveReader implements AutoCloseable {
             Path tail = PrivateFiles.createFolder(scratch.path().resolve("tail"));
             try (StoppedNode node = StoppedNode.open(scratch.path().resolve(Point.NODE));
                     PrintWriter out = new PrintWriter(Files.newBufferedWriter(tail.resolve("commands.jsonl")))) {
-                if (!Restore.digestsAt(node, point.manifest().event()).contains(point.manifest().digest())) {
+                if (!Restore.digestsAt(node, point.manifest().event())
+                        .contains(point.manifest().digest())) {
                     throw new UserError(ExitCode.CONFLICT, "the archive has another history than the backup");
                 }
                 node.commandsAfter(point.lastEvent(), LostCommands.filter(Long.MAX_VALUE, lost -> {
@@ -145,7 +167,8 @@ public final class ArchiveReader implements AutoCloseable {
                     throw new IOException(tail + " cannot be written");
                 }
             }
-            DurableFiles.move(Files.createDirectories(scratch.path().resolve(Point.STORES)), tail.resolve(Point.STORES));
+            DurableFiles.move(
+                    Files.createDirectories(scratch.path().resolve(Point.STORES)), tail.resolve(Point.STORES));
             DurableFiles.publish(tail, RestorePoint.abandoned(restored));
         }
         return OptionalLong.of(count[0]);

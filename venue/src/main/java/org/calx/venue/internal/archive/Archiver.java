@@ -42,7 +42,8 @@ public final class Archiver {
     private long renewalAllowedNs = Environment.nanoTime();
     private volatile String upkeepError = "";
 
-    private Archiver(VenueFolder folder, ArchiveSettings settings, Shelf shelf, Consumer<String> notices) throws IOException {
+    private Archiver(VenueFolder folder, ArchiveSettings settings, Shelf shelf, Consumer<String> notices)
+            throws IOException {
         this.folder = folder;
         this.settings = settings;
         this.shelf = shelf;
@@ -57,9 +58,11 @@ public final class Archiver {
      * @param stop ends it
      * @throws UserError if the venue has no archive, or is a copy
      */
-    public static void run(VenueFolder folder, CountDownLatch stop, Consumer<String> notices) throws IOException, InterruptedException {
+    public static void run(VenueFolder folder, CountDownLatch stop, Consumer<String> notices)
+            throws IOException, InterruptedException {
         LiveMark.refuseCopy(folder, "write to the archive");
-        ArchiveSettings settings = ArchiveSettings.read(folder).orElseThrow(() -> new UserError(ExitCode.USAGE, folder.config() + " has no section archive"));
+        ArchiveSettings settings = ArchiveSettings.read(folder)
+                .orElseThrow(() -> new UserError(ExitCode.USAGE, folder.config() + " has no section archive"));
         IoUtil.delete(ChainWriter.drafts(folder).toFile(), true);
         try (Shelf shelf = Shelf.of(settings)) {
             Archiver archiver = new Archiver(folder, settings, shelf, notices);
@@ -115,9 +118,12 @@ public final class Archiver {
             return;
         }
         Chain chain = writer.chain();
-        boolean isOld = Math.abs(Environment.currentTimeMillis() - chain.startMs()) > settings.baseEvery().toMillis();
+        boolean isOld = Math.abs(Environment.currentTimeMillis() - chain.startMs())
+                > settings.baseEvery().toMillis();
         // Points are of no use once their base has gone, as with a disk that is no longer mounted.
-        if (chain.equals(pruned) && nowNs - renewalAllowedNs >= 0 && (isOld || !Chain.in(shelf, Chain.BASES).contains(chain))) {
+        if (chain.equals(pruned)
+                && nowNs - renewalAllowedNs >= 0
+                && (isOld || !Chain.in(shelf, Chain.BASES).contains(chain))) {
             successor = inBackground(this::beginChain);
         } else if (!chain.equals(pruned) || pruning.state() == Future.State.FAILED) {
             pruned = chain;
@@ -145,7 +151,12 @@ public final class Archiver {
         }
         long oldestMs = Environment.currentTimeMillis() - settings.keep().toMillis();
         List<Chain> kept = Pruning.run(shelf, oldestMs);
-        HeldFiles.use(folder, holds -> holds.release(hold -> hold.fromMs() < oldestMs && Chain.parse(hold.owner()).filter(chain -> !kept.contains(chain)).isPresent()));
+        HeldFiles.use(
+                folder,
+                holds -> holds.release(hold -> hold.fromMs() < oldestMs
+                        && Chain.parse(hold.owner())
+                                .filter(chain -> !kept.contains(chain))
+                                .isPresent()));
         return kept;
     }
 
@@ -165,6 +176,8 @@ public final class Archiver {
     }
 
     private static String message(Exception failure) {
-        return failure.getMessage() == null || failure instanceof FileSystemException ? failure.toString() : failure.getMessage();
+        return failure.getMessage() == null || failure instanceof FileSystemException
+                ? failure.toString()
+                : failure.getMessage();
     }
 }

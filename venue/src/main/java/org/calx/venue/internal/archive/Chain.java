@@ -42,12 +42,17 @@ record Chain(long startMs, String venue, String timeline, int host) {
 
     /** Those that objects in a folder are named after, oldest first. */
     static List<Chain> in(Shelf shelf, String folder) throws IOException {
-        return shelf.list(folder).keySet().stream().flatMap(name -> parse(name).stream()).distinct().toList();
+        return shelf.list(folder).keySet().stream()
+                .flatMap(name -> parse(name).stream())
+                .distinct()
+                .toList();
     }
 
     static Optional<Chain> parse(String text) {
-        return Optional.of(NAME.matcher(text)).filter(Matcher::matches)
-                .map(name -> new Chain(Long.parseLong(name.group(1)), name.group(2), name.group(3), Integer.parseInt(name.group(4))));
+        return Optional.of(NAME.matcher(text))
+                .filter(Matcher::matches)
+                .map(name -> new Chain(
+                        Long.parseLong(name.group(1)), name.group(2), name.group(3), Integer.parseInt(name.group(4))));
     }
 
     String name() {

@@ -57,12 +57,16 @@ final class ChainWriter implements AutoCloseable {
         this.folder = folder;
         this.settings = settings;
         this.shelf = shelf;
-        chain = new Chain(Environment.currentTimeMillis(), folder.secret("archive name").substring(0, ID_LENGTH), timeline(folder),
+        chain = new Chain(
+                Environment.currentTimeMillis(),
+                folder.secret("archive name").substring(0, ID_LENGTH),
+                timeline(folder),
                 Roster.Self.read(folder).map(Roster.Self::node).orElse(0));
         drafts = Scratch.in(drafts(folder));
         log = new LogChanges(folder);
         stores = new StoreChanges(folder, drafts.path());
-        files = new FileChanges(folder, shelf, chain, settings.recipients(), drafts.path().resolve("file"));
+        files = new FileChanges(
+                folder, shelf, chain, settings.recipients(), drafts.path().resolve("file"));
     }
 
     static Path drafts(VenueFolder folder) {
@@ -92,7 +96,9 @@ final class ChainWriter implements AutoCloseable {
             readConfig();
             ArchiveState state = writePoint();
             if (!isListed) {
-                shelf.put(Chain.BASES + chain.name(), Files.writeString(drafts.path().resolve("point"), "\n"));
+                shelf.put(
+                        Chain.BASES + chain.name(),
+                        Files.writeString(drafts.path().resolve("point"), "\n"));
                 isListed = true;
             }
             return state;
@@ -104,11 +110,15 @@ final class ChainWriter implements AutoCloseable {
     }
 
     private void claim() throws IOException {
-        if (Chain.in(shelf, Chain.BASES).stream().anyMatch(other -> !other.venue().equals(chain.venue()))) {
+        if (Chain.in(shelf, Chain.BASES).stream()
+                .anyMatch(other -> !other.venue().equals(chain.venue()))) {
             throw new IOException("it holds another venue; name an empty folder in the section archive");
         }
-        long toMs = Environment.currentTimeMillis() + settings.baseEvery().plus(MAX_OVERRUN).toMillis();
-        HeldFiles.use(folder, holds -> holds.add(new FileHolds.Hold(chain.name(), chain.startMs(), toMs, FileHolds.NO_EXPIRY)));
+        long toMs = Environment.currentTimeMillis()
+                + settings.baseEvery().plus(MAX_OVERRUN).toMillis();
+        HeldFiles.use(
+                folder,
+                holds -> holds.add(new FileHolds.Hold(chain.name(), chain.startMs(), toMs, FileHolds.NO_EXPIRY)));
     }
 
     /** A file with a mistake is not archived, since no venue could be restored with it. */
@@ -121,7 +131,8 @@ final class ChainWriter implements AutoCloseable {
             stores.follow(VenueFile.read(folder).services());
             Set<Path> storeFiles = stores.files();
             Inventory inventory = Inventory.read(folder);
-            watch = new FolderWatch(folder.path(), path -> !storeFiles.contains(path) && !isDraft(path) && inventory.isBackedUp(path));
+            watch = new FolderWatch(
+                    folder.path(), path -> !storeFiles.contains(path) && !isDraft(path) && inventory.isBackedUp(path));
             isConfigValid = true;
         } catch (UserError e) {
             isConfigValid = false;
@@ -142,7 +153,13 @@ final class ChainWriter implements AutoCloseable {
         LogChanges.End end = stores.cut(log::end);
         attemptMs = Math.max(Environment.currentTimeMillis(), attemptMs + 1);
         String name = new Chain.Link(chain, attemptMs, parentMs, 0).name();
-        Manifest manifest = new Manifest(Point.FORMAT, Instant.ofEpochMilli(attemptMs).toString(), end.layout().event(), end.layout().digest(), stores.lastEvents(), end.lengths());
+        Manifest manifest = new Manifest(
+                Point.FORMAT,
+                Instant.ofEpochMilli(attemptMs).toString(),
+                end.layout().event(),
+                end.layout().digest(),
+                stores.lastEvents(),
+                end.lengths());
         Path draft = drafts.path().resolve("point");
         ColdGaps gaps = new ColdGaps(folder);
         List<Runnable> confirmations = new ArrayList<>();
@@ -150,8 +167,13 @@ final class ChainWriter implements AutoCloseable {
             Map<String, Point.Stamp> written = new TreeMap<>();
             confirmations.add(log.write(end, edits));
             confirmations.add(stores.write(edits, parentMs == 0 ? gaps::check : (_, _) -> {}));
-            confirmations.add(files.write(watch.list(), file -> !isConfigValid && file.equals(Point.FILES + VenueFolder.CONFIG), edits, written));
-            edits.finish(JsonMapper.shared().writeValueAsBytes(new Point(name, Release.version(), cutMs, manifest, written)));
+            confirmations.add(files.write(
+                    watch.list(),
+                    file -> !isConfigValid && file.equals(Point.FILES + VenueFolder.CONFIG),
+                    edits,
+                    written));
+            edits.finish(JsonMapper.shared()
+                    .writeValueAsBytes(new Point(name, Release.version(), cutMs, manifest, written)));
         }
         if (keys.isPresent()) {
             keys.get().requireNoneRetired();

@@ -65,7 +65,8 @@ final class Edits implements AutoCloseable {
 
     /** Copies a file from an offset to another, or to its end. If the file is missing, nothing is written. */
     void copy(String name, Path file, long from, long to) throws IOException {
-        try (InputStream in = Files.newInputStream(file); OutputStream edit = open(name, from)) {
+        try (InputStream in = Files.newInputStream(file);
+                OutputStream edit = open(name, from)) {
             in.skipNBytes(from);
             int read = 1;
             for (long left = to - from; left > 0 && read > 0; left -= read) {

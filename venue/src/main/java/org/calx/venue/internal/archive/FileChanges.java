@@ -58,15 +58,25 @@ final class FileChanges {
      * @param written gets the files that the point must name
      * @return what notes that the archive has them
      */
-    Runnable write(Map<String, Point.Stamp> present, Predicate<String> isSkipped, Edits edits, Map<String, Point.Stamp> written) throws IOException {
+    Runnable write(
+            Map<String, Point.Stamp> present,
+            Predicate<String> isSkipped,
+            Edits edits,
+            Map<String, Point.Stamp> written)
+            throws IOException {
         Map<String, Point.Stamp> due = due(present, isSkipped);
         // A volume's old pieces stay until its new ones are there.
-        List<String> removed = archived.keySet().stream().filter(name -> !present.containsKey(name) && !isSkipped.test(name))
-                .filter(name -> waiting == 0 || !PIECE.matcher(name).matches()).toList();
+        List<String> removed = archived.keySet().stream()
+                .filter(name -> !present.containsKey(name) && !isSkipped.test(name))
+                .filter(name -> waiting == 0 || !PIECE.matcher(name).matches())
+                .toList();
         for (String name : removed) {
             edits.remove(name);
         }
-        announce(due.values().stream().map(Point.Stamp::largeId).filter(id -> !id.isEmpty()).toList());
+        announce(due.values().stream()
+                .map(Point.Stamp::largeId)
+                .filter(id -> !id.isEmpty())
+                .toList());
         for (Map.Entry<String, Point.Stamp> file : due.entrySet()) {
             if (add(file.getKey(), file.getValue().largeId(), edits)) {
                 written.put(file.getKey(), file.getValue());
@@ -75,7 +85,8 @@ final class FileChanges {
         return () -> {
             if (archived.isEmpty()) {
                 // Pruning may now delete the others.
-                stored.retainAll(written.values().stream().map(Point.Stamp::largeId).collect(Collectors.toSet()));
+                stored.retainAll(
+                        written.values().stream().map(Point.Stamp::largeId).collect(Collectors.toSet()));
             }
             removed.forEach(archived::remove);
             written.keySet().forEach(name -> archived.put(name, present.get(name)));
@@ -86,8 +97,10 @@ final class FileChanges {
         Map<String, Point.Stamp> due = new TreeMap<>();
         long leftBytes = archived.isEmpty() ? Long.MAX_VALUE : BYTES_PER_POINT;
         waiting = 0;
-        List<String> changed = present.keySet().stream().filter(name -> !present.get(name).equals(archived.get(name)) && !isSkipped.test(name))
-                .sorted(Comparator.comparingLong(name -> present.get(name).modifiedMs())).toList();
+        List<String> changed = present.keySet().stream()
+                .filter(name -> !present.get(name).equals(archived.get(name)) && !isSkipped.test(name))
+                .sorted(Comparator.comparingLong(name -> present.get(name).modifiedMs()))
+                .toList();
         for (String name : changed) {
             Point.Stamp stamp = present.get(name);
             boolean isPiece = PIECE.matcher(name).matches();
@@ -95,8 +108,10 @@ final class FileChanges {
                 waiting++;
                 continue;
             }
-            String id = stamp.bytes() < LARGE_BYTES ? ""
-                    : folder.secret("archived file " + List.of(chain.host(), recipients, name, stamp.bytes(), isPiece ? 0 : stamp.modifiedMs()));
+            String id = stamp.bytes() < LARGE_BYTES
+                    ? ""
+                    : folder.secret("archived file "
+                            + List.of(chain.host(), recipients, name, stamp.bytes(), isPiece ? 0 : stamp.modifiedMs()));
             leftBytes -= stored.contains(id) ? 0 : stamp.bytes();
             due.put(name, new Point.Stamp(stamp.bytes(), stamp.modifiedMs(), id));
         }
@@ -106,7 +121,8 @@ final class FileChanges {
     /** The list comes first, so that pruning neither deletes a file that is about to be used nor overlooks one. */
     private void announce(List<String> ids) throws IOException {
         if (archived.isEmpty() || !stored.containsAll(ids)) {
-            shelf.put(Chain.USES + chain.name() + "." + lists++, Files.writeString(draft, String.join("\n", ids) + "\n"));
+            shelf.put(
+                    Chain.USES + chain.name() + "." + lists++, Files.writeString(draft, String.join("\n", ids) + "\n"));
         }
         if (archived.isEmpty()) {
             stored.clear();

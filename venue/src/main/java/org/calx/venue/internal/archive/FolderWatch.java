@@ -23,6 +23,7 @@ final class FolderWatch {
     /** Full listings may take one part in this many of the time. */
     private static final int FULL_SHARE = 500;
 
+    private static final String KEYS = Point.FILES + "keys/";
     private static final Point.Stamp FOLDER = new Point.Stamp(0, 0, "");
 
     private final Predicate<Path> isArchived;
@@ -68,7 +69,7 @@ final class FolderWatch {
             try {
                 FileTime time = Files.getLastModifiedTime(path);
                 // Settings and keys are also edited in place.
-                if (isFull || time.toMillis() != modifiedMs || this == root || name.equals(Point.FILES + "keys/")) {
+                if (isFull || time.toMillis() != modifiedMs || this == root || KEYS.equals(name)) {
                     long readMs = settled(time);
                     read();
                     modifiedMs = readMs;
@@ -96,9 +97,13 @@ final class FolderWatch {
                 try {
                     BasicFileAttributes kind = isWanted ? Files.readAttributes(child, BasicFileAttributes.class) : null;
                     if (isWanted && kind.isDirectory()) {
-                        nextFolders.put(child, folders.getOrDefault(child, new Listing(child, name + child.getFileName() + "/")));
+                        nextFolders.put(
+                                child,
+                                folders.getOrDefault(child, new Listing(child, name + child.getFileName() + "/")));
                     } else if (isWanted && kind.isRegularFile()) {
-                        nextFiles.put(name + child.getFileName(), new Point.Stamp(kind.size(), settled(kind.lastModifiedTime()), ""));
+                        nextFiles.put(
+                                name + child.getFileName(),
+                                new Point.Stamp(kind.size(), settled(kind.lastModifiedTime()), ""));
                     }
                 } catch (NoSuchFileException _) {
                     // Its writer has renamed it.

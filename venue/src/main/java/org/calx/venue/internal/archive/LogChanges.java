@@ -30,7 +30,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Follows the files of a running node. Its recordings only grow, so a point has the bytes that are new. */
 final class LogChanges {
-    private static final List<String> CATALOGUE = List.of("cluster/recording.log", "cluster/node-state.dat", "archive/archive.catalog");
+    private static final List<String> CATALOGUE =
+            List.of("cluster/recording.log", "cluster/node-state.dat", "archive/archive.catalog");
     private static final Duration CATCH_UP = Duration.ofSeconds(5);
     private static final long RETRY_NS = Duration.ofMillis(10).toNanos();
     private static final int TAIL_BYTES = 4_096;
@@ -53,7 +54,8 @@ final class LogChanges {
     /** The log's end at one moment. */
     record End(Layout layout, List<NodeExtent.Segment> segments, long event) {
         Map<String, Long> lengths() {
-            return segments.stream().collect(Collectors.toMap(segment -> Point.NODE + segment.name(), NodeExtent.Segment::lengthBytes));
+            return segments.stream()
+                    .collect(Collectors.toMap(segment -> Point.NODE + segment.name(), NodeExtent.Segment::lengthBytes));
         }
     }
 
@@ -74,7 +76,9 @@ final class LogChanges {
         }
         long deadlineNs = Environment.nanoTime() + CATCH_UP.toNanos();
         long lastEvent = ask("/status").path("lastEventSequence").asLong();
-        for (; lastEvent < event; lastEvent = ask("/status").path("lastEventSequence").asLong()) {
+        for (;
+                lastEvent < event;
+                lastEvent = ask("/status").path("lastEventSequence").asLong()) {
             if (Environment.nanoTime() - deadlineNs > 0) {
                 throw unavailable("lacks event " + event + ", which a store has");
             }
@@ -91,8 +95,10 @@ final class LogChanges {
 
     private Optional<List<NodeExtent.Segment>> extended(JsonNode status) {
         long position = status.path("commitPosition").asLong();
-        if (statusAtExtent == null || position - statusAtExtent.path("commitPosition").asLong() > EXTENT_EVERY_BYTES
-                || Stream.of("leadershipTerm", "snapshots").anyMatch(key -> !status.path(key).equals(statusAtExtent.path(key)))) {
+        if (statusAtExtent == null
+                || position - statusAtExtent.path("commitPosition").asLong() > EXTENT_EVERY_BYTES
+                || Stream.of("leadershipTerm", "snapshots")
+                        .anyMatch(key -> !status.path(key).equals(statusAtExtent.path(key)))) {
             return Optional.empty();
         }
         List<NodeExtent.Segment> segments = new ArrayList<>(extent.segments());
@@ -121,7 +127,11 @@ final class LogChanges {
                 }
             }
             JsonNode state = ask("/state");
-            layout = new Layout(extent.layout(), catalogue, state.get("lastEventSequence").longValue(), state.get("stateDigest").asString());
+            layout = new Layout(
+                    extent.layout(),
+                    catalogue,
+                    state.get("lastEventSequence").longValue(),
+                    state.get("stateDigest").asString());
         }
     }
 
@@ -143,7 +153,9 @@ final class LogChanges {
             if (isNewLayout || copied == null || copied.bytes != segment.usedBytes()) {
                 Path file = data.resolve(segment.name());
                 // A node that starts again may cut off the end of a recording, and write it anew.
-                boolean goesOn = copied != null && copied.bytes <= segment.usedBytes() && copied.equals(describe(file, copied.bytes));
+                boolean goesOn = copied != null
+                        && copied.bytes <= segment.usedBytes()
+                        && copied.equals(describe(file, copied.bytes));
                 long from = goesOn ? copied.bytes : 0;
                 copied = describe(file, segment.usedBytes());
                 edits.copy(Point.NODE + segment.name(), file, from, segment.usedBytes());
@@ -181,7 +193,8 @@ final class LogChanges {
     private void findNode() {
         Deployment deployment = Deployment.inForce(folder);
         int node = deployment.localNodes(folder).stream()
-                .filter(each -> AdminClient.isReady(deployment.admin(Deployment.Admin.NODE, each).toString()))
+                .filter(each -> AdminClient.isReady(
+                        deployment.admin(Deployment.Admin.NODE, each).toString()))
                 .min(Comparator.comparing(each -> !folder.nodeData(each).equals(data)))
                 .orElseThrow(() -> new UserError(ExitCode.UNAVAILABLE, "no node of this machine is ready"));
         if (!folder.nodeData(node).equals(data)) {

@@ -24,11 +24,16 @@ final class Pruning {
      * @return the chains that stay
      */
     static List<Chain> run(Shelf shelf, long oldestMs) throws IOException {
-        long successorMs = Chain.in(shelf, Chain.BASES).stream().mapToLong(Chain::startMs).filter(startMs -> startMs <= oldestMs).max().orElse(0);
+        long successorMs = Chain.in(shelf, Chain.BASES).stream()
+                .mapToLong(Chain::startMs)
+                .filter(startMs -> startMs <= oldestMs)
+                .max()
+                .orElse(0);
         List<Chain> kept = new ArrayList<>();
         Set<Chain> gone = new HashSet<>();
         for (Chain chain : Chain.in(shelf, Chain.USES)) {
-            if (chain.startMs() < successorMs && chain.links(shelf).tailMap(oldestMs).isEmpty()) {
+            if (chain.startMs() < successorMs
+                    && chain.links(shelf).tailMap(oldestMs).isEmpty()) {
                 shelf.delete(Chain.BASES + chain.name());
                 deleteAll(shelf, chain.folder(), shelf.list(chain.folder()).keySet());
                 shelf.delete(chain.folder());
@@ -51,7 +56,10 @@ final class Pruning {
             Optional<Chain> chain = Chain.parse(list.getKey());
             if (chain.isPresent()) {
                 try (InputStream in = shelf.open(Chain.USES + list.getKey(), list.getValue())) {
-                    new String(in.readAllBytes(), UTF_8).lines().filter(id -> id.matches("\\p{XDigit}+")).forEach((gone.contains(chain.get()) ? unused : used)::add);
+                    new String(in.readAllBytes(), UTF_8)
+                            .lines()
+                            .filter(id -> id.matches("\\p{XDigit}+"))
+                            .forEach((gone.contains(chain.get()) ? unused : used)::add);
                 }
                 chain.filter(gone::contains).ifPresent(_ -> lists.add(list.getKey()));
             }

@@ -21,7 +21,9 @@ import org.calx.venue.internal.ArchiveSettings;
 interface Shelf extends AutoCloseable {
     /** Opens the place that {@code venue.conf} names. */
     static Shelf of(ArchiveSettings settings) throws IOException {
-        return settings.bucket().isPresent() ? new Bucket(settings.bucket().get().open()) : new Folder(settings.folder().orElseThrow());
+        return settings.bucket().isPresent()
+                ? new Bucket(settings.bucket().get().open())
+                : new Folder(settings.folder().orElseThrow());
     }
 
     /** The sizes in bytes of the objects in a folder, whose name ends with a slash, by their names in it. */
@@ -41,7 +43,9 @@ interface Shelf extends AutoCloseable {
         @Override
         public SortedMap<String, Long> list(String folder) throws IOException {
             SortedMap<String, Long> sizes = new TreeMap<>();
-            StrictFiles.list(root.resolve(folder)).forEach(file -> sizes.put(file.getFileName().toString(), file.toFile().length()));
+            StrictFiles.list(root.resolve(folder))
+                    .forEach(file -> sizes.put(
+                            file.getFileName().toString(), file.toFile().length()));
             return sizes;
         }
 

@@ -57,7 +57,10 @@ final class StoreChanges implements AutoCloseable {
 
     /** The files that SQLite keeps for these stores. */
     Set<Path> files() {
-        return services.stream().flatMap(service -> service.store().stream()).flatMap(store -> Inventory.filesOfStore(store).stream()).collect(Collectors.toSet());
+        return services.stream()
+                .flatMap(service -> service.store().stream())
+                .flatMap(store -> Inventory.filesOfStore(store).stream())
+                .collect(Collectors.toSet());
     }
 
     <T> T cut(LongFunction<T> logEnd) throws IOException {
@@ -65,18 +68,26 @@ final class StoreChanges implements AutoCloseable {
         Map<String, Object> found = new HashMap<>();
         for (Map.Entry<String, String> store : locations.entrySet()) {
             String location = store.getValue();
-            found.put(store.getKey(), Store.isUrl(location) ? location : Files.readAttributes(Path.of(location), BasicFileAttributes.class).fileKey());
+            found.put(
+                    store.getKey(),
+                    Store.isUrl(location)
+                            ? location
+                            : Files.readAttributes(Path.of(location), BasicFileAttributes.class)
+                                    .fileKey());
         }
         if (!found.equals(identities)) {
             // A store has been created, moved, or replaced by a file whose changes have the same ids.
             group.close();
             group = new StoreGroup(locations);
             archived = new HashMap<>(archived);
-            archived.replaceAll((service, position) -> Objects.equals(found.get(service), identities.get(service)) ? position : null);
+            archived.replaceAll((service, position) ->
+                    Objects.equals(found.get(service), identities.get(service)) ? position : null);
             identities = found;
         }
         T end = group.cutFollowing(logEnd);
-        services.stream().filter(service -> archived.containsKey(service.name()) && !group.snapshots().containsKey(service.name()))
+        services.stream()
+                .filter(service -> archived.containsKey(service.name())
+                        && !group.snapshots().containsKey(service.name()))
                 .forEach(new LostStores(folder)::check);
         return end;
     }
@@ -104,13 +115,17 @@ final class StoreChanges implements AutoCloseable {
             if (since == null || !snapshot.hasChangesSince(since)) {
                 try (Scratch scratch = Scratch.in(drafts)) {
                     Path copy = scratch.path().resolve(service + Point.WHOLE);
-                    snapshot.writeTo(copy, store -> ServiceHost.migrate(ServiceProvider.named(service).orElseThrow(), store));
+                    snapshot.writeTo(
+                            copy,
+                            store -> ServiceHost.migrate(
+                                    ServiceProvider.named(service).orElseThrow(), store));
                     edits.remove(name + Point.CHANGES);
                     edits.copy(name + Point.WHOLE, copy, 0, Long.MAX_VALUE);
                     wholeCopies.accept(service, copy);
                 }
             } else if (!since.equals(next.get(service))) {
-                try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(edits.open(name + Point.CHANGES, Edits.APPEND)))) {
+                try (DataOutputStream out = new DataOutputStream(
+                        new BufferedOutputStream(edits.open(name + Point.CHANGES, Edits.APPEND)))) {
                     snapshot.writeChanges(since, out);
                 }
             }
@@ -122,7 +137,9 @@ final class StoreChanges implements AutoCloseable {
     /** Lets the stores forget the changes that the archive has, and those that are too many to keep. */
     void trim(String follower) {
         Map<String, ChangeLog.Position> copied = new HashMap<>();
-        Inventory.stores(services).keySet().stream().filter(locations::containsKey).forEach(service -> copied.put(service, archived.get(service)));
+        Inventory.stores(services).keySet().stream()
+                .filter(locations::containsKey)
+                .forEach(service -> copied.put(service, archived.get(service)));
         group.trim(follower, copied);
     }
 

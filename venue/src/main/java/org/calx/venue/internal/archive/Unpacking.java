@@ -56,7 +56,11 @@ final class Unpacking {
         Unpacking unpacking = new Unpacking(shelf, keyFile, folder);
         try (Pipeline pipeline = new Pipeline()) {
             for (Chain.Link link : path(end.chain().links(shelf), end)) {
-                unpacking.fetch(pipeline, link.name(), link.bytes(), text -> unpacking.onPoint(link, text),
+                unpacking.fetch(
+                        pipeline,
+                        link.name(),
+                        link.bytes(),
+                        text -> unpacking.onPoint(link, text),
                         link.parentMs() == 0 ? link.timeMs() - 1 : link.parentMs());
             }
             pipeline.finish();
@@ -76,7 +80,9 @@ final class Unpacking {
         List<Chain.Link> path = new ArrayList<>(List.of(end));
         for (Chain.Link link = end; link.parentMs() != 0; link = path.getLast()) {
             if (link.parentMs() >= link.timeMs() || !links.containsKey(link.parentMs())) {
-                throw new UserError(ExitCode.FAILED, "the archive lacks the point before " + link.name() + remedy(link.parentMs() - 1));
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "the archive lacks the point before " + link.name() + remedy(link.parentMs() - 1));
             }
             path.add(links.get(link.parentMs()));
         }
@@ -87,12 +93,16 @@ final class Unpacking {
         return "; put it back, or try --at " + Instant.ofEpochMilli(earlierMs);
     }
 
-    private void fetch(Pipeline pipeline, String name, long bytes, Pipeline.Sink<byte[]> text, long earlierMs) throws IOException, InterruptedException {
+    private void fetch(Pipeline pipeline, String name, long bytes, Pipeline.Sink<byte[]> text, long earlierMs)
+            throws IOException, InterruptedException {
         pipeline.add(bytes, () -> shelf.open(name, bytes), content -> {
             try (InputStream in = new BufferedInputStream(content)) {
                 text.accept(Edits.apply(AgeFile.decrypt(in, keyFile), folder));
             } catch (IOException | JacksonException | IllegalArgumentException e) {
-                throw new UserError(ExitCode.FAILED, "the archive's " + name + " cannot be unpacked (" + e.getMessage() + ")" + remedy(earlierMs), e);
+                throw new UserError(
+                        ExitCode.FAILED,
+                        "the archive's " + name + " cannot be unpacked (" + e.getMessage() + ")" + remedy(earlierMs),
+                        e);
             }
         });
     }
@@ -112,13 +122,21 @@ final class Unpacking {
             long earlierMs = file.getValue().modifiedMs() - 1;
             if (!id.isEmpty() && Files.isRegularFile(BackupFile.inside(folder, file.getKey()))) {
                 if (!sizes.containsKey(id)) {
-                    throw new UserError(ExitCode.FAILED, "the archive lacks " + Chain.FILES + id + ", which is " + file.getKey() + remedy(earlierMs));
+                    throw new UserError(
+                            ExitCode.FAILED,
+                            "the archive lacks " + Chain.FILES + id + ", which is " + file.getKey()
+                                    + remedy(earlierMs));
                 }
-                fetch(pipeline, Chain.FILES + id, sizes.get(id), text -> {
-                    if (!id.equals(new String(text, UTF_8))) {
-                        throw new IOException("it is another file");
-                    }
-                }, earlierMs);
+                fetch(
+                        pipeline,
+                        Chain.FILES + id,
+                        sizes.get(id),
+                        text -> {
+                            if (!id.equals(new String(text, UTF_8))) {
+                                throw new IOException("it is another file");
+                            }
+                        },
+                        earlierMs);
             }
         }
         pipeline.finish();
@@ -128,7 +146,8 @@ final class Unpacking {
         for (Map.Entry<String, Point.Stamp> file : files.entrySet()) {
             Path path = BackupFile.inside(folder, file.getKey());
             if (Files.isRegularFile(path)) {
-                Files.setLastModifiedTime(path, FileTime.fromMillis(file.getValue().modifiedMs()));
+                Files.setLastModifiedTime(
+                        path, FileTime.fromMillis(file.getValue().modifiedMs()));
             }
         }
         for (String service : last.manifest().stores().keySet()) {
@@ -142,11 +161,14 @@ final class Unpacking {
             }
         }
         for (Map.Entry<String, Long> segment : last.manifest().sparseLengths().entrySet()) {
-            try (RandomAccessFile file = new RandomAccessFile(BackupFile.inside(folder, segment.getKey()).toFile(), "rw")) {
+            try (RandomAccessFile file = new RandomAccessFile(
+                    BackupFile.inside(folder, segment.getKey()).toFile(), "rw")) {
                 file.setLength(segment.getValue());
             }
         }
         ObjectNode fields = JsonMapper.shared().valueToTree(last.manifest());
-        JsonFile.write(folder.resolve("backup.json"), fields.put("version", last.version()).put(BackupSource.CUT_MS, last.cutMs()));
+        JsonFile.write(
+                folder.resolve("backup.json"),
+                fields.put("version", last.version()).put(BackupSource.CUT_MS, last.cutMs()));
     }
 }

@@ -53,7 +53,7 @@ public final class Move {
     /** Held while the venue does not run, so that it cannot start halfway. */
     private Supervisor idleVenue;
 
-private Optional<String> role = Optional.empty();
+    private Optional<String> role = Optional.empty();
 
     /** @param progress takes a line for each step */
     public Move(VenueFolder folder, Consumer<String> progress) {
@@ -109,31 +109,31 @@ private Optional<String> role = Optional.empty();
     }
 
     /**
- * Makes the venue reach its bucket by a role in place of keys.
- *
- * @param kind {@code instance} or {@code pod}
- */
-public Move withRole(Optional<String> kind) {
-role = kind;
-return this;
-}
+     * Makes the venue reach its bucket by a role in place of keys.
+     *
+     * @param kind {@code instance} or {@code pod}
+     */
+    public Move withRole(Optional<String> kind) {
+        role = kind;
+        return this;
+    }
 
-/**
- * What makes an unpacked backup's {@code venue.conf} name another database.
- *
- * @throws UserError if the URL is wrong
- */
-public static BackupSource.Step toDatabase(String database, Map<String, String> variables) {
-DatabaseUrl url = DatabaseUrl.parse(database, variables);
-return files -> {
-VenueFolder folder = new VenueFolder(files);
-MoveSettings settings = new MoveSettings(folder, ConfigFile.readWithAnyKeys(folder.config()), variables);
-settings.nameDatabase(url);
-MoveSettings.append(folder, "\n# From calx restore at " + Environment.now() + "." + settings.text());
-};
-}
+    /**
+     * What makes an unpacked backup's {@code venue.conf} name another database.
+     *
+     * @throws UserError if the URL is wrong
+     */
+    public static BackupSource.Step toDatabase(String database, Map<String, String> variables) {
+        DatabaseUrl url = DatabaseUrl.parse(database, variables);
+        return files -> {
+            VenueFolder folder = new VenueFolder(files);
+            MoveSettings settings = new MoveSettings(folder, ConfigFile.readWithAnyKeys(folder.config()), variables);
+            settings.nameDatabase(url);
+            MoveSettings.append(folder, "\n# From calx restore at " + Environment.now() + "." + settings.text());
+        };
+    }
 
-private void requireMovable() {
+    private void requireMovable() {
         LiveMark.refuseCopy(folder, "be moved");
         if (Sites.read(folder).isPresent()) {
             throw new UserError(

@@ -51,7 +51,7 @@ final class MoveSettings {
                     Store.withoutCredentials(url.jdbc()));
         } else {
             nameDatabase(url);
-}
+        }
         StoreMove.sqliteStores(file).keySet().stream()
                 .map(service -> "services." + service + ".store")
                 .filter(file::has)
@@ -59,15 +59,16 @@ final class MoveSettings {
     }
 
     void nameDatabase(DatabaseUrl url) throws IOException {
-Map<String, String> keys = new TreeMap<>(Map.of("url", url.jdbc()));
-Optional<String> password = url.password().or(() -> Optional.ofNullable(variables.get("PGPASSWORD")));
-if (password.isPresent()) {
-keys.put("password-file", saveSecret(PASSWORD_FILE, password.get()));
-}
-text.append("\n# Every service's store, each in a schema of its name.\n").append(section("database", keys));
-}
+        Map<String, String> keys = new TreeMap<>(Map.of("url", url.jdbc()));
+        Optional<String> password = url.password().or(() -> Optional.ofNullable(variables.get("PGPASSWORD")));
+        if (password.isPresent()) {
+            keys.put("password-file", saveSecret(PASSWORD_FILE, password.get()));
+        }
+        text.append("\n# Every service's store, each in a schema of its name.\n")
+                .append(section("database", keys));
+    }
 
-void addFiles(String address, Optional<String> role) throws IOException {
+    void addFiles(String address, Optional<String> role) throws IOException {
         if (!S3Folder.isAddress(address)) {
             throw new UserError(ExitCode.USAGE, "--files must be an address such as s3://bucket/folder");
         }
@@ -76,9 +77,10 @@ void addFiles(String address, Optional<String> role) throws IOException {
         present.ifPresent(bucket -> requireSame("--files", bucket.address(""), url + "/"));
         Map<String, String> keys = present.isPresent() ? present.get().settings() : access(role);
         if (role.isPresent() && !role.get().equals(keys.get("role"))) {
-throw new UserError(ExitCode.CONFLICT, "--role: the files have moved already; set files.role in venue.conf");
-}
-if (present.isEmpty()) {
+            throw new UserError(
+                    ExitCode.CONFLICT, "--role: the files have moved already; set files.role in venue.conf");
+        }
+        if (present.isEmpty()) {
             keys.put("url", url);
             text.append("\n# Customers' files.\n").append(section(S3Folder.FILES, keys));
         }
@@ -97,7 +99,8 @@ if (present.isEmpty()) {
             throw new UserError(
                     ExitCode.USAGE, "AWS_SESSION_TOKEN is set, but the venue needs keys that do not expire, or --role");
         }
-        if (role.isEmpty() && !(variables.containsKey("AWS_ACCESS_KEY_ID") && variables.containsKey("AWS_SECRET_ACCESS_KEY"))) {
+        if (role.isEmpty()
+                && !(variables.containsKey("AWS_ACCESS_KEY_ID") && variables.containsKey("AWS_SECRET_ACCESS_KEY"))) {
             throw new UserError(
                     ExitCode.USAGE,
                     "--files needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY or --role, and AWS_ENDPOINT_URL for another server than Amazon's");
@@ -109,13 +112,15 @@ if (present.isEmpty()) {
         keys.values().removeIf(value -> value == null || value.isEmpty());
         keys.computeIfPresent("endpoint", (_, endpoint) -> endpoint.replaceFirst("/$", ""));
         if (role.isPresent()) {
-keys.remove("key-id");
-keys.put("role", role.get());
-// The services would not have this variable.
-Optional.ofNullable(variables.get("AWS_EC2_METADATA_SERVICE_ENDPOINT")).filter(_ -> "instance".equals(role.get())).ifPresent(url -> keys.put("role-endpoint", url));
-} else {
-keys.put("secret-file", saveSecret(SECRET_FILE, variables.get("AWS_SECRET_ACCESS_KEY")));
-}
+            keys.remove("key-id");
+            keys.put("role", role.get());
+            // The services would not have this variable.
+            Optional.ofNullable(variables.get("AWS_EC2_METADATA_SERVICE_ENDPOINT"))
+                    .filter(_ -> "instance".equals(role.get()))
+                    .ifPresent(url -> keys.put("role-endpoint", url));
+        } else {
+            keys.put("secret-file", saveSecret(SECRET_FILE, variables.get("AWS_SECRET_ACCESS_KEY")));
+        }
         return keys;
     }
 

@@ -25,7 +25,7 @@ final class StoreMove implements Part {
     private final String database;
     private final Map<String, String> sources;
     private final Consumer<String> progress;
-private DatabaseFacts facts;
+    private DatabaseFacts facts;
 
     StoreMove(VenueFolder folder, ConfigFile file, String database, Consumer<String> progress) {
         this.folder = folder;
@@ -54,11 +54,12 @@ private DatabaseFacts facts;
     @Override
     public void prepare(boolean isResumed, Runnable beforeWriting) {
         facts = DatabaseFacts.of(database);
-facts.shortage((int) sources.keySet().stream().filter(this::exists).count()).ifPresent(text -> {
-throw new UserError(ExitCode.CONFLICT, text);
-});
+        facts.shortage((int) sources.keySet().stream().filter(this::exists).count())
+                .ifPresent(text -> {
+                    throw new UserError(ExitCode.CONFLICT, text);
+                });
 
-sources.forEach((service, source) -> {
+        sources.forEach((service, source) -> {
             StoreMark.inVenue(folder.path(), service).check(source);
             if (Store.holdsData(database, service) && !(isResumed && isOlderCopy(service, source))) {
                 throw new UserError(
@@ -109,7 +110,7 @@ sources.forEach((service, source) -> {
     @Override
     public void copy() {
         sources.keySet().stream().filter(this::exists).forEach(this::copy);
-facts.risk().ifPresent(text -> progress.accept("warning: " + text));
+        facts.risk().ifPresent(text -> progress.accept("warning: " + text));
     }
 
     private void copy(String service) {

@@ -162,10 +162,13 @@ final class Risks {
                     command("up"));
         }
         if (!file.has(ArchiveSettings.KEY) && !file.has("sites")) {
-add("archive", "Losing this machine loses everything since the last backup. Restart after the edit.",
-"archive { folder = /mnt/archive, recipients = [\"RECIPIENT\"] }", command("up"));
-}
-if (file.members("nodes").size() == 1 && file.whole("runtime.file-sync-level", 0, 2, 0) == 0) {
+            add(
+                    "archive",
+                    "Losing this machine loses everything since the last backup. Restart after the edit.",
+                    "archive { folder = /mnt/archive, recipients = [\"RECIPIENT\"] }",
+                    command("up"));
+        }
+        if (file.members("nodes").size() == 1 && file.whole("runtime.file-sync-level", 0, 2, 0) == 0) {
             add(
                     "file-sync",
                     "A power cut can lose acknowledged commands of the only node. Restart after the edit.",

@@ -81,8 +81,8 @@ final class Trial {
                 config = config.withoutPath("services." + service);
             }
         }
-        for (String key :
-                List.of("sites", "pinned", "backups", "archive", "targets-file", "metrics-address", "fix.address", "binary")) {
+        for (String key : List.of(
+                "sites", "pinned", "backups", "archive", "targets-file", "metrics-address", "fix.address", "binary")) {
             config = config.withoutPath(key);
         }
         for (ServiceProvider service : ServiceProvider.all()) {

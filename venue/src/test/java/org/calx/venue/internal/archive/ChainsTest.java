@@ -80,14 +80,16 @@ class ChainsTest {
             edits.finish(new byte[] {7});
         }
         byte[] object = Files.readAllBytes(temp.resolve("object"));
-        assertThat(Edits.apply(AgeFile.decrypt(new ByteArrayInputStream(object), key), temp)).containsExactly(7);
+        assertThat(Edits.apply(AgeFile.decrypt(new ByteArrayInputStream(object), key), temp))
+                .containsExactly(7);
         assertThat(temp.resolve("a/b")).hasContent("abCD");
 
         for (int at = 0; at < object.length; at += 3) {
             byte[] changed = object.clone();
             changed[at] ^= 1;
             for (byte[] damaged : List.of(changed, Arrays.copyOf(object, at))) {
-                assertThatThrownBy(() -> Edits.apply(AgeFile.decrypt(new ByteArrayInputStream(damaged), key), temp)).isInstanceOfAny(IOException.class, UserError.class);
+                assertThatThrownBy(() -> Edits.apply(AgeFile.decrypt(new ByteArrayInputStream(damaged), key), temp))
+                        .isInstanceOfAny(IOException.class, UserError.class);
             }
         }
     }
@@ -102,7 +104,9 @@ class ChainsTest {
     }
 
     private Optional<Long> secondAt(long second, String timeline) throws IOException {
-        return new ArchiveReader(shelf, temp).find(START_MS + 1_000 * second, Optional.ofNullable(timeline)).map(link -> (link.timeMs() - START_MS) / 1_000);
+        return new ArchiveReader(shelf, temp)
+                .find(START_MS + 1_000 * second, Optional.ofNullable(timeline))
+                .map(link -> (link.timeMs() - START_MS) / 1_000);
     }
 
     private Chain chain(String timeline, int host, String largeFiles, long... seconds) throws IOException {
@@ -110,7 +114,8 @@ class ChainsTest {
         Path content = Files.writeString(temp.resolve("content"), largeFiles);
         List<String> names = new ArrayList<>(List.of(Chain.USES + chain.name() + ".0", Chain.BASES + chain.name()));
         largeFiles.lines().forEach(id -> names.add(Chain.FILES + id));
-        Arrays.stream(seconds).forEach(second -> names.add(new Chain.Link(chain, START_MS + 1_000 * second, 0, 0).name()));
+        Arrays.stream(seconds)
+                .forEach(second -> names.add(new Chain.Link(chain, START_MS + 1_000 * second, 0, 0).name()));
         for (String name : names) {
             shelf.put(name, content);
         }

@@ -63,8 +63,14 @@ public record FileHolds(S3Folder.Session session) {
 
     /** All holds. */
     public List<Hold> list() throws IOException {
-        return session.list(HOLDS).stream().map(entry -> HOLD.matcher(entry.key())).filter(Matcher::matches)
-                .map(name -> new Hold(name.group(1), Long.parseLong(name.group(2)), Long.parseLong(name.group(3)), Long.parseLong(name.group(4))))
+        return session.list(HOLDS).stream()
+                .map(entry -> HOLD.matcher(entry.key()))
+                .filter(Matcher::matches)
+                .map(name -> new Hold(
+                        name.group(1),
+                        Long.parseLong(name.group(2)),
+                        Long.parseLong(name.group(3)),
+                        Long.parseLong(name.group(4))))
                 .toList();
     }
 
@@ -95,7 +101,9 @@ public record FileHolds(S3Folder.Session session) {
 
     /** For each file of a listing that has come back, when it was first written. */
     public static Map<String, Long> firstWrittenMs(List<S3Client.Entry> entries) {
-        return entries.stream().map(entry -> FIRST_WRITTEN.matcher(entry.key())).filter(Matcher::matches)
+        return entries.stream()
+                .map(entry -> FIRST_WRITTEN.matcher(entry.key()))
+                .filter(Matcher::matches)
                 .collect(Collectors.toMap(name -> name.group(1), name -> Long.valueOf(name.group(2)), Math::min));
     }
 
@@ -119,7 +127,9 @@ public record FileHolds(S3Folder.Session session) {
     public int bringBack(long timeMs) throws IOException {
         int count = 0;
         for (Kept file : kept()) {
-            if (file.existedIn(timeMs, timeMs) && session.list(file.name).stream().noneMatch(entry -> entry.key().equals(file.name))) {
+            if (file.existedIn(timeMs, timeMs)
+                    && session.list(file.name).stream()
+                            .noneMatch(entry -> entry.key().equals(file.name))) {
                 // Otherwise old contents would pass for a volume's newest.
                 session.put(file.name + ".since-" + file.writtenMs, MARK);
                 copy(file.key(), file.name, file.bytes);
@@ -134,7 +144,8 @@ public record FileHolds(S3Folder.Session session) {
         for (S3Client.Entry entry : session.list(KEPT)) {
             Matcher name = KEPT_FILE.matcher(entry.key());
             if (name.matches()) {
-                files.add(new Kept(name.group(3), entry.bytes(), Long.parseLong(name.group(1)), Long.parseLong(name.group(2))));
+                files.add(new Kept(
+                        name.group(3), entry.bytes(), Long.parseLong(name.group(1)), Long.parseLong(name.group(2))));
             }
         }
         return files;

@@ -82,10 +82,10 @@ public final class S3Client implements AutoCloseable {
     /** @param proxyVariables {@code HTTPS_PROXY} and the like */
     public S3Client(S3Access access, int maxTries, Gate gate, Map<String, String> proxyVariables) {
         this(access, maxTries, gate, proxyVariables, Optional.empty());
-}
+    }
 
-S3Client(S3Access access, int maxTries, Gate gate, Map<String, String> proxyVariables, Optional<S3Role> role) {
-http = Http.outbound(TIMEOUT, PART_BYTES, proxyVariables);
+    S3Client(S3Access access, int maxTries, Gate gate, Map<String, String> proxyVariables, Optional<S3Role> role) {
+        http = Http.outbound(TIMEOUT, PART_BYTES, proxyVariables);
         requests = new S3Requests(access, http, maxTries, gate, role);
     }
 

@@ -30,7 +30,8 @@ public final class S3Folder {
             "addressing", S3Addressing.VARIABLE,
             "key-id", "AWS_ACCESS_KEY_ID");
 
-    private static final List<String> TEXT_KEYS = List.of("url", "endpoint", "region", "addressing", "key-id", "role", "role-endpoint");
+    private static final List<String> TEXT_KEYS =
+            List.of("url", "endpoint", "region", "addressing", "key-id", "role", "role-endpoint");
     private static final String SECRET_FILE = "secret-file";
     private static final Pattern URL = Pattern.compile("s3://([a-z0-9][a-z0-9.-]*)((?:/[\\w.=-]+)*)/?");
 
@@ -41,7 +42,7 @@ public final class S3Folder {
     private final String section;
     private final String bucket;
     private final String prefix;
-private final Optional<S3Role> role;
+    private final Optional<S3Role> role;
 
     /**
      * Reads a section, and connects to nothing.
@@ -66,7 +67,7 @@ private final Optional<S3Role> role;
             throw file.wrong(section, "needs both key-id and secret-file, or neither");
         }
         role = readRole();
-if (!file.text(key("endpoint"), "https://host").matches("https?://[^/\\s]+")) {
+        if (!file.text(key("endpoint"), "https://host").matches("https?://[^/\\s]+")) {
             throw file.wrong(key("endpoint"), "must be a URL without a path, such as https://s3.example");
         }
         try {
@@ -77,25 +78,25 @@ if (!file.text(key("endpoint"), "https://host").matches("https?://[^/\\s]+")) {
     }
 
     private Optional<S3Role> readRole() {
-Optional<String> endpoint = Optional.ofNullable(file.text(key("role-endpoint"), null));
-if (endpoint.isPresent() && !(file.has(key("role")) && endpoint.get().matches("https?://\\S+"))) {
-throw file.wrong(key("role-endpoint"), "must be a URL, and needs role");
-}
-if (!file.has(key("role"))) {
-return Optional.empty();
-}
-if (!isRole(file.text(key("role"))) || file.has(key("key-id"))) {
-throw file.wrong(key("role"), "must be instance or pod, in place of key-id and secret-file");
-}
-return Optional.of(new S3Role(file.text(key("role")), endpoint, System.getenv()));
-}
+        Optional<String> endpoint = Optional.ofNullable(file.text(key("role-endpoint"), null));
+        if (endpoint.isPresent() && !(file.has(key("role")) && endpoint.get().matches("https?://\\S+"))) {
+            throw file.wrong(key("role-endpoint"), "must be a URL, and needs role");
+        }
+        if (!file.has(key("role"))) {
+            return Optional.empty();
+        }
+        if (!isRole(file.text(key("role"))) || file.has(key("key-id"))) {
+            throw file.wrong(key("role"), "must be instance or pod, in place of key-id and secret-file");
+        }
+        return Optional.of(new S3Role(file.text(key("role")), endpoint, System.getenv()));
+    }
 
-/** Whether a text is a value of the key {@code role}. */
-public static boolean isRole(String text) {
-return S3Role.INSTANCE.equals(text) || S3Role.POD.equals(text);
-}
+    /** Whether a text is a value of the key {@code role}. */
+    public static boolean isRole(String text) {
+        return S3Role.INSTANCE.equals(text) || S3Role.POD.equals(text);
+    }
 
-/** Whether a text is an address such as {@code s3://bucket/folder}. */
+    /** Whether a text is an address such as {@code s3://bucket/folder}. */
     public static boolean isAddress(String url) {
         return URL.matcher(url).matches() && !(url + "/").matches(".*/\\.+/.*");
     }
@@ -171,14 +172,14 @@ return S3Role.INSTANCE.equals(text) || S3Role.POD.equals(text);
         }
 
         /** Writes a small object. */
-public void put(String name, byte[] content) throws IOException {
-call(() -> {
-client.put(bucket, prefix + name, content);
-return null;
-});
-}
+        public void put(String name, byte[] content) throws IOException {
+            call(() -> {
+                client.put(bucket, prefix + name, content);
+                return null;
+            });
+        }
 
-/** Writes out the content of an object of a known size. */
+        /** Writes out the content of an object of a known size. */
         public void read(String name, long bytes, OutputStream out) throws IOException {
             for (long offset = 0; offset < bytes; offset += S3Client.PART_BYTES) {
                 out.write(read(name, offset, (int) Math.min(S3Client.PART_BYTES, bytes - offset)));

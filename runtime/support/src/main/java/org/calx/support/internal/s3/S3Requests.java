@@ -23,7 +23,7 @@ final class S3Requests {
 
     private final Http http;
     private final int maxTries;
-private final Optional<S3Role> role;
+    private final Optional<S3Role> role;
     private final S3Client.Gate gate;
     private final Set<String> admitted = ConcurrentHashMap.newKeySet();
     private volatile S3Access access;
@@ -56,7 +56,7 @@ private final Optional<S3Role> role;
     }
 
     S3Requests(S3Access access, Http http, int maxTries, S3Client.Gate gate, Optional<S3Role> role) {
-this.role = role;
+        this.role = role;
         this.access = access;
         this.http = http;
         this.maxTries = maxTries;
@@ -127,7 +127,7 @@ this.role = role;
         Map<String, String> checksum =
                 "PUT".equals(request.verb()) ? Map.of("content-md5", S3Access.md5(request.body())) : Map.of();
         S3Access signer = role.isPresent() ? role.get().authorize(used, Environment.now()) : used;
-signer.sign(request.verb(), uri, "UNSIGNED-PAYLOAD", checksum, Instant.now())
+        signer.sign(request.verb(), uri, "UNSIGNED-PAYLOAD", checksum, Instant.now())
                 .forEach(builder::header);
         request.headers().forEach(builder::header);
         AtomicReference<HttpHeaders> headers = new AtomicReference<>();

@@ -63,7 +63,9 @@ final class S3Role {
                 keys = INSTANCE.equals(kind) ? ofInstance() : ofPod(server.region());
             } catch (IOException | IllegalArgumentException e) {
                 if (!isValid) {
-                    throw new IOException("the " + kind + "'s role gives no keys: " + (e.getMessage() == null ? e : e.getMessage()), e);
+                    throw new IOException(
+                            "the " + kind + "'s role gives no keys: " + (e.getMessage() == null ? e : e.getMessage()),
+                            e);
                 }
             }
         }
@@ -72,9 +74,14 @@ final class S3Role {
 
     /** Version 2 of EC2's metadata service. */
     private Keys ofInstance() throws IOException, InterruptedException {
-        String service = endpoint.or(() -> variable("AWS_EC2_METADATA_SERVICE_ENDPOINT")).orElse(INSTANCE_SERVICE).replaceFirst("/$", "");
-        String token = send(request(service + "/latest/api/token").header("X-aws-ec2-metadata-token-ttl-seconds", "60")
-                .PUT(HttpRequest.BodyPublishers.noBody()), Map.of());
+        String service = endpoint.or(() -> variable("AWS_EC2_METADATA_SERVICE_ENDPOINT"))
+                .orElse(INSTANCE_SERVICE)
+                .replaceFirst("/$", "");
+        String token = send(
+                request(service + "/latest/api/token")
+                        .header("X-aws-ec2-metadata-token-ttl-seconds", "60")
+                        .PUT(HttpRequest.BodyPublishers.noBody()),
+                Map.of());
         String header = "X-aws-ec2-metadata-token";
         String role = send(request(service + ROLES_PATH).header(header, token), Map.of());
         return fromJson(send(request(service + ROLES_PATH + role).header(header, token), Map.of()));
@@ -86,13 +93,16 @@ final class S3Role {
         if (identity.isPresent()) {
             return ofWebIdentity(Files.readString(Path.of(identity.get())).strip(), region);
         }
-        HttpRequest.Builder request = request(endpoint
-                .or(() -> variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI").map(path -> TASK_SERVICE + path))
+        HttpRequest.Builder request = request(endpoint.or(
+                        () -> variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI").map(path -> TASK_SERVICE + path))
                 .or(() -> variable("AWS_CONTAINER_CREDENTIALS_FULL_URI"))
-                .orElseThrow(() -> new IOException("neither AWS_WEB_IDENTITY_TOKEN_FILE nor AWS_CONTAINER_CREDENTIALS_FULL_URI is set;"
-                        + " give the pod's service account a role")));
+                .orElseThrow(() -> new IOException(
+                        "neither AWS_WEB_IDENTITY_TOKEN_FILE nor AWS_CONTAINER_CREDENTIALS_FULL_URI is set;"
+                                + " give the pod's service account a role")));
         Optional<String> file = variable("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE");
-        Optional<String> token = file.isPresent() ? Optional.of(Files.readString(Path.of(file.get()))) : variable("AWS_CONTAINER_AUTHORIZATION_TOKEN");
+        Optional<String> token = file.isPresent()
+                ? Optional.of(Files.readString(Path.of(file.get())))
+                : variable("AWS_CONTAINER_AUTHORIZATION_TOKEN");
         token.ifPresent(text -> request.header("Authorization", text.strip()));
         return fromJson(send(request, Map.of()));
     }
@@ -102,10 +112,14 @@ final class S3Role {
         String service = endpoint.or(() -> variable("AWS_ENDPOINT_URL_STS"))
                 .orElse("https://sts." + region + ".amazonaws.com" + (region.startsWith("cn-") ? ".cn" : ""));
         String form = "Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleArn=" + S3Access.encode(role)
-                + "&RoleSessionName=" + S3Access.encode(variable("AWS_ROLE_SESSION_NAME").orElse("calx"))
+                + "&RoleSessionName="
+                + S3Access.encode(variable("AWS_ROLE_SESSION_NAME").orElse("calx"))
                 + "&WebIdentityToken=" + S3Access.encode(token);
-        String answer = send(request(service).header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(HttpRequest.BodyPublishers.ofString(form)), variables);
+        String answer = send(
+                request(service)
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(HttpRequest.BodyPublishers.ofString(form)),
+                variables);
         return keys(name -> S3Requests.element(answer, name).strip(), "SessionToken");
     }
 
@@ -126,7 +140,11 @@ final class S3Role {
             }
         }
         try {
-            return new Keys(field.apply("AccessKeyId"), field.apply("SecretAccessKey"), field.apply(tokenName), Instant.parse(field.apply("Expiration")));
+            return new Keys(
+                    field.apply("AccessKeyId"),
+                    field.apply("SecretAccessKey"),
+                    field.apply(tokenName),
+                    Instant.parse(field.apply("Expiration")));
         } catch (DateTimeParseException e) {
             throw new IOException("the answer has no Expiration", e);
         }
@@ -137,11 +155,14 @@ final class S3Role {
     }
 
     /** @param proxyVariables none for a service of this machine, since a proxy would answer with its own role */
-    private static String send(HttpRequest.Builder request, Map<String, String> proxyVariables) throws IOException, InterruptedException {
+    private static String send(HttpRequest.Builder request, Map<String, String> proxyVariables)
+            throws IOException, InterruptedException {
         try (Http http = Http.outbound(TIMEOUT, MAX_ANSWER_BYTES, proxyVariables)) {
             Http.Reply reply = http.send(request, _ -> {});
             if (reply.status() != HttpURLConnection.HTTP_OK) {
-                throw new IOException((request.build().uri() + " answers " + reply.status() + " " + S3Requests.element(reply.text(), "Code")).strip()
+                throw new IOException((request.build().uri() + " answers " + reply.status() + " "
+                                        + S3Requests.element(reply.text(), "Code"))
+                                .strip()
                         + "; check that a role is attached");
             }
             return reply.text().strip();

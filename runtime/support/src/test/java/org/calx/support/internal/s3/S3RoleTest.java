@@ -41,16 +41,27 @@ class S3RoleTest {
         server.createContext("/", exchange -> {
             try (exchange) {
                 String token = Stream.of("x-amz-security-token", "X-aws-ec2-metadata-token", "Authorization")
-                        .map(exchange.getRequestHeaders()::getFirst).filter(Objects::nonNull).findFirst().orElse("");
+                        .map(exchange.getRequestHeaders()::getFirst)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse("");
                 String answer = answers.get((exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + token
-                        + new String(exchange.getRequestBody().readAllBytes(), UTF_8)).strip());
+                                + new String(exchange.getRequestBody().readAllBytes(), UTF_8))
+                        .strip());
                 exchange.sendResponseHeaders(answer == null ? 403 : 200, 0);
                 exchange.getResponseBody().write(String.valueOf(answer).getBytes(UTF_8));
             }
         });
         server.start();
-        bucket = S3Access.of(Map.of("AWS_ENDPOINT_URL", "http://127.0.0.1:" + server.getAddress().getPort()));
-        answers.putAll(Map.of("PUT /latest/api/token", "session", ROLES + " session", "venue", ROLES + "venue session", keys("first")));
+        bucket = S3Access.of(Map.of(
+                "AWS_ENDPOINT_URL", "http://127.0.0.1:" + server.getAddress().getPort()));
+        answers.putAll(Map.of(
+                "PUT /latest/api/token",
+                "session",
+                ROLES + " session",
+                "venue",
+                ROLES + "venue session",
+                keys("first")));
     }
 
     @AfterEach
@@ -74,29 +85,52 @@ class S3RoleTest {
     @Test
     void aSectionWithARoleSignsWithItsToken() throws IOException {
         answers.put("DELETE /files/v/old token-first", "");
-        ConfigFile file = ConfigFile.empty().with("files", Map.of("url", "s3://files/v", "endpoint", bucket.endpoint(), "role", "instance", "role-endpoint", bucket.endpoint()));
+        ConfigFile file = ConfigFile.empty()
+                .with(
+                        "files",
+                        Map.of(
+                                "url",
+                                "s3://files/v",
+                                "endpoint",
+                                bucket.endpoint(),
+                                "role",
+                                "instance",
+                                "role-endpoint",
+                                bucket.endpoint()));
         try (S3Folder.Session session = S3Folder.ofFiles(file).orElseThrow().open()) {
             session.delete("old");
         }
-        assertThatThrownBy(() -> S3Folder.ofFiles(file.with("files.role", "auto"))).hasMessageContaining("instance or pod");
+        assertThatThrownBy(() -> S3Folder.ofFiles(file.with("files.role", "auto")))
+                .hasMessageContaining("instance or pod");
     }
 
     @Test
     void aPodShowsItsTokenToItsAgentOrToSts(@TempDir Path temp) throws Exception {
         String token = Files.writeString(temp.resolve("token"), "jwt\n").toString();
         answers.put("GET / jwt", keys("agent"));
-        answers.put("POST / Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleArn=arn%3Arole%2Fv&RoleSessionName=calx&WebIdentityToken=jwt",
-                "<Credentials><SessionToken>t</SessionToken><SecretAccessKey>s</SecretAccessKey><Expiration>" + EXPIRY + "</Expiration><AccessKeyId>sts</AccessKeyId></Credentials>");
+        answers.put(
+                "POST / Action=AssumeRoleWithWebIdentity&Version=2011-06-15&RoleArn=arn%3Arole%2Fv&RoleSessionName=calx&WebIdentityToken=jwt",
+                "<Credentials><SessionToken>t</SessionToken><SecretAccessKey>s</SecretAccessKey><Expiration>" + EXPIRY
+                        + "</Expiration><AccessKeyId>sts</AccessKeyId></Credentials>");
 
-        assertThat(role("pod", Map.of("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE", token)).authorize(bucket, NOW).keyId()).isEqualTo("agent");
-        assertThat(role("pod", Map.of("AWS_WEB_IDENTITY_TOKEN_FILE", token, "AWS_ROLE_ARN", "arn:role/v")).authorize(bucket, NOW).keyId()).isEqualTo("sts");
+        assertThat(role("pod", Map.of("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE", token))
+                        .authorize(bucket, NOW)
+                        .keyId())
+                .isEqualTo("agent");
+        assertThat(role("pod", Map.of("AWS_WEB_IDENTITY_TOKEN_FILE", token, "AWS_ROLE_ARN", "arn:role/v"))
+                        .authorize(bucket, NOW)
+                        .keyId())
+                .isEqualTo("sts");
     }
 
     @Test
     void aWrongAnswerIsReportedWithoutItsSecret() {
-        for (String answer : List.of("", "hush", "[]", keys("a").replace("2100", "soon"), keys("a").substring(0, 60), keys(""))) {
+        for (String answer : List.of(
+                "", "hush", "[]", keys("a").replace("2100", "soon"), keys("a").substring(0, 60), keys(""))) {
             answers.put("GET /", answer);
-            assertThatThrownBy(() -> role("pod", Map.of()).authorize(bucket, NOW)).isInstanceOf(IOException.class).hasMessageNotContaining("hush");
+            assertThatThrownBy(() -> role("pod", Map.of()).authorize(bucket, NOW))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageNotContaining("hush");
         }
     }
 
@@ -105,6 +139,7 @@ class S3RoleTest {
     }
 
     private static String keys(String id) {
-        return "{\"AccessKeyId\": \"%s\", \"SecretAccessKey\": \"hush\", \"Token\": \"token-%1$s\", \"Expiration\": \"%s\"}".formatted(id, EXPIRY);
+        return "{\"AccessKeyId\": \"%s\", \"SecretAccessKey\": \"hush\", \"Token\": \"token-%1$s\", \"Expiration\": \"%s\"}"
+                .formatted(id, EXPIRY);
     }
 }
