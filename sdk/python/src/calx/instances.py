@@ -88,7 +88,8 @@ class Instances:
             text += f"; it runs and is billed until calx-compute stop {name}"
         elif state == "stopped":
             text += f"; its disk is kept, unless you run calx-compute delete {name}"
-        return CalxError("\n".join([text, *self._last_lines(view["job_id"])]))
+        lines = self._last_lines(view["job_id"])
+        return CalxError("\n".join([f"{text}. Its output ends with:", *lines]) if lines else text)
 
     def _last_lines(self, job_id: int) -> list[str]:
         end, offset = b"", 0
