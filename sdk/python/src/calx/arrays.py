@@ -25,7 +25,7 @@ def terms(plan: grid.BatchPlan, currency: str) -> str:
     return (
         f"{count} {'job' if count == 1 else 'jobs'} of {demand['gpus']} x {demand['model']}, {limit}; "
         f"billed while they run, at most {each} each and {each * count} {currency} in all"
-    )
+    ) + ("\n" + plan["whole_price"]["text"] if "whole_price" in plan else "")
 
 
 def table(runs: list[grid.JobRun]) -> list[str]:

@@ -128,8 +128,6 @@ def _result(client: Client, options: argparse.Namespace) -> object:
             quote = own_quote(client, demand)
             if quote.get("for_workload"):
                 _say("These hours are on the node of your running workload, which will use them.")
-            if "release_fee" in quote:
-                _say(f"Giving up these hours costs {quote['release_fee']}, or the fall of their price if that is more.")
             _confirm(options, _offer(quote))
             demand["max_price"] = quote["price"]
             lease = client.rent(**demand)
@@ -204,7 +202,8 @@ def _bill(client: Client, query: dict[str, Any]) -> None:
 
 def _offer(quote: grid.Quote, is_renewed: bool = False) -> str:
     total = f"{quote['total']} is held now" if is_renewed else f"at most {quote['total']} in all"
-    return f"At {quote['provider']} for {quote['price']} each per hour; {total}"
+    whole = "\n" + quote["whole_price"]["text"] if "whole_price" in quote else ""
+    return f"At {quote['provider']} for {quote['price']} each per hour; {total}{whole}"
 
 
 def _confirm_lines(options: argparse.Namespace, lines: Sequence[str]) -> bool:

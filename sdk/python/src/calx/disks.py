@@ -62,7 +62,8 @@ def _on_instance(client: Client, options: argparse.Namespace, confirm: _Confirm)
 
     if options.grow is not None:
         price = client.send(grid.get_disk_quote(name=name, disk_gb=options.grow))["disk_per_day"]
-        confirm([f"With {options.grow} GB, the disk of {name} costs {_money(price)} {_currency(client)} a day"])
+        cost = f"{_money(price)} {_currency(client)} a day, including any VAT"
+        confirm([f"With {options.grow} GB, the disk of {name} costs {cost}"])
         Instances(client).grow(name, options.grow, max_disk_per_day=price)
     if options.save or options.release:
         Instances(client).save(name, release=options.release)

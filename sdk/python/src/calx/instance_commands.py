@@ -213,6 +213,8 @@ def _offer(name: str, quote: grid.InstanceQuote, currency: str) -> list[str]:
             f"The provider's offer ends at {minute(quote['offer_end_s'])}: the machines stop by then, "
             f"and the disk is kept until {minute(quote['max_kept_until_s'])} at most"
         )
+    if "whole_price" in quote:
+        lines.extend(quote["whole_price"]["text"].splitlines())
     if "sold_from_s" in quote:
         sold = minute(quote["sold_from_s"])
         lines.append(f"Its node is already sold from {sold}; it waits from then until the node is free")

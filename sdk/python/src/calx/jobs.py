@@ -88,6 +88,8 @@ class Jobs:
                 allow(self._client, plan.get("budget", plan["max_total"]) * plan["jobs"])
             return self._client.send(grid.run_batch(request_id=tokens.token_hex(8), **batch))
         terms = self._renewal(task, budget) if is_renewed else None
+        if quote and "whole_price" in plan:
+            quote["whole_price"] = self._renewed_price(quote, terms) if terms else plan["whole_price"]
         if (terms and renew and not renew(terms)) or (quote and not confirm(quote)):
             raise CalxError("nothing was done")
         batch |= self.upload(plan, chosen, home)
@@ -124,6 +126,13 @@ class Jobs:
                 if not is_transient(error) and not (isinstance(error, ApiError) and is_unknown_method(error)):
                     raise
             time.sleep(_POLL_S)
+
+    def _renewed_price(self, first: grid.Quote, terms: grid.RenewalTerms) -> grid.WholePrice:
+        start_s, provider = first["start_s"], first["provider"]
+        end_s = start_s + int(terms["hours"]) * 3600
+        return self._client.send(
+            grid.get_whole_price(kind="hourly", total=terms["budget"], provider=provider, start_s=start_s, end_s=end_s)
+        )
 
     def _renewal(self, task: dict[str, Any], budget: Decimal | None) -> grid.RenewalTerms | None:
         limit: dict[str, Any] = {} if budget is None else {"budget": budget}

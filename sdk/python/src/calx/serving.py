@@ -115,7 +115,7 @@ def _describe(plan: grid.ServicePlan) -> str:
         f"{'Update of service' if plan['is_update'] else 'Service'} {plan['name']}: {plan['min_replicas']}{most}"
         f" x {replica['demand']['gpus']} {replica['demand']['model']}, {now} at most {plan['max_price']} each per hour."
         f" It runs until you delete it, within a budget of {plan['budget']}."
-    )
+    ) + ("\n" + plan["whole_price"]["text"] if "whole_price" in plan else "")
 
 
 def _services(client: Client, options: argparse.Namespace, say: Callable[[str], None]) -> None:

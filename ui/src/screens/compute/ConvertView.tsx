@@ -20,6 +20,7 @@ import type { BasisQuote, Conversion, Sum } from './bookTypes';
 import { CommissionNote } from './CommissionNote';
 import type { Offer } from './types';
 import { SLOW_MS, useGrid } from './useGrid';
+import { WholePriceNote } from './WholePriceNote';
 
 /** Turns futures into leases, for a buyer and for a provider alike. */
 export function ConvertView() {
@@ -71,6 +72,7 @@ function Position({ name }: { name: string }) {
     <Body>
       <h3>{name}</h3>
       {sum ? <SumTable sum={sum} /> : <Note>{error}</Note>}
+      <WholePriceNote price={sum?.whole_price} />
       {sum && <CommissionNote />}
       {sum && (
         <Row>

@@ -1,6 +1,8 @@
 import { Ask, Body, Code, Facts, Panel, Row, Time, usePolled } from '../../kit';
 import { GetCalx } from '../shared/GetCalx';
 import { useInstances, type Instance } from './useInstances';
+import type { WholePrice } from './types';
+import { useWholePrice } from './useWholePrice';
 
 interface Disk {
   is_at_provider: boolean;
@@ -17,6 +19,7 @@ interface DiskQuote {
 /** An instance's disk and its copy at the venue, with what can be done to them. */
 export function InstanceDisk({ instance, currency }: { instance: Instance; currency: string }) {
   const { i, amount, call, allow, mayRent } = useInstances(currency);
+  const describe = useWholePrice();
   const { name } = instance;
   const disk = usePolled<Disk>('private/grid.get_disk', { name }).value;
   if (!disk) return null;
@@ -25,7 +28,9 @@ export function InstanceDisk({ instance, currency }: { instance: Instance; curre
     const quote = await call<DiskQuote>('get_disk_quote', growth);
     const proceed = () =>
       allow(quote.allowance).then(() => call('grow_disk', { ...growth, max_disk_per_day: quote.disk_per_day }));
-    return { review: i.diskCost(growth.disk_gb, amount(quote.disk_per_day)), proceed };
+    const day = await call<WholePrice>('get_whole_price', { kind: 'disk', total: quote.disk_per_day });
+    const cost = i.diskCost(growth.disk_gb, amount(quote.disk_per_day));
+    return { review: day.taxation === 'none' ? cost : `${cost} · ${describe(day)}`, proceed };
   };
   const { copy } = disk;
   return (

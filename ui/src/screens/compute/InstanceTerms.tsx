@@ -2,6 +2,7 @@ import { Facts, Note, Time } from '../../kit';
 import { CommissionNote } from './CommissionNote';
 import { inRegion } from './inRegion';
 import { useInstances, type InstanceQuote } from './useInstances';
+import { WholePriceNote } from './WholePriceNote';
 
 /** What starting an instance costs, and what limits it. */
 export function InstanceTerms({ quote, currency }: { quote: InstanceQuote; currency: string }) {
@@ -28,6 +29,7 @@ export function InstanceTerms({ quote, currency }: { quote: InstanceQuote; curre
         ]}
       />
       {quote.notice_days !== undefined && <Note>{l.keepsPlace(quote.notice_days)}</Note>}
+      <WholePriceNote price={quote.whole_price} />
       <CommissionNote />
       {!quote.has_network && <Note>{i.noNetwork}</Note>}
     </>

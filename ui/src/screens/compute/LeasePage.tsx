@@ -27,6 +27,7 @@ import { SellIdle } from './Reselling';
 import { Share } from './Share';
 import { TerminalPanel } from './TerminalPanel';
 import { useGrid } from './useGrid';
+import { useWholePrice } from './useWholePrice';
 
 const HOUR_S = 3_600;
 
@@ -40,6 +41,10 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
   const answer = usePolled<Lease>('private/grid.get_lease', { lease_id: leaseId });
   const back = { href: '#compute/leases', text: t.pages.leases.title };
   const lease = answer.value;
+  const charges = usePolled<{ usage: number; leaving_fee: number; tax: number }>(
+    'private/grid.get_lease_charges',
+    lease?.billed ? { lease_id: leaseId } : null,
+  ).value;
   if (!lease) {
     return (
       <Page title={`${t.lease} ${leaseId}`} back={back}>
@@ -52,8 +57,10 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
   // Time is billed only after the dispute window, which lasts hours.
   const isUnbilled = lease.state === 'running' || lease.state === 'ended';
   const usedH = Math.max(0, Math.min(now_s, end_s) - start_s) / HOUR_S;
-  const cost = isUnbilled ? Math.max(lease.billed, usedH * lease.gpus * lease.price) : lease.billed;
-  const costNote = isUnbilled ? l.estimated(format.money(lease.billed)) : l.costNote;
+  const fee = charges?.leaving_fee ?? 0;
+  const billed = charges?.usage ?? lease.billed;
+  const cost = isUnbilled ? Math.max(billed, usedH * lease.gpus * lease.price) : billed;
+  const costNote = isUnbilled ? l.estimated(format.money(billed)) : l.costNote;
   const title = (
     <>
       {t.lease} {leaseId}: {machines(lease)} <StateBadge state={lease.state} />
@@ -66,7 +73,14 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
       <Stats
         items={[
           { label: l.costSoFar, value: <Money value={cost} currency={currency} />, note: costNote },
-          { label: t.held, value: <Money value={lease.held} currency={currency} />, note: t.heldNote },
+          ...(fee > 0
+            ? [{ label: l.releaseFee, value: <Money value={fee} currency={currency} />, note: l.feeNote }]
+            : []),
+          {
+            label: t.held,
+            value: <Money value={lease.held} currency={currency} />,
+            note: lease.release_fee > 0 ? l.leavingNow(`${format.money(lease.release_fee)} ${currency}`) : t.heldNote,
+          },
           { label: t.eachHour, value: price(lease.price), note: t.tiers[lease.tier] },
           {
             label: l.timeLeft,
@@ -89,6 +103,7 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
                 [l.start, <Time key="start" s={start_s} />],
                 [t.end, <Time key="end" s={end_s} />],
                 [t.nodes, lease.nodes.map(({ node, units }) => `${node} (${units})`).join(', ')],
+                [l.tax, !!charges?.tax && <Money key="tax" value={charges.tax} currency={currency} />],
                 [l.energy, lease.energy_wh !== undefined && `${whole(lease.energy_wh)} Wh`],
                 ['CO₂', lease.carbon_g !== undefined && `${whole(lease.carbon_g)} g`],
               ]}
@@ -103,13 +118,14 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
 
 function Actions({ lease, nowS, currency }: { lease: Lease; nowS: number; currency: string }) {
   const { t, l, money, call, allow } = useGrid();
+  const describe = useWholePrice();
   const id = { lease_id: lease.lease_id };
   const extend = async ({ hours }: { hours: string }) => {
     const request = { ...id, end_s: lease.end_s + Math.round(Number(hours) * HOUR_S) };
     const quote = await call<Quote>('get_extension_quote', request);
     const proceed = () => allow(quote.total).then(() => call('extend', { ...request, max_price: quote.price }));
     const commission = quote.commission_percent ? ` ${t.commissionNote(quote.commission_percent)}` : '';
-    const leaving = quote.release_fee ? ` ${l.leavingCosts(`${money(quote.release_fee)} ${currency}`)}` : '';
+    const leaving = ` ${describe(quote.whole_price)}`;
     return { review: l.extensionCosts(`${money(quote.total)} ${currency}`) + leaving + commission, proceed };
   };
   const moment = (name: 'from' | 'to', seconds: number) => ({

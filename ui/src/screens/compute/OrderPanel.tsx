@@ -5,8 +5,9 @@ import { askForKey } from '../header/loginStore';
 import { windowOf, type WindowForm } from './bookForm';
 import type { Side } from './bookTypes';
 import { CommissionNote } from './CommissionNote';
-import type { Fleet, Lease } from './types';
+import type { Fleet, Lease, WholePrice } from './types';
 import { useGrid } from './useGrid';
+import { WholePriceNote } from './WholePriceNote';
 
 interface OrderPanelProps {
   form: WindowForm;
@@ -39,6 +40,11 @@ export function OrderPanel({ form, onChange, currency }: OrderPanelProps) {
   const gpus = readWhole(order.gpus);
   const price = readDecimal(order.price);
   const total = window && gpus && price ? Number((gpus * window.hours * price).toFixed(6)) : undefined;
+  const bid =
+    signedIn && buys && window && total
+      ? { kind: 'lease', total, start_s: window.start_s, end_s: window.start_s + window.hours * 3600 }
+      : null;
+  const wholePrice = usePolled<WholePrice>('private/grid.get_whole_price', bid).value;
 
   const place = async ({ source, whole, joined }: Record<string, string>) => {
     if (!signedIn || !window || !total) {
@@ -92,6 +98,7 @@ export function OrderPanel({ form, onChange, currency }: OrderPanelProps) {
         done={b.sent}
         onSubmit={place}
       >
+        <WholePriceNote price={wholePrice} />
         <CommissionNote />
       </Form>
     </Panel>

@@ -9,6 +9,7 @@ import { inRegion } from './inRegion';
 import type { Lease, Quote } from './types';
 import { useGrid } from './useGrid';
 import { readNeeds, useNeeds } from './useNeeds';
+import { WholePriceNote } from './WholePriceNote';
 
 const TIERS = ['spot', 'standard', 'guaranteed'] as const;
 
@@ -70,7 +71,7 @@ export function RentPanel({ models, model, currency }: { models: string[]; model
         <Note>{t.tierNotes[form.tier]}</Note>
         <CommissionNote />
         {quote?.for_workload && <Note>{l.forWorkload}</Note>}
-        {quote?.release_fee !== undefined && <Note>{l.leavingCosts(`${money(quote.release_fee)} ${currency}`)}</Note>}
+        <WholePriceNote price={quote?.whole_price} />
         {quote ? (
           <Facts
             items={[

@@ -5,6 +5,7 @@ import css from './contracts.module.css';
 import { useContractTexts } from './contractTexts';
 import type { Tender, TenderAnswer } from './contractTypes';
 import { useGrid } from './useGrid';
+import { WholePriceNote } from './WholePriceNote';
 
 /** The terms that the venue has written, a paragraph for each line. `of` names them for their translation. */
 export function Confirmation({ english, of }: { english: string; of: object }) {
@@ -118,7 +119,12 @@ function Sign({ tender, answer }: { tender: Tender; answer: TenderAnswer }) {
           ? c.aboutSell(money(answer.rent), money(answer.provider_deposit))
           : c.aboutSign(money(answer.rent), money(answer.first_instalment), money(answer.buyer_deposit))
       }
-      top={<Confirmation english={answer.confirmation} of={{ answer: id }} />}
+      top={
+        <>
+          <Confirmation english={answer.confirmation} of={{ answer: id }} />
+          <WholePriceNote price={answer.whole_price} />
+        </>
+      }
       onSubmit={async () => {
         await allow(allowance(answer, !tender.sale));
         await call('accept_answer', id);

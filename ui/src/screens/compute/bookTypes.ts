@@ -1,6 +1,6 @@
 /** What the page reads of the lease book and of conversions. Times are seconds since 1970. */
 
-import type { Provided } from './types';
+import type { Provided, WholePrice } from './types';
 
 export type Side = 'buy' | 'sell';
 
@@ -66,6 +66,7 @@ export interface BasisQuote {
 }
 
 export interface Sum extends Provided {
+  whole_price?: WholePrice;
   quote_id: number;
   instrument_name: string;
   side: Side;

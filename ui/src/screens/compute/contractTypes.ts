@@ -1,4 +1,7 @@
+import type { WholePrice } from './types';
+
 export interface TenderAnswer {
+  whole_price?: WholePrice;
   answer_id: number;
   provider: string;
   simulated: boolean;

@@ -80,7 +80,7 @@ const en = {
   pages: {
     rent: {
       title: 'Rent GPUs',
-      lead: 'By the hour, from every provider at this venue. You pay for metered time, and never more than the quote.',
+      lead: 'By the hour, from every provider at this venue. You never pay more than the quote, which states the tax and the fee for leaving early.',
     },
     instances: {
       title: 'Instances',
@@ -147,7 +147,7 @@ const en = {
   latestLeases: 'Latest leases',
   chooseMachines: 'Choose machines to rent',
   billedThisMonth: 'Billed this month',
-  heldNote: 'What you do not use comes back',
+  heldNote: 'Pays the rent and any release fee; the rest comes back',
   budget: 'Monthly budget',
   setBudget: 'Set budget',
   token: 'Create join command',
@@ -237,7 +237,7 @@ const zh: typeof en = {
   anomalies: { overheating: '过热', cooling_degraded: '散热变差', stale_exporter: '读数停滞', mining_like: '疑似挖矿' },
   sales: '已售租约',
   pages: {
-    rent: { title: '租用 GPU', lead: '按小时向本场所的任一服务商租用。按计量时间付费，且不超过报价。' },
+    rent: { title: '租用 GPU', lead: '按小时向本场所的任一服务商租用。费用不超过报价；报价列明税费和提前退租的费用。' },
     instances: { title: '实例', lead: '可随时启停的工作机。停止后 GPU 不再计费，再次启动时文件仍在。' },
     leases: { title: '我的租约', lead: '打开租约即可运行作业、查看输出并连接机器。' },
     book: { title: '租约订单簿', lead: '按自己的价格求购未来时段，或卖出用不到的机时。' },
@@ -283,7 +283,7 @@ const zh: typeof en = {
   latestLeases: '最近的租约',
   chooseMachines: '选择要租用的机器',
   billedThisMonth: '本月已计费',
-  heldNote: '未使用的部分将退还',
+  heldNote: '用于支付租金和退租费（如有），余额退还',
   budget: '每月预算',
   setBudget: '设置预算',
   token: '生成加入命令',

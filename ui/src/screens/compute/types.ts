@@ -36,6 +36,18 @@ export interface Offer extends Provided {
   processor?: string;
 }
 
+/** All that a purchase can cost. Amounts include the tax. */
+export interface WholePrice {
+  currency: string;
+  total: number;
+  storage: number;
+  tax: number;
+  tax_percents: number[];
+  taxation: 'none' | 'included' | 'reverse_charge' | 'not_charged' | 'by_provider';
+  leaving: 'free' | 'release_fee' | 'whole_rent';
+  leaving_fee: number;
+}
+
 export interface Quote extends Provided {
   region: string;
   start_s: number;
@@ -43,7 +55,7 @@ export interface Quote extends Provided {
   price: number;
   total: number;
   commission_percent?: number;
-  release_fee?: number;
+  whole_price?: WholePrice;
   for_workload?: boolean;
 }
 

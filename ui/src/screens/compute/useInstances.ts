@@ -1,6 +1,6 @@
 import { requestId } from '../../kit';
 import type { INSTANCE_TEXTS } from './instanceTexts';
-import type { Provided } from './types';
+import type { Provided, WholePrice } from './types';
 import { useGrid } from './useGrid';
 
 export interface Template {
@@ -26,6 +26,7 @@ interface Terms extends Provided {
 }
 
 export interface InstanceQuote extends Terms {
+  whole_price?: WholePrice;
   has_network: boolean;
   renewal_price: number;
   hours: number;

@@ -31,6 +31,7 @@ const WORDS: Record<string, [string, string]> = {
   cover: ['Price difference', '差价'],
   certificates: ['Energy certificates', '绿证'],
   commission: ['Commission', '佣金'],
+  tax: ['Included VAT', '所含增值税'],
   carbon_credits: ['Carbon credits', '碳信用'],
   draw: ['Draw', '提款'],
   collection: ['Collection', '扣款'],

@@ -4,6 +4,7 @@ import { MoneyFigures, useMoney } from '../home/Figures';
 import { useRoute } from '../useRoute';
 import { useVisitor } from '../useVisitor';
 import { Costs } from './Costs';
+import { Invoices } from './Invoices';
 import { PayIn } from './PayIn';
 import { useBillingTexts } from './texts';
 import { Withdrawing } from './Withdrawing';
@@ -18,6 +19,7 @@ export function BillingView() {
     <Page {...texts.pages[page]}>
       <MoneyFigures answer={money} />
       {page === 'overview' && hasGrid && <Costs />}
+      {page === 'invoices' && <Invoices />}
       {page === 'pay' && <PayIn />}
       {page === 'pay' && <CardSummary />}
       {page === 'withdraw' && <Withdrawing />}

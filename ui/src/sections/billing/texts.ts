@@ -2,6 +2,7 @@ import { useTranslated } from '../section';
 
 const en = {
   pages: {
+    invoices: { title: 'Invoices', lead: 'Who you are on invoices, and the papers that the venue has issued.' },
     overview: { title: 'Billing', lead: 'All your money, and what it has paid for.' },
     pay: { title: 'Pay in', lead: 'A bank transfer pays for everything at the venue.' },
     withdraw: {
@@ -54,6 +55,7 @@ const en = {
 
 const zh: typeof en = {
   pages: {
+    invoices: { title: '账单与开票', lead: '您的开票信息，以及交易场所已开具的单据。' },
     overview: { title: '账单', lead: '您的全部资金及其用途。' },
     pay: { title: '入金', lead: '银行转账的资金可用于所有业务。' },
     withdraw: { title: '出金', lead: '现金将汇入已登记的银行账户。新登记的账户在等待期后方可使用。' },

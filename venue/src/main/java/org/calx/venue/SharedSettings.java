@@ -16,7 +16,7 @@ import org.calx.support.internal.limits.Limits;
  * {@code null} there switches it off.
  */
 final class SharedSettings {
-    private static final List<String> SERVICE_KEYS = List.of("mail", "page-url", "venue-name", "proxy", "files");
+    private static final List<String> SERVICE_KEYS = List.of("mail", "page-url", "venue-name", "proxy", "files", "vat");
     private static final List<String> PATH_KEYS =
             List.of("mail.password-file", "mail.ca-file", "mail.oauth.client-secret-file", "files.secret-file");
     private static final String HOLIDAYS = "holidays";

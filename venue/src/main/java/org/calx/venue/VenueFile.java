@@ -38,6 +38,7 @@ public final class VenueFile {
             "page-url",
             "proxy",
             "venue-name",
+            "vat",
             "holidays",
             CalendarKeys.HOLIDAYS_UNTIL,
             "nodes",

@@ -20,8 +20,8 @@ import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.records.internal.books.BookShapes.Sweep;
 import org.calx.records.internal.books.SweepOrder;
 import org.calx.records.internal.books.SweepOrder.Step;
-import org.calx.service.internal.IssuedPapers;
-import org.calx.service.internal.IssuedPapers.IssuedPaper;
+import org.calx.service.internal.tax.IssuedPapers;
+import org.calx.service.internal.tax.IssuedPapers.IssuedPaper;
 import org.calx.service.method.ApiJson;
 import org.calx.venue.ServiceClient;
 import org.calx.view.Detail;
@@ -140,7 +140,7 @@ public final class BooksCommand {
                 BooksText::print);
     }
 
-    @Command(name = "close", description = "Close a month and all before it, for good.")
+    @Command(name = "close", description = "Close a month and all before it for good, and issue their papers.")
     void close(@Parameters(paramLabel = "MONTH", description = MONTH) String month, @Mixin Report report) {
         report.show("close_books", Map.of("month", month), MonthBooks.class, BooksText::printTrialBalance);
     }
@@ -162,9 +162,12 @@ public final class BooksCommand {
         (format == Format.CSV ? export.csv() : export.hledger()).forEach(System.out::println);
     }
 
-    @Command(name = "explain", description = "Move a bank charge, interest or a sweep's transfer out of suspense.")
+    @Command(
+            name = "explain",
+            description = "Move a bank charge, interest, a payment of tax or a sweep's transfer out of suspense.")
     void explain(
-            @Parameters(paramLabel = "charge|interest|sweep", description = "What the item is.") String kind,
+            @Parameters(paramLabel = "charge|interest|tax|provider-tax|sweep", description = "What the item is.")
+                    String kind,
             @Mixin Amount amount,
             @Option(names = "--date", required = true, paramLabel = "YYYY-MM-DD", description = "The bank's date.")
                     String date,
@@ -253,12 +256,16 @@ public final class BooksCommand {
         private String taxId;
     }
 
-    @Command(name = "reprint", description = "Print an issued paper as HTML. Without --to it names only the account.")
+    @Command(name = "reprint", description = "Print an issued paper as HTML, or in UBL.")
     void reprint(
             @Parameters(paramLabel = "NUMBER", description = "Such as RENT-000001.") String number,
             @ArgGroup(exclusive = false) Addressee to,
             @Option(names = "--zh", description = "Write the page in Chinese.") boolean isChinese,
+            @Option(names = "--ubl", description = "Print the electronic invoice of EN 16931 instead.") boolean isUbl,
             @Mixin Venue venue) {
+        if (isUbl && (to != null || isChinese)) {
+            throw new UserError(ExitCode.USAGE, "--ubl takes neither --to nor --zh");
+        }
         Map<String, Object> params = new HashMap<>(Map.of("number", number, "language", isChinese ? "zh" : "en"));
         if (to != null) {
             Map<String, String> buyer = new HashMap<>(Map.of("name", to.name));
@@ -266,9 +273,14 @@ public final class BooksCommand {
             buyer.compute("tax_id", (_, _) -> to.taxId);
             params.put("buyer", buyer);
         }
-        JsonNode paper = venue.call(number.startsWith("FEES-") ? RECORDS : GRID, "get_paper", params);
+        JsonNode paper =
+                venue.call(number.startsWith("FEES-") ? RECORDS : GRID, isUbl ? "get_document" : "get_paper", params);
+        if (isUbl && !paper.has("ubl")) {
+            throw new UserError(
+                    ExitCode.NOT_FOUND, number + " has no UBL; docs/operating/tax.md says which papers have");
+        }
         // The page declares UTF-8, whatever the terminal uses.
-        System.out.writeBytes(paper.get("html").asString().getBytes(StandardCharsets.UTF_8));
+        System.out.writeBytes(paper.get(isUbl ? "ubl" : "html").asString().getBytes(StandardCharsets.UTF_8));
         System.out.flush();
     }
 

@@ -7,7 +7,7 @@ import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.records.internal.books.BookShapes.NamedAmount;
 import org.calx.records.internal.books.BookShapes.Sweep;
-import org.calx.service.internal.IssuedPapers.IssuedPaper;
+import org.calx.service.internal.tax.IssuedPapers.IssuedPaper;
 
 /** Prints the books' reports for people. Amounts are exact, so they can have more than two decimals. */
 final class BooksText {

@@ -56,6 +56,7 @@ import picocli.CommandLine.Spec;
             BillingCommand.class,
             BuyerCommands.BillCommand.class,
             PapersCommand.class,
+            BillingDetailsCommand.class,
             UsageProofCommands.ProveUsageCommand.class,
             UsageProofCommands.VerifyUsageCommand.class,
             CardCommand.class,

@@ -39,6 +39,7 @@ import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.api.internal.Sizing.NodeShare;
 import org.calx.grid.api.internal.Sizing.ReportShares;
+import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.job.Batches;
 import org.calx.grid.job.JobRuns;
@@ -88,12 +89,17 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
                                                 true,
                                                 List.of()),
                                         Quoted.EXAMPLE_PERCENT,
+                                        Optional.empty(),
                                         Optional.empty()))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, request) -> new Quoted.BatchPlan(
-                        batches.plan(caller.accountId(), request),
-                        service.grid.commission.quoted(),
-                        new Batches(service.tasks).ownHours(caller.accountId(), request)));
+                (caller, request) -> {
+                    BatchPlan planned = batches.plan(caller.accountId(), request);
+                    return new Quoted.BatchPlan(
+                            planned,
+                            service.grid.commission.quoted(),
+                            new Batches(service.tasks).ownHours(caller.accountId(), request),
+                            Purchase.of(planned).map(new WholePrices(service.grid, caller.accountId())::of));
+                });
         methods.stored(
                 command(
                                 "run_batch",

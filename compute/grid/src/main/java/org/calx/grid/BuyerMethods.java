@@ -225,7 +225,8 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods) {
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, request) -> {
                     Lease lease = grid.leases.owned(caller.accountId(), request.leaseId());
-                    return service.leases.quoteExtensionTerms(lease, request);
+                    return new WholePrices(grid, caller.accountId())
+                            .addTo(service.leases.quoteExtensionTerms(lease, request));
                 });
         methods.inMemory(
                 list(

@@ -2,6 +2,8 @@ package org.calx.grid;
 
 import java.util.List;
 import java.util.Optional;
+import org.calx.grid.api.internal.WholePrice.Purchase;
+import org.calx.grid.api.internal.WholePrice.PurchaseKind;
 import org.calx.grid.internal.ConfirmationApi.TermsLanguage;
 import org.calx.grid.internal.ContractApi.ContractMonth;
 import org.calx.grid.internal.ContractApi.ContractSecurity;
@@ -29,7 +31,8 @@ record ContractViews(Grid grid, Tenders tenders) {
         List<TenderAnswer> answers = tender.answers.stream()
                 .filter(answer -> answer.providerId() == accountId || isOwn && tenders.isShown(tender, answer))
                 .sorted(tender.bestFirst())
-                .flatMap(answer -> tenders.draft(tender, answer).map(draft -> answer(answer.id(), draft)).stream())
+                .flatMap(answer ->
+                        tenders.draft(tender, answer).map(draft -> answer(accountId, answer.id(), draft)).stream())
                 .toList();
         return new TenderView(
                 tender.id,
@@ -42,7 +45,7 @@ record ContractViews(Grid grid, Tenders tenders) {
                 Optional.of(tender.answersEndS()).filter(_ -> tender.replacedId != 0));
     }
 
-    private TenderAnswer answer(long id, FirmContract draft) {
+    private TenderAnswer answer(int viewerId, long id, FirmContract draft) {
         ContractValue value = new ContractValue(grid, draft);
         Cluster cluster = grid.cluster(draft.clusterId);
         return new TenderAnswer(
@@ -54,7 +57,16 @@ record ContractViews(Grid grid, Tenders tenders) {
                 Amounts.decimal(value.rentMicros(draft.months.getFirst())),
                 Amounts.decimal(FirmContracts.buyerDepositMicros(draft, value)),
                 Amounts.decimal(value.depositMicros(ContractSide.PROVIDER) + draft.provider.upfrontMicros),
-                confirmation(draft, value, TermsLanguage.EN));
+                confirmation(draft, value, TermsLanguage.EN),
+                Optional.of(viewerId)
+                        .filter(viewer -> viewer == draft.accountId)
+                        .map(buyer -> new WholePrices(grid, buyer)
+                                .of(new Purchase(
+                                        PurchaseKind.CONTRACT,
+                                        Amounts.decimal(value.rentMicros(_ -> true)),
+                                        Optional.of(cluster.name),
+                                        draft.months.getFirst().startS,
+                                        draft.months.getLast().endS))));
     }
 
     FirmContractView view(FirmContract contract, int accountId) {

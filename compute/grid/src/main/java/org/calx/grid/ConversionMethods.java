@@ -31,6 +31,7 @@ import org.calx.grid.api.Hedging.PriceConversion;
 import org.calx.grid.api.Hedging.QuoteBasis;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.market.ConversionViews;
 import org.calx.grid.market.Conversions;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -122,10 +123,15 @@ record ConversionMethods(GridService service, ServiceMethods<Grid> methods) {
                                 READ,
                                 "Returns what converting a futures position into a lease would come to.",
                                 new PriceConversion(FUTURE, Optional.empty(), Optional.empty()),
-                                new Quoted.ConversionSum(SUM, Quoted.EXAMPLE_PERCENT))
+                                new Quoted.ConversionSum(SUM, Quoted.EXAMPLE_PERCENT, Optional.empty()))
                         .errors(WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, request) -> new Quoted.ConversionSum(
-                        conversions.price(caller.accountId(), request), service.grid.commission.quoted()));
+                (caller, request) -> {
+                    ConversionSum planned = conversions.price(caller.accountId(), request);
+                    return new Quoted.ConversionSum(
+                            planned,
+                            service.grid.commission.quoted(),
+                            Purchase.of(planned).map(new WholePrices(service.grid, caller.accountId())::of));
+                });
         methods.stored(
                 command(
                                 "convert",

@@ -45,10 +45,11 @@ import org.calx.service.internal.ComputeFacts.Capacity;
 import org.calx.service.internal.CountryRegister;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.MoneyFacts;
-import org.calx.service.internal.Papers;
 import org.calx.service.internal.PartyRegister;
 import org.calx.service.internal.SharedFacts;
 import org.calx.service.internal.shares.FairShares;
+import org.calx.service.internal.tax.Papers;
+import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
@@ -170,7 +171,7 @@ public final class GridProvider implements ServiceProvider {
         new SharingMethods(service, methods).declare();
         new AgentMethods(service, methods).declare();
         new BuyerMethods(service, methods).declare();
-        new PaperMethods(service, methods).declare();
+        new PaperMethods(service, methods).declare(api);
         new UsageProofMethods(service, methods, config.yes(UsageProofMethods.KEY, false)).declare();
         new TaskMethods(service, methods).declare();
         new StorageMethods(new StoredFiles(service.grid, files), methods).declare();
@@ -221,6 +222,7 @@ public final class GridProvider implements ServiceProvider {
         }
         grid.defaultImages = DefaultImages.read(config);
         grid.vat = Vat.read(config);
+        grid.taxRules = TaxRules.read(config, grid.settings.issuer());
         grid.commission = Commission.read(config);
         InstanceMethods.configure(grid, config);
     }
@@ -295,7 +297,7 @@ public final class GridProvider implements ServiceProvider {
 
     @Override
     public void check(ConfigFile config) {
-        Vat.read(config);
+        TaxRules.read(config, "");
         Commission.read(config);
         CardSettings.read(config);
         DefaultImages.read(config);

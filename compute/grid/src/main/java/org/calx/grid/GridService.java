@@ -15,6 +15,7 @@ import org.calx.grid.green.CarbonCredits;
 import org.calx.grid.green.Certificates;
 import org.calx.grid.instance.InstanceWatch;
 import org.calx.grid.instance.Instances;
+import org.calx.grid.internal.RentTax;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.internal.serve.Services;
@@ -195,7 +196,7 @@ final class GridService implements AccountFacts.DefersGains, MoneyFacts.HasMoney
         jobFiles.files().erase(accountId);
         return grid.transact(() -> {
             cardDesk.cards().erase(accountId);
-            return new Departure(grid).erase(accountId);
+            return RentTax.desk(grid).erase(accountId, new Departure(grid).erase(accountId));
         });
     }
 
@@ -230,6 +231,7 @@ final class GridService implements AccountFacts.DefersGains, MoneyFacts.HasMoney
         grid.transact(() -> {
             grid.cardCredit.loadTrustLevels();
             grid.commission.takeEffect(grid.sql());
+            bills.adoptEarlierCharges();
             return null;
         });
         escrow.resume();

@@ -168,7 +168,8 @@ record InstanceMethods(GridService service, ServiceMethods<Grid> methods) {
                                 new Disks.InstanceSpec(SPEC, Optional.empty(), Optional.empty()),
                                 exampleQuote())
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, spec) -> service.instances.quoteTerms(caller.accountId(), spec));
+                (caller, spec) -> new WholePrices(service.grid, caller.accountId())
+                        .addTo(service.instances.quoteTerms(caller.accountId(), spec)));
         methods.stored(
                 command(
                                 "start_instance",

@@ -40,7 +40,9 @@ record ProviderMethods(Grid grid, Providers providers, Matcher matcher, ServiceM
                         "get_quote",
                         Access.PUBLIC,
                         "Returns the best match for a demand among admitted providers, and its total."),
-                this::bestMatch);
+                (caller, asked) -> grid.taxRules.role().isEmpty()
+                        ? bestMatch(caller, asked)
+                        : grid.transact(() -> bestMatch(caller, asked)));
         methods.stored(
                 quote("get_own_quote", Access.READ, "Returns the same among the providers that serve the account."),
                 this::bestMatch);
@@ -109,6 +111,8 @@ record ProviderMethods(Grid grid, Providers providers, Matcher matcher, ServiceM
     }
 
     private Quoted.Quote bestMatch(Caller caller, Sizing.Demand asked) {
-        return matcher.quoteTerms(caller.accountId(), asked.demand(), Shape.of(asked.minimum()), asked.providerId());
+        Quoted.Quote quote =
+                matcher.quoteTerms(caller.accountId(), asked.demand(), Shape.of(asked.minimum()), asked.providerId());
+        return new WholePrices(grid, caller.accountId()).addTo(quote);
     }
 }

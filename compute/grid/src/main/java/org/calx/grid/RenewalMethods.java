@@ -28,6 +28,7 @@ import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.internal.AcceptPrice;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.internal.ContractValue;
 import org.calx.grid.job.JobQueue;
 import org.calx.grid.job.JobSpec;
@@ -62,10 +63,11 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "Returns the terms on which a job file's lease can renew.",
                                 new PlanRenewal(task, Optional.of(TOTAL)),
                                 new Quoted.RenewalPlan(
-                                        new RenewalPlan(Optional.of(TERMS)), Optional.of(Quoted.NOTICE_DAYS)))
+                                        new RenewalPlan(Optional.of(TERMS)),
+                                        Optional.of(Quoted.NOTICE_DAYS),
+                                        Optional.empty()))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, request) -> new Quoted.RenewalPlan(
-                        new RenewalPlan(plan(caller.accountId(), request)), Optional.of(Quoted.NOTICE_DAYS)));
+                (caller, request) -> plan(caller.accountId(), request));
         methods.stored(
                 command(
                                 "set_renewal",
@@ -119,9 +121,18 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                 });
     }
 
-    private Optional<RenewalTerms> plan(int accountId, PlanRenewal request) {
+    private Quoted.RenewalPlan plan(int accountId, PlanRenewal request) {
+        TaskPlan plan = service.tasks.plan(accountId, request.task());
+        Optional<RenewalTerms> terms = terms(plan, request);
+        return new Quoted.RenewalPlan(
+                new RenewalPlan(terms),
+                Optional.of(Quoted.NOTICE_DAYS),
+                terms.map(found -> Purchase.of(plan.quote().orElseThrow(), found))
+                        .map(new WholePrices(service.grid, accountId)::of));
+    }
+
+    private Optional<RenewalTerms> terms(TaskPlan plan, PlanRenewal request) {
         Task task = request.task();
-        TaskPlan plan = service.tasks.plan(accountId, task);
         if (plan.quote().isEmpty() && request.budget().isPresent()) {
             throw ApiException.invalid(
                     "budget", "is for a job that rents its machines; for a lease, use calx compute renew");

@@ -29,6 +29,7 @@ import org.calx.grid.api.internal.Serving.ServicePlan;
 import org.calx.grid.api.internal.Serving.ServiceState;
 import org.calx.grid.api.internal.Serving.ServiceView;
 import org.calx.grid.api.internal.Serving.StartService;
+import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.internal.serve.Services;
 import org.calx.grid.state.Grid;
 import org.calx.service.ServiceMethods;
@@ -74,12 +75,17 @@ record ServingMethods(Services services, ServiceMethods<Grid> methods) {
                                 new Quoted.ServicePlan(
                                         new ServicePlan("llm", false, REPLICA, 1, 1, PRICE, TOTAL, TOTAL),
                                         Quoted.EXAMPLE_PERCENT,
+                                        Optional.empty(),
                                         Optional.empty()))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (grid, caller, file) -> new Quoted.ServicePlan(
-                        services.plan(caller.accountId(), file),
-                        grid.commission.quoted(),
-                        services.ownHours(caller.accountId(), file)));
+                (grid, caller, file) -> {
+                    ServicePlan planned = services.plan(caller.accountId(), file);
+                    return new Quoted.ServicePlan(
+                            planned,
+                            grid.commission.quoted(),
+                            services.ownHours(caller.accountId(), file),
+                            Optional.of(new WholePrices(grid, caller.accountId()).of(Purchase.of(planned))));
+                });
         methods.stored(
                 command(
                                 "start_service",

@@ -32,6 +32,7 @@ import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.OpenTerminal;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.job.Batches;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Grid;
@@ -70,20 +71,28 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                                         new TaskPlan(
                                                 Optional.empty(), true, true, Optional.of(DEMAND), Optional.empty()),
                                         Quoted.EXAMPLE_PERCENT,
+                                        Optional.empty(),
                                         Optional.empty()))
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, request) -> new Quoted.TaskPlan(
-                        service.tasks.plan(caller.accountId(), request),
-                        service.grid.commission.quoted(),
-                        new Batches(service.tasks)
-                                .ownHours(
-                                        caller.accountId(),
-                                        new Batch(
-                                                request,
-                                                Optional.empty(),
-                                                false,
-                                                Optional.empty(),
-                                                Optional.empty()))));
+                (caller, request) -> {
+                    TaskPlan planned = service.tasks.plan(caller.accountId(), request);
+                    return new Quoted.TaskPlan(
+                            planned,
+                            service.grid.commission.quoted(),
+                            new Batches(service.tasks)
+                                    .ownHours(
+                                            caller.accountId(),
+                                            new Batch(
+                                                    request,
+                                                    Optional.empty(),
+                                                    false,
+                                                    Optional.empty(),
+                                                    Optional.empty())),
+                            planned.quote()
+                                    .map(quote ->
+                                            Purchase.ofJob(planned.demand().orElseThrow(), quote))
+                                    .map(new WholePrices(service.grid, caller.accountId())::of));
+                });
         methods.stored(
                 command(
                                 "run_job",

@@ -217,8 +217,7 @@ class MonthEndTest extends MonthEndTestBase {
                 .containsExactlyInAnyOrder("Income:BankInterest,-10.00 USD", "Expenses:BankCharges,25.00 USD");
     }
 
-    private static List<String> hledgerBalances(Path journal, String... query)
-            throws IOException, InterruptedException {
+    static List<String> hledgerBalances(Path journal, String... query) throws IOException, InterruptedException {
         ProcessBuilder command =
                 new ProcessBuilder("/usr/bin/hledger", "-f", journal.toString(), "balance", "-N", "-O", "csv");
         command.command().addAll(List.of(query));

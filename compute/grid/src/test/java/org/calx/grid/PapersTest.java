@@ -20,8 +20,8 @@ import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Usage.Complete;
 import org.calx.grid.protocol.Usage.Interval;
 import org.calx.model.Currency;
-import org.calx.service.internal.IssuedPapers.IssuedPaper;
-import org.calx.service.internal.Papers.Paper;
+import org.calx.service.internal.tax.IssuedPapers.IssuedPaper;
+import org.calx.service.internal.tax.Papers.Paper;
 import org.calx.service.method.Caller;
 import org.calx.service.store.Store;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,6 +113,7 @@ class PapersTest extends MarketTestBase {
     private void restore() {
         market.grid.runtime.transact(sql -> {
             sql.update("DELETE FROM calx_paper WHERE account <> ?", ALICE);
+            sql.update("UPDATE calx_tax_line SET batch = 0 WHERE account <> ?", ALICE);
             sql.update("DELETE FROM calx_paper_series");
             new GridProvider().afterLoss(sql);
             return null;

@@ -23,7 +23,8 @@ public record Vat(BigDecimal rate, ZoneId zone, Invoice.Party seller) {
     /** A service's key that holds it. */
     public static final String KEY = "vat";
 
-    private static final Set<String> KEYS = Set.of("rate", "time-zone", "seller");
+    private static final Set<String> KEYS =
+            Set.of("rate", "time-zone", "seller", "role", "country", "changes", "countries");
     private static final Set<String> SELLER_KEYS = Set.of("name", "tax-id", "address", "phone", "bank", "bank-account");
     private static final int RATE_DIGITS = 4;
     private static final int MAX_RATE_BPS = 5_000;

@@ -15,10 +15,11 @@ import org.calx.app.ops.Metrics;
 import org.calx.gateway.internal.MarketCloses;
 import org.calx.model.DayEndStep;
 import org.calx.records.internal.books.Bookkeeper;
+import org.calx.service.Erasure;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
-import org.calx.service.Vat;
+import org.calx.service.method.ApiException;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.method.internal.Watermark;
 import org.calx.service.store.Transaction;
@@ -45,6 +46,7 @@ final class Records implements Service {
     private final boolean packs;
     private final Bookkeeper books;
 
+    private final FeeTax feeTax;
     private Recorder recorder;
     private long lastSequence;
     private long imageRequestedAt;
@@ -67,6 +69,7 @@ final class Records implements Service {
     private volatile boolean hasExportFailed;
     private volatile boolean isExportWaiting;
     private volatile long storedVenueMs;
+    private volatile long storedSequence;
 
     Records(
             ServiceRuntime runtime,
@@ -75,7 +78,6 @@ final class Records implements Service {
             Path statementFolder,
             StatementNames names,
             Optional<Path> exportFolder,
-            Vat vat,
             ServicePayments payments,
             Tiers tiers,
             boolean packs,
@@ -89,7 +91,15 @@ final class Records implements Service {
         this.runtime = runtime;
         statements = new Statements(statementFolder, packs);
         new RecordsApi(runtime, cursor, tiers, names).declare(api);
-        new FeeInvoices(runtime, tiers, vat, () -> storedVenueMs).declare(api);
+        feeTax = new FeeTax(tiers, books.tax().rules());
+        new FeeInvoices(
+                        runtime,
+                        books.tax(),
+                        feeTax,
+                        () -> storedSequence,
+                        () -> storedVenueMs,
+                        () -> recorder.venueMs())
+                .declare(api);
     }
 
     @Override
@@ -103,6 +113,8 @@ final class Records implements Service {
         recorder.expireAt(closes);
         books.resume(recorder.venue());
         closedDay = 0;
+        FeeTax.resume(transaction, stored);
+        storedSequence = stored;
         cursor.set(stored);
         payments.onRows();
         return recorder.replayAfter();
@@ -110,6 +122,7 @@ final class Records implements Service {
 
     @Override
     public void onLostEvents(Transaction transaction, long survived) {
+        feeTax.takeBack(transaction, survived);
         LostRows.setAside(transaction, tiers, survived);
     }
 
@@ -148,6 +161,7 @@ final class Records implements Service {
         books.flush(transaction);
         transaction.afterCommit(() -> {
             storedVenueMs = recorder.venueMs();
+            storedSequence = lastSequence;
             cursor.set(lastSequence);
         });
     }
@@ -159,7 +173,24 @@ final class Records implements Service {
                 + payments.doWork(nowNs)
                 + closeDays()
                 + startExport(nowNs)
-                + books.doWork(nowNs);
+                + books.doWork(nowNs)
+                + bookTax(nowNs);
+    }
+
+    private int bookTax(long nowNs) {
+        try {
+            return books.tax().doWork(nowNs);
+        } catch (ApiException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "fees cannot be read, and are tried again in a minute: " + e.getMessage());
+            return 0;
+        }
+    }
+
+    @Override
+    public Erasure erase(int accountId) {
+        return books.tax().atDesk(desk -> desk.erase(accountId, Erasure.NOTHING));
     }
 
     @Override

@@ -15,7 +15,8 @@ import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
 import org.calx.service.VenueFact;
-import org.calx.service.internal.Papers;
+import org.calx.service.internal.tax.Papers;
+import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 import org.calx.support.internal.cold.ColdFiles;
@@ -102,7 +103,6 @@ public final class RecordsProvider implements ServiceProvider {
                 statements(config),
                 new StatementNames(config),
                 export(config),
-                Vat.read(config).orElseGet(() -> Vat.none(config.text("venue-name", "Calx"))),
                 new ServicePayments(runtime, config),
                 tiers,
                 config.yes("tiers", false),
@@ -113,7 +113,7 @@ public final class RecordsProvider implements ServiceProvider {
     public void check(ConfigFile config) {
         statements(config);
         export(config);
-        Vat.read(config);
+        TaxRules.read(config, "");
         Bookkeeper.check(config);
         ColdFiles.of(config, name());
         config.yes("tiers", false);

@@ -2,7 +2,7 @@ package org.calx.records;
 
 import java.util.List;
 import org.calx.records.internal.books.Bookkeeper;
-import org.calx.service.internal.Papers;
+import org.calx.service.internal.tax.Papers;
 
 /** The tables of the store. Every index of history ends in the event's sequence number, the order in which pages are read. */
 public final class Schema {
@@ -99,7 +99,8 @@ public final class Schema {
             ColdStatements.MIGRATION,
             Bookkeeper.MIGRATION,
             Papers.MIGRATION,
-            Papers.SERIES_MIGRATION);
+            Papers.SERIES_MIGRATION,
+            FeeTax.MIGRATION);
 
     private Schema() {}
 }

@@ -265,10 +265,10 @@ class TiersTest {
                 found += answer.rows().isEmpty() ? 0 : 1;
                 next = answer.continuation();
             }
-            long timeMs = (Long) Tables.FILLS.cell(fill, "timestamp_ms");
+            long sequence = (Long) Tables.FILLS.cell(fill, "event_sequence");
             if (round % 30 == 0) {
-                assertThat(FeeInvoices.fees(actual, tiers, own, "USD", timeMs, timeMs + 600_000))
-                        .isEqualTo(FeeInvoices.fees(expected, tiers, own, "USD", timeMs, timeMs + 600_000));
+                assertThat(FeeTax.fees(actual, tiers, sequence, sequence + 2_000))
+                        .isEqualTo(FeeTax.fees(expected, tiers, sequence, sequence + 2_000));
             }
         }
         assertThat(found).as("pages with rows").isGreaterThan(50);

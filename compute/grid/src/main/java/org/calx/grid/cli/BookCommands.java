@@ -30,9 +30,12 @@ import org.calx.grid.api.Trading.OrderTerms;
 import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.api.Trading.PlaceSell;
 import org.calx.grid.api.Trading.SetFallingPrice;
+import org.calx.grid.api.internal.WholePrice.Purchase;
+import org.calx.grid.api.internal.WholePrice.PurchaseKind;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.internal.IdleFloor;
+import org.calx.grid.state.Amounts;
 
 /** The commands of the lease book. */
 public final class BookCommands {
@@ -158,6 +161,14 @@ public final class BookCommands {
                                         text(terms.price()),
                                         text(total(terms)),
                                         client.info().currency())
+                        + LeavingNotes.of(
+                                client,
+                                new Purchase(
+                                        PurchaseKind.LEASE,
+                                        total(terms),
+                                        Optional.empty(),
+                                        terms.startS(),
+                                        terms.startS() + terms.hours() * Amounts.HOUR_S))
                         + CommissionNote.of(rpc),
                 "Bid?");
         LeaseOrder bid = placeBid(request);

@@ -42,6 +42,8 @@ import org.calx.grid.api.Selling.AuctionView;
 import org.calx.grid.api.Selling.PlaceBid;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Sizing;
+import org.calx.grid.api.internal.WholePrice.Purchase;
+import org.calx.grid.api.internal.WholePrice.PurchaseKind;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.money.Focus;
@@ -90,18 +92,15 @@ public final class Buyer {
     }
 
     private Quote confirmed(Demand demand, String totalName) {
-        return confirm(demand, client.ownQuote(new Sizing.Demand(demand, Sizing.Minimum.NONE)), totalName);
+        Quote quote = client.ownQuote(new Sizing.Demand(demand, Sizing.Minimum.NONE));
+        return confirm(demand, quote, totalName, LeavingNotes.of(client, Purchase.ofJob(demand, quote)));
     }
 
     String commissionNote() {
         return CommissionNote.of(rpc);
     }
 
-    Quote confirm(Demand demand, Quote quote, String totalName) {
-        return confirm(demand, quote, totalName, LeavingNotes.ofJob(demand, quote));
-    }
-
-    private Quote confirm(Demand demand, Quote quote, String totalName, String notes) {
+    Quote confirm(Demand demand, Quote quote, String totalName, String notes) {
         terminal.confirm(
                 "%d x %s, grade %s, %s tier, at %s in %s%n%s to %s at %s each per hour%n%s: %s %s"
                                 .formatted(
@@ -329,6 +328,14 @@ public final class Buyer {
                 (long) nodes * auction.gpusPerNode() * ((auction.endS() - auction.startS()) / Amounts.HOUR_S)));
         terminal.confirm(
                 "A bid cannot be withdrawn, and " + text(total) + " is held until " + time(auction.closesS()) + "."
+                        + LeavingNotes.of(
+                                client,
+                                new Purchase(
+                                        PurchaseKind.CONTRACT,
+                                        total,
+                                        Optional.of(auction.provider()),
+                                        auction.startS(),
+                                        auction.endS()))
                         + CommissionNote.of(rpc),
                 "Bid?");
         show(accepted(client.paid(

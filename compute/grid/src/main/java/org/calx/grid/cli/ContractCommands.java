@@ -171,7 +171,7 @@ public final class ContractCommands {
                                 ? "\nHeld now: the first instalment of " + cents(answer.firstInstalment())
                                         + ", and a deposit of " + cents(answer.buyerDeposit())
                                 : "\nHeld now: a deposit of " + cents(answer.providerDeposit()))
-                        + ".",
+                        + "." + LeavingNotes.of(answer.wholePrice()),
                 "Sign?");
         client.allow(allowance(answer, buys));
         FirmContractView contract =

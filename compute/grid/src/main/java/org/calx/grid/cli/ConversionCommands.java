@@ -27,6 +27,7 @@ import org.calx.grid.api.Hedging.PriceConversion;
 import org.calx.grid.api.Hedging.QuoteBasis;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Trading.OrderSide;
+import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
@@ -110,7 +111,13 @@ public final class ConversionCommands {
 
     private void convert(PriceConversion request, ConversionSum sum, Set<Long> tried) {
         tried.add(sum.quoteId());
-        terminal.confirm(describe(sum) + CommissionNote.of(rpc), "Convert?");
+        terminal.confirm(
+                describe(sum)
+                        + Purchase.of(sum)
+                                .map(lease -> LeavingNotes.of(client, lease))
+                                .orElse("")
+                        + CommissionNote.of(rpc),
+                "Convert?");
         // The buyer's rent, or the provider's security.
         client.allow(sum.rent());
         ConversionView conversion = client.call(

@@ -23,6 +23,8 @@ import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Batching.BatchPlan;
 import org.calx.grid.api.internal.Storage.StorageView;
+import org.calx.grid.api.internal.WholePrice.Purchase;
+import org.calx.grid.api.internal.WholePrice.PurchaseKind;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.DataLink;
@@ -99,11 +101,23 @@ public final class JobCommands {
                 ? new JobRenewal(client, Optional.empty())
                 : JobRenewal.plan(client, batch.task(), budget);
         if (plan.isQueued()) {
-            run.describe().ifPresent(terms -> terminal.confirm(terms + buyer.commissionNote(), "Submit?"));
+            run.describe()
+                    .ifPresent(terms -> terminal.confirm(
+                            terms + LeavingNotes.of(client, Purchase.of(plan).orElseThrow()) + buyer.commissionNote(),
+                            "Submit?"));
         } else {
             plan.plan()
                     .quote()
-                    .ifPresent(quote -> buyer.confirm(plan.plan().demand().orElseThrow(), quote, renewal.describe()));
+                    .ifPresent(quote -> buyer.confirm(
+                            plan.plan().demand().orElseThrow(),
+                            quote,
+                            renewal.describe(),
+                            LeavingNotes.of(
+                                    client,
+                                    renewal.terms()
+                                            .map(terms -> Purchase.of(quote, terms))
+                                            .or(() -> Purchase.of(plan))
+                                            .orElseGet(() -> Purchase.of(PurchaseKind.JOB, quote)))));
         }
         Optional<String> archive = upload.filter(_ -> plan.plan().takesTar()).map(this::upload);
         Optional<String> zip =

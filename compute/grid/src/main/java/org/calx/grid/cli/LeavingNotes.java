@@ -1,16 +1,15 @@
 package org.calx.grid.cli;
 
-import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.calx.grid.api.Instancing.InstanceView;
-import org.calx.grid.api.Renting.Demand;
-import org.calx.grid.api.Renting.Quote;
-import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.api.internal.WholePrice;
+import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.client.BuyerClient;
 
-/** The lines under a quote that say what leaving costs. Each begins with a line break, and is empty if it does not apply. */
+/** The lines under a quote that state its whole price and what leaving costs. Each begins with a line break, and is empty if it does not apply. */
 final class LeavingNotes {
-    private static final long FREE_DAYS = 30;
 
     private LeavingNotes() {}
 
@@ -18,26 +17,27 @@ final class LeavingNotes {
         return quote.forWorkload()
                         .map(_ -> "\nThese hours are on the node of your running workload, which will use them.")
                         .orElse("")
-                + quote.releaseFee()
-                        .map(fee -> "\nGiving up these hours costs " + Terminal.text(fee)
-                                + ", or the fall of their price if that is more.")
-                        .orElse("");
+                + of(quote.wholePrice());
     }
 
     static String of(Quoted.InstanceQuote quote) {
         return quote.soldFromS()
-                .map(atS -> "\nIts node is already sold from " + Terminal.time(atS)
-                        + "; it waits from then until the node is free.")
-                .orElse("");
+                        .map(atS -> "\nIts node is already sold from " + Terminal.time(atS)
+                                + "; it waits from then until the node is free.")
+                        .orElse("")
+                + of(quote.wholePrice());
     }
 
-    /** For a job that is long enough to commit to hours. */
-    static String ofJob(Demand demand, Quote quote) {
-        return demand.tier() != Tier.SPOT
-                        && quote.endS() - quote.startS()
-                                > Duration.ofDays(FREE_DAYS).toSeconds()
-                ? "\nIf it ends early, its hours after the first " + FREE_DAYS + " days can cost the release fee."
-                : "";
+    /** Empty at a venue that is too old to say. */
+    static String of(BuyerClient client, Purchase purchase) {
+        return of(client.callIfKnown("get_whole_price", purchase, WholePrice.class));
+    }
+
+    static String of(Optional<WholePrice> price) {
+        return price.stream()
+                .flatMap(whole -> whole.text().lines())
+                .map(line -> "\n" + Terminal.text(line))
+                .collect(Collectors.joining());
     }
 
     /** Asks before an instance gives up hours that were added to it. */

@@ -24,6 +24,7 @@ import org.calx.grid.api.internal.Serving.ServicePlan;
 import org.calx.grid.api.internal.Serving.ServiceState;
 import org.calx.grid.api.internal.Serving.ServiceView;
 import org.calx.grid.api.internal.Serving.StartService;
+import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.Rpc;
@@ -57,7 +58,9 @@ public record ServiceCommands(Rpc rpc, DataLink data, Runnable pause, Terminal t
         ServicePlan plan = plan(file, given);
         plan.replica().notes().forEach(note -> terminal.err().println(Terminal.text(note)));
         Optional<JobUpload> upload = JobUpload.of(file, plan.replica(), terminal);
-        terminal.confirm(describe(plan) + CommissionNote.of(rpc), plan.isUpdate() ? "Update it?" : "Serve it?");
+        terminal.confirm(
+                describe(plan) + LeavingNotes.of(client(), Purchase.of(plan)) + CommissionNote.of(rpc),
+                plan.isUpdate() ? "Update it?" : "Serve it?");
         Optional<String> archive = upload.map(new JobCommands(rpc, data, pause, terminal)::upload);
         client().allow(plan.allowance());
         ServiceFile confirmed = new ServiceFile(

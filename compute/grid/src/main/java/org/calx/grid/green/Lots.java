@@ -7,8 +7,11 @@ import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.internal.PaymentCause.Purpose;
+import org.calx.grid.internal.ProviderTax;
+import org.calx.grid.internal.Sale;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -124,7 +127,12 @@ record Lots(Grid grid, Escrow escrow, Kind kind, ObjLongConsumer<Lease> onRetire
         }
         PaymentCause cause = PaymentCause.ofLease(
                 lease.id, kind.hold == Escrow.Kind.CREDITS ? Purpose.CARBON_CREDITS : Purpose.CERTIFICATES);
-        owed.forEach((seller, micros) -> escrow.pay(lease.accountId, seller, micros, cause));
+        owed.forEach((seller, micros) -> {
+            Sale.offBill(grid, lease, kind.name, grid.nowS()).add(lease.accountId, seller, micros, 0);
+            long taxMicros = new ProviderTax(grid).take(seller, 0, micros);
+            escrow.pay(lease.accountId, seller, micros - taxMicros, cause);
+            escrow.pay(lease.accountId, Commission.PAYEE_ID, taxMicros, cause);
+        });
         grid.note(lease, "bought and retired " + kind.name + " for " + Amounts.decimal(hold.micros()));
     }
 

@@ -3,6 +3,7 @@ package org.calx.grid.internal;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import org.calx.grid.api.internal.WholePrice;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.model.Rating;
 import org.calx.service.method.Field;
@@ -95,7 +96,10 @@ public final class ContractApi {
             @Field("The provider's deposit, held at signing.")
             BigDecimal providerDeposit,
 
-            @Field("The contract's terms in plain English.") String confirmation) {}
+            @Field("The contract's terms in plain English.") String confirmation,
+
+            @Field("For its buyer: the rent with its tax, and the cost of leaving.")
+            Optional<WholePrice> wholePrice) {}
 
     /** A tender, without its buyer. */
     public record TenderView(

@@ -34,7 +34,9 @@ public record PaymentCause(Purpose purpose, String subject, long subjectId, long
         CERTIFICATES,
         CARBON_CREDITS,
         /** The venue's share of a payment for usage. */
-        COMMISSION
+        COMMISSION,
+        /** The VAT that a venue as principal keeps back from a payment to a provider. */
+        TAX
     }
 
     /** A payment for a lease. */

@@ -256,6 +256,12 @@ public final class Leases implements Hours {
                 Optional.empty());
     }
 
+    /** From when the hours of a job that is booked now cost the release fee; {@link Long#MAX_VALUE} for never. */
+    public static long jobCommitsFromS(Grid grid, long startS) {
+        long fromS = startS > grid.nowS() + Tenancy.NOTICE_S ? startS : grid.nowS() + Renewals.FIXED_PRICE_S;
+        return grid.hasFirmLeases ? fromS : Long.MAX_VALUE;
+    }
+
     /** Gives the machines back. */
     @Override
     public void release(Lease lease) {

@@ -20,12 +20,8 @@ import org.calx.grid.state.Lease;
 record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages) {
     /** A job commits to what no renewing workload gets for free: a start beyond the notice, or a price beyond the fixed time. */
     void onOpened(Lease lease) {
-        if (lease.origin == Lease.Origin.JOB && grid.hasFirmLeases) {
-            long nowS = grid.nowS();
-            commit(
-                    lease,
-                    lease.startS > nowS + Tenancy.NOTICE_S ? lease.startS : nowS + Renewals.FIXED_PRICE_S,
-                    lease.endS);
+        if (lease.origin == Lease.Origin.JOB) {
+            commit(lease, Leases.jobCommitsFromS(grid, lease.startS), lease.endS);
         }
     }
 

@@ -1,20 +1,15 @@
 package org.calx.grid.money;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.calx.grid.api.Billing.Bill;
 import org.calx.grid.api.Billing.GetBill;
 import org.calx.grid.api.Billing.RentalTrade;
@@ -25,20 +20,20 @@ import org.calx.grid.internal.BilledWorkload;
 import org.calx.grid.internal.CostApi.MonthlyCosts;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.LeaseMoney;
+import org.calx.grid.internal.RentTax;
 import org.calx.grid.internal.Rentals;
-import org.calx.grid.internal.UsageMonths;
+import org.calx.grid.internal.Sale;
 import org.calx.grid.internal.usage.UsageApi.CommitUsage;
 import org.calx.grid.internal.usage.UsageApi.CommittedUsage;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Digests;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.service.Invoice;
 import org.calx.service.Vat;
-import org.calx.service.internal.SharedFacts.Rental;
+import org.calx.service.internal.tax.PaperSeries;
 import org.calx.service.method.ApiException;
 
 /** The record of what buyers were charged and providers earned, and the budgets that limit it. */
@@ -50,7 +45,27 @@ public final class Bills {
         USAGE,
         CORRECTION,
         CREDIT,
-        FEE
+        FEE,
+        /** What a contract's buyer pays or gets after a default. */
+        DAMAGES;
+
+        /** Its line on an invoice. */
+        String item(String model) {
+            return model
+                    + switch (this) {
+                        case USAGE -> " rental";
+                        case FEE -> " rental: release fee";
+                        default -> " rental: " + name().toLowerCase(Locale.ROOT);
+                    };
+        }
+
+        /** Empty if it is not for time. */
+        String unit(String model) {
+            if (this != USAGE && this != CORRECTION) {
+                return "";
+            }
+            return Enrolment.CPU.equals(model) ? "core-hour" : Lease.DISK_MODEL.equals(model) ? "GB-hour" : "GPU-hour";
+        }
     }
 
     /** One line of a bill. @param micros negative for what the buyer gets back */
@@ -71,8 +86,41 @@ public final class Bills {
         this.grid = grid;
     }
 
-    /** Adds a line to the buyer's bill, unless it is empty. */
+    /** Gives the charges of earlier releases their lines on invoices, once. Internal: not a supported API. */
+    public void adoptEarlierCharges() {
+        new EarlierCharges(grid).copy();
+    }
+
+    /** Begins a charge, whose payments are then added to it. Only usage belongs to the month of its supply. */
+    Sale sale(Lease lease, Kind kind, long suppliedS, long unitS) {
+        return new Sale(
+                grid,
+                new Sale.Subject(
+                        PaperSeries.RENT,
+                        lease.contract(),
+                        kind.item(lease.model),
+                        kind.unit(lease.model),
+                        suppliedS,
+                        kind == Kind.USAGE ? suppliedS : grid.nowS()),
+                unitS);
+    }
+
+    Sale sale(FirmContract contract, Kind kind, long suppliedS) {
+        return new Sale(
+                grid,
+                new Sale.Subject(PaperSeries.RENT, contract.id, kind.item(contract.model), "", suppliedS, grid.nowS()),
+                0);
+    }
+
+    /** Adds compensation to the buyer's bill, unless it is empty. */
     void charge(Lease lease, Kind kind, long fromS, long toS, long unitS, long micros) {
+        Sale sale = sale(lease, kind, grid.nowS(), unitS);
+        sale.addWithoutSupply(lease.accountId, micros);
+        charge(lease, kind, fromS, toS, unitS, micros, sale);
+    }
+
+    /** Adds a sale to the buyer's bill, unless it is empty. */
+    void charge(Lease lease, Kind kind, long fromS, long toS, long unitS, long micros, Sale sale) {
         if (unitS == 0 && micros == 0) {
             return;
         }
@@ -95,10 +143,38 @@ public final class Bills {
                         micros,
                         grid.nowS(),
                         kind == Kind.USAGE ? fromS : grid.nowS());
+        noteTax(sale);
+    }
+
+    private void noteTax(Sale sale) {
+        if (sale.taxMicros() != 0) {
+            grid.sql()
+                    .update("INSERT INTO charge_tax SELECT MAX(id), ?, ? FROM charge", sale.taxMicros(), sale.maxBps());
+        }
+    }
+
+    /** Takes a lease's payment that was not made off the payer's bill and the payee's earnings. */
+    void cancel(long leaseId, int payer, int payee, long micros) {
+        if (payer != payee) {
+            Lease lease = grid.leases.find(leaseId).orElseThrow();
+            earn(payee, -micros);
+            if (payer == lease.accountId) {
+                charge(lease, Kind.CREDIT, grid.nowS(), grid.nowS(), 0, -micros);
+            } else {
+                earn(payer, micros);
+            }
+        }
+    }
+
+    /** Adds what a contract's buyer pays as damages; negative for what it gets. */
+    void chargeDamages(FirmContract contract, long micros) {
+        Sale sale = sale(contract, Kind.DAMAGES, grid.nowS());
+        sale.addWithoutSupply(contract.accountId, micros);
+        charge(contract, Kind.DAMAGES, grid.nowS(), grid.nowS(), micros, sale);
     }
 
     /** Adds a line that belongs to a whole contract, and to none of its leases. */
-    void charge(FirmContract contract, Kind kind, long fromS, long toS, long micros) {
+    void charge(FirmContract contract, Kind kind, long fromS, long toS, long micros, Sale sale) {
         if (micros != 0) {
             grid.sql()
                     .update(
@@ -116,6 +192,7 @@ public final class Bills {
                             micros,
                             grid.nowS(),
                             grid.nowS());
+            noteTax(sale);
         }
     }
 
@@ -134,31 +211,7 @@ public final class Bills {
 
     /** Adds to a provider's earnings of this month. */
     void earn(int accountId, long micros) {
-        grid.sql()
-                .update(
-                        "INSERT INTO earning VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = earning.micros + excluded.micros",
-                        accountId,
-                        thisMonth().toString(),
-                        micros);
-    }
-
-    /** Takes the venue's share off a seller's earnings of this month. */
-    void takeCommission(int accountId, long micros) {
-        earn(accountId, -micros);
-        grid.sql()
-                .update(
-                        "INSERT INTO commission VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = commission.micros + excluded.micros",
-                        accountId,
-                        thisMonth().toString(),
-                        micros);
-    }
-
-    /** Notes the bill's month in which a payment's usage ran. A correction that spans months belongs to none. */
-    void noteUsageMonth(int accountId, long fromS, long toS, long micros, long commissionMicros) {
-        if (toS <= monthEndS(fromS)) {
-            YearMonth month = YearMonth.from(Instant.ofEpochSecond(fromS).atZone(billZone()));
-            new UsageMonths(grid.sql(), accountId, thisMonth()).add(month, micros, commissionMicros);
-        }
+        new Earnings(grid).add(accountId, Earnings.RENT, micros);
     }
 
     /** A provider's earnings, of this month or of all time. */
@@ -238,7 +291,7 @@ public final class Bills {
         Focus focus = new Focus(grid.settings, accountId, billStartS(month), billStartS(month.plusMonths(1)));
         return new Bill(
                 charges.stream()
-                        .flatMap(charge -> focus.rows(charge, grid.cluster(charge.clusterId()), grid.vat).stream()
+                        .flatMap(charge -> focus.rows(charge, grid.cluster(charge.clusterId()), grid.sql()).stream()
                                 .map(BilledWorkload.of(grid, charge.leaseId())::addTo)
                                 .map(row -> "Usage".equals(row.get("ChargeCategory")) ? withHedge(charge, row) : row))
                         .toList(),
@@ -266,29 +319,12 @@ public final class Bills {
 
     /** The data of a month's invoice, with or without VAT, with a line for each model and kind of charge. */
     public Invoice invoice(int accountId, Invoice.Request request) {
-        Vat vat = grid.vat.orElseGet(() -> Vat.none(grid.settings.issuer()));
-        YearMonth month = request.yearMonth();
-        List<Vat.Charged> charges = grid.sql()
-                .query(
-                        """
-SELECT model, kind, SUM(unit_s), SUM(micros) FROM charge WHERE account = ? AND billed_s >= ? AND billed_s < ?
-GROUP BY model, kind ORDER BY model, kind DESC""",
-                        row -> charged(
-                                row.getString(1), Kind.valueOf(row.getString(2)), row.getLong(3), row.getLong(4)),
-                        accountId,
-                        billStartS(month),
-                        billStartS(month.plusMonths(1)));
-        return vat.invoice(
-                "compute",
-                accountId,
-                request,
-                grid.settings.currency(),
-                charges,
-                Instant.ofEpochSecond(billedUntilS(accountId)));
+        return RentTax.desk(grid)
+                .invoice(PaperSeries.RENT, accountId, request, grid.settings.currency(), billedUntilS(accountId));
     }
 
     /** A month is complete only once all of its usage is billed. */
-    long billedUntilS(int accountId) {
+    public long billedUntilS(int accountId) {
         return grid.leases.open().stream()
                 .filter(lease -> lease.accountId == accountId && lease.settledS < lease.endS)
                 .mapToLong(lease -> lease.settledS)
@@ -305,22 +341,6 @@ GROUP BY model, kind ORDER BY model, kind DESC""",
             throw ApiException.invalid("month", "must be a month such as 2027-01");
         }
         return YearMonth.parse(text);
-    }
-
-    private static Vat.Charged charged(String model, Kind kind, long unitS, long micros) {
-        boolean isTime = kind == Kind.USAGE || kind == Kind.CORRECTION;
-        return new Vat.Charged(
-                model + " rental"
-                        + (kind == Kind.USAGE ? "" : ": " + kind.name().toLowerCase(Locale.ROOT)),
-                Optional.of(BigDecimal.valueOf(unitS)
-                                .divide(BigDecimal.valueOf(Amounts.HOUR_S), 6, RoundingMode.HALF_EVEN))
-                        .filter(_ -> isTime),
-                Optional.of(
-                                Enrolment.CPU.equals(model)
-                                        ? "core-hour"
-                                        : Lease.DISK_MODEL.equals(model) ? "GB-hour" : "GPU-hour")
-                        .filter(_ -> isTime),
-                micros);
     }
 
     /** A bill covers the month of its invoice. */
@@ -344,39 +364,7 @@ GROUP BY model, kind ORDER BY model, kind DESC""",
     }
 
     List<RentalTrade> trades(LocalDate date, Set<String> terms) {
-        record Key(long clusterId, String model, Tier tier) {}
-        Map<Key, List<Rental>> byKey = new TreeMap<>(Comparator.comparingLong(Key::clusterId)
-                .thenComparing(Key::model)
-                .thenComparing(key -> key.tier().name()));
-        for (Rental rental : new Rentals(grid).ofDay(date)) {
-            Lease lease = grid.leases.find(rental.leaseId()).orElseThrow();
-            if (!lease.isTraded && terms.contains(rental.term())) {
-                byKey.computeIfAbsent(
-                                new Key(lease.clusterAt(lease.startS), lease.model, lease.tier), _ -> new ArrayList<>())
-                        .add(rental);
-            }
-        }
-        return byKey.entrySet().stream()
-                .map(entry -> trade(
-                        grid.cluster(entry.getKey().clusterId()), entry.getKey().tier(), entry.getValue()))
-                .toList();
-    }
-
-    private RentalTrade trade(Cluster cluster, Tier tier, List<Rental> rentals) {
-        BigDecimal unitS = BigDecimal.valueOf(
-                rentals.stream().mapToLong(Rental::gpuSeconds).sum());
-        BigDecimal weightedPrices = rentals.stream()
-                .map(rental -> Amounts.decimal(rental.priceMicros()).multiply(BigDecimal.valueOf(rental.gpuSeconds())))
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
-        return new RentalTrade(
-                cluster.name,
-                groupDigest(cluster.accountId),
-                cluster.region,
-                rentals.getFirst().model(),
-                tier,
-                weightedPrices.divide(unitS, 4, RoundingMode.HALF_EVEN),
-                unitS.divide(BigDecimal.valueOf(Amounts.HOUR_S), 6, RoundingMode.HALF_EVEN),
-                cluster.simulated);
+        return new RentalTrades(grid, this).of(date, terms);
     }
 
     String groupDigest(int accountId) {

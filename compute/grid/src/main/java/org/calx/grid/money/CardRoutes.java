@@ -45,6 +45,9 @@ record CardRoutes(Grid grid, Payments payments) {
             boolean isReturned = credit().isRelated(accountId, toAccountId);
             int payerId = funding.get().payerId();
             credit().spend(funding.get(), cardMicros, isReturned, purpose);
+            if (isReturned) {
+                new Bills(grid).cancel(reference, accountId, toAccountId, cardMicros);
+            }
             send(payerId, isReturned ? payerId : toAccountId, cardMicros, reference, purpose);
         }
         payCash(accountId, toAccountId, micros - cardMicros, reference, purpose);
@@ -65,6 +68,7 @@ record CardRoutes(Grid grid, Payments payments) {
         if (funding.filter(found -> found.accountId() == toAccountId).isPresent()
                 && credit().isRelated(accountId, toAccountId)) {
             // The buyer has this money back already.
+            new Bills(grid).cancel(reference, toAccountId, accountId, -micros);
             return;
         }
         Optional<Funding> debtor = funding.filter(found -> found.accountId() == accountId);

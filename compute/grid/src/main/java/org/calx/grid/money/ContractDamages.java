@@ -199,6 +199,8 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             pay(contract, ContractSide.PROVIDER, holder, micros);
             if (holder == lease.accountId && holder != contract.provider.accountId) {
                 bills.charge(lease, Bills.Kind.CREDIT, claim.fromS(), claim.toS(), 0, -micros);
+            } else if (holder != contract.provider.accountId && micros > 0) {
+                bills.earn(holder, micros);
             }
         });
     }
@@ -228,10 +230,14 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
                             // A buyer who has bought its own rent pays nobody.
                             bills.earn(payeeId, part);
                             bills.earn(investor, -part);
+                        } else {
+                            bills.chargeDamages(contract, part);
                         }
                     });
         }
-        pay(contract, side, payeeId, escrow.setOff(contract.party(side).accountId, payeeId, micros));
+        long dueMicros = escrow.setOff(contract.party(side).accountId, payeeId, micros);
+        pay(contract, side, payeeId, dueMicros);
+        bills.chargeDamages(contract, buyerPays ? dueMicros : -dueMicros);
         grid.changed(grid.account(contract.party(defaulter).accountId)).defaultedS = grid.nowS();
         return gainMicros;
     }
@@ -256,7 +262,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
                 escrow.claim(payer.accountId, payeeId, Math.abs(micros) - heldMicros, cause);
             }
             bills.earn(contract.provider.accountId, micros);
-            bills.charge(contract, micros > 0 ? Bills.Kind.FEE : Bills.Kind.CREDIT, grid.nowS(), grid.nowS(), micros);
+            bills.chargeDamages(contract, micros);
         }
     }
 

@@ -7,14 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Settings;
-import org.calx.service.Vat;
+import org.calx.service.store.Transaction;
 
 /** Writes one account's charges of one month as rows of the FinOps Open Cost and Usage Specification 1.2. */
 public final class Focus {
@@ -78,17 +77,18 @@ public final class Focus {
     }
 
     /** With VAT a charge is two rows, its net amount and its tax, whose sum is what was paid. */
-    List<Map<String, String>> rows(Bills.Charge charge, Cluster cluster, Optional<Vat> vat) {
-        long taxMicros = vat.map(tax -> tax.taxMicros(charge.micros())).orElse(0L);
+    List<Map<String, String>> rows(Bills.Charge charge, Cluster cluster, Transaction sql) {
+        long taxMicros = sql.number("SELECT micros FROM charge_tax WHERE charge = ?", charge.id());
         Map<String, String> net = row(part(charge, charge.kind(), charge.micros() - taxMicros), cluster);
         if (taxMicros == 0) {
             return List.of(net);
         }
         Map<String, String> tax = row(part(charge, Bills.Kind.FEE, taxMicros), cluster);
+        long bps = sql.number("SELECT bps FROM charge_tax WHERE charge = ?", charge.id());
         describe(
                 tax,
                 "Tax",
-                "VAT at " + vat.orElseThrow().rate().movePointRight(2).toPlainString() + " %");
+                "VAT at " + BigDecimal.valueOf(bps, 2).stripTrailingZeros().toPlainString() + " %");
         return List.of(net, tax);
     }
 
@@ -139,6 +139,7 @@ public final class Focus {
                 row.put("ChargeClass", charge.fromS() < periodStartS ? "Correction" : "");
             }
             case CREDIT -> describe(row, "Credit", "Credit for lost time");
+            case DAMAGES -> describe(row, charge.micros() < 0 ? "Credit" : "Adjustment", "Damages under a contract");
             case FEE ->
                 describe(
                         row,

@@ -87,6 +87,8 @@ record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
                 pay(lease, providerId, holder, micros, cause);
                 if (holder == lease.accountId) {
                     bills.charge(lease, Bills.Kind.CREDIT, claim.fromS(), claim.toS(), 0, -micros);
+                } else {
+                    bills.earn(holder, micros);
                 }
             }
         });

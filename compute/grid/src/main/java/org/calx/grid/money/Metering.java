@@ -81,7 +81,10 @@ public final class Metering {
                 rejected.add(new Rejection("lease " + interval.leaseId(), dropped.getFirst()));
             }
         }
-        places.values().forEach(leases -> leases.forEach(settlement::correct));
+        Map<Long, Long> firstS =
+                report.intervals().stream().collect(Collectors.toMap(Interval::leaseId, Interval::fromS, Math::min));
+        places.forEach((id, leases) ->
+                leases.forEach(lease -> settlement.correct(lease, Math.max(lease.startS, firstS.get(id)))));
         for (Complete complete : report.complete()) {
             Stream.concat(
                             Stream.ofNullable(grid.leases.get(complete.leaseId())),

@@ -1,11 +1,13 @@
 package org.calx.grid.money;
 
+import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.ContractApi.ContractSide;
 import org.calx.grid.internal.ContractApi.FirmContractState;
 import org.calx.grid.internal.ContractParts;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.IndexRent;
 import org.calx.grid.internal.PaymentCause;
+import org.calx.grid.internal.Sale;
 import org.calx.grid.state.Grid;
 
 /** Counts the delivered hours of contracts at the index, and pays the difference between their instalments and the month's mean. */
@@ -48,11 +50,22 @@ record RentAdjustments(Grid grid, ContractDamages damages) {
     private void pay(FirmContract contract, IndexRent.Period period, long micros) {
         PaymentCause cause = PaymentCause.ofContract(contract.id, PaymentCause.Purpose.CORRECTION)
                 .during(period.startS, period.endS, 0);
+        int providerId = contract.provider.accountId;
+        Sale sale = damages.bills().sale(contract, Bills.Kind.CORRECTION, period.startS);
+        sale.add(contract.accountId, providerId, micros, 0);
         if (micros > 0) {
-            damages.pay(contract, ContractSide.BUYER, contract.provider.accountId, micros, cause);
+            // Only held cash pays the venue. Any other tax is kept back from the provider's next rent.
+            long taxMicros = new Earnings(grid).keepTax(providerId, 0, Math.min(micros, contract.buyer.heldMicros));
+            damages.pay(
+                    contract,
+                    ContractSide.BUYER,
+                    Commission.PAYEE_ID,
+                    taxMicros,
+                    PaymentCause.ofContract(contract.id, PaymentCause.Purpose.TAX));
+            damages.pay(contract, ContractSide.BUYER, providerId, micros - taxMicros, cause);
         } else {
             damages.pay(contract, ContractSide.PROVIDER, contract.accountId, -micros, cause);
         }
-        damages.bills().charge(contract, Bills.Kind.CORRECTION, period.startS, period.endS, micros);
+        damages.bills().charge(contract, Bills.Kind.CORRECTION, period.startS, period.endS, micros, sale);
     }
 }

@@ -7,6 +7,7 @@ import org.calx.grid.internal.ContractValue;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.internal.PaymentCause.Purpose;
+import org.calx.grid.internal.Sale;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
@@ -29,22 +30,18 @@ record ResaleFees(Grid grid, Escrow escrow, Bills bills) {
                 .mapToLong(Map.Entry::getValue)
                 .sum();
         totals.merge(new Shares.Route(Shares.BUYER, placement.payee), feeMicros - rentMicros, Long::sum);
+        Proceeds proceeds = new Proceeds(grid, escrow, bills, lease);
+        Sale sale = bills.sale(lease, Bills.Kind.FEE, grid.nowS(), 0);
         totals.forEach((route, micros) -> {
             int payer = takeFrom(lease, route, micros);
-            PaymentCause cause = route.payer() == Shares.BUYER ? fee : cover;
-            long restMicros = new SoldRents(grid, bills)
-                    .divertProceeds(
-                            route.payee(),
-                            lease.contract(),
-                            micros,
-                            (investor, part) -> escrow.pay(payer, investor, part, cause));
-            escrow.pay(payer, route.payee(), restMicros, cause);
-            bills.earn(route.payee(), micros);
-            if (route.payer() != Shares.BUYER) {
+            if (route.payer() == Shares.BUYER) {
+                proceeds.payFee(sale, payer, route.payee(), micros, fee);
+            } else {
+                proceeds.payFee(proceeds.cover(grid.nowS()), payer, route.payee(), micros, cover);
                 bills.earn(payer, -micros);
             }
         });
-        bills.charge(lease, Bills.Kind.FEE, fromS, lease.endS, 0, feeMicros);
+        bills.charge(lease, Bills.Kind.FEE, fromS, lease.endS, 0, feeMicros, sale);
     }
 
     /** What an account has received of a resold lease's fee. */

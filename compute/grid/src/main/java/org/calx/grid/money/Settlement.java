@@ -5,18 +5,17 @@ import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.DiskRent;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.LeaseStates;
 import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.internal.PaymentCause.Purpose;
+import org.calx.grid.internal.Sale;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
-import org.calx.model.ProtocolVersion;
 
 /** Pays for usage once its dispute window has passed, and returns what is left of a lease's money. */
 public final class Settlement {
@@ -63,10 +62,12 @@ public final class Settlement {
         }
         if (lease.payableS > lease.settledS && (lease.isUsageAccepted || nowS >= lease.payableAtS)) {
             long fromS = lease.settledS;
-            // One charge for each cluster and month, so that bills and the index name the provider of the time.
+            // One charge for each cluster, month and tax rate, so that bills and the index name the provider of the
+            // time.
             long toS = Math.min(Math.min(lease.payableS, lease.movedAfterS(fromS)), bills.monthEndS(fromS));
+            toS = Math.min(toS, grid.taxRules.nextChangeS(fromS));
             grid.changed(lease).settledS = Math.min(toS, lease.upheldEdgeAfterS(fromS));
-            pay(lease, fromS, Bills.Kind.USAGE);
+            pay(lease, fromS, Bills.Kind.USAGE, fromS);
             return nowS;
         }
         if (lease.isOver() && lease.settledS >= lease.endS && lease.pendingMicros == 0) {
@@ -95,27 +96,41 @@ public final class Settlement {
 
     /** Refunds paid time that the provider has since lowered. */
     public void correct(Lease lease) {
+        correct(lease, lease.startS);
+    }
+
+    /** The same with the start of the lowered time, whose tax is refunded first. */
+    void correct(Lease lease, long loweredS) {
         if (lease.usedUnitS(lease.startS, lease.settledS) != lease.billedUnitS) {
-            pay(grid.changed(lease), lease.startS, Bills.Kind.CORRECTION);
+            pay(grid.changed(lease), lease.startS, Bills.Kind.CORRECTION, loweredS);
         }
     }
 
-    private void pay(Lease lease, long fromS, Bills.Kind kind) {
+    private void pay(Lease lease, long fromS, Bills.Kind kind, long suppliedS) {
         long unitS = lease.usedUnitS(lease.startS, lease.settledS) - lease.billedUnitS;
         PaymentCause usage = PaymentCause.ofLease(
                         lease.id, kind == Bills.Kind.USAGE ? Purpose.USAGE : Purpose.CORRECTION)
                 .during(fromS, lease.settledS, unitS);
         PaymentCause cover = PaymentCause.ofLease(lease.id, Purpose.COVER).during(fromS, lease.settledS, 0);
+        Sale rent = bills.sale(lease, kind, suppliedS, unitS);
+        Sale loss = proceeds(lease).cover(suppliedS);
         long billedMicros = 0;
         for (Map.Entry<Shares.Route, Long> total : Shares.totalsMicros(lease).entrySet()) {
             int payee = total.getKey().payee();
             switch (total.getKey().payer()) {
-                case Shares.BUYER -> billedMicros += flow(lease, Flow.USAGE, payee, total.getValue(), usage);
-                case Shares.SELLER -> flow(lease, Flow.COVER, payee, total.getValue(), cover);
+                case Shares.BUYER -> {
+                    long micros = flow(lease, Flow.USAGE, payee, total.getValue());
+                    proceeds(lease).payUsage(rent, lease.accountId, payee, micros, usage);
+                    billedMicros += micros;
+                }
+                case Shares.SELLER ->
+                    proceeds(lease)
+                            .payUsage(
+                                    loss, lease.seller, payee, flow(lease, Flow.COVER, payee, total.getValue()), cover);
                 default -> payEarlierLoss(lease, total.getKey().payer(), payee, total.getValue(), cover);
             }
         }
-        bills.charge(lease, kind, fromS, lease.settledS, unitS, billedMicros);
+        bills.charge(lease, kind, fromS, lease.settledS, unitS, billedMicros, rent);
         long lostUnitS = kind == Bills.Kind.USAGE ? lostUnitS(lease, fromS, unitS) : -unitS;
         grid.providers.record(lease, fromS, record -> {
             record.deliveredUnitS += unitS;
@@ -128,14 +143,14 @@ public final class Settlement {
         }
         if (lease.tier == Tier.GUARANTEED) {
             PaymentCause credit = PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(fromS, lease.settledS, 0);
-            bills.charge(
-                    lease,
-                    Bills.Kind.CREDIT,
-                    fromS,
-                    lease.settledS,
-                    0,
-                    -flow(lease, Flow.CREDIT, lease.accountId, creditMicros(lease), credit));
+            long micros = flow(lease, Flow.CREDIT, lease.accountId, creditMicros(lease));
+            escrow.pay(lease.seller, lease.accountId, micros, credit);
+            bills.charge(lease, Bills.Kind.CREDIT, fromS, lease.settledS, 0, -micros);
         }
+    }
+
+    private Proceeds proceeds(Lease lease) {
+        return new Proceeds(grid, escrow, bills, lease);
     }
 
     ContractDamages damages() {
@@ -196,8 +211,8 @@ public final class Settlement {
         return Math.max(0, lease.coverMicros - promisedMicros);
     }
 
-    /** Brings a flow to its total, as far as the money held for it goes. @return what moved; negative for a refund */
-    private long flow(Lease lease, Flow flow, int payee, long totalMicros, PaymentCause cause) {
+    /** Brings a flow to its total, as far as the money held for it goes. @return what to pay; negative for a refund */
+    private long flow(Lease lease, Flow flow, int payee, long totalMicros) {
         String key = flow + " " + payee;
         int payer = flow == Flow.USAGE ? lease.accountId : lease.seller;
         long micros = Math.min(
@@ -215,13 +230,6 @@ public final class Settlement {
             money.payFromCover(lease, key, micros);
             bills.earn(payer, -micros);
         }
-        if (micros < 0) {
-            escrow.claim(payee, payer, -micros, cause);
-        } else if (flow == Flow.CREDIT) {
-            escrow.pay(payer, payee, micros, cause);
-        } else {
-            payLessCommission(lease, payer, payee, micros, cause);
-        }
         return micros;
     }
 
@@ -233,55 +241,16 @@ public final class Settlement {
         money.payFromReseller(lease, reseller, key, micros);
         bills.earn(payee, micros);
         bills.earn(reseller.accountId, -micros);
-        if (micros < 0) {
-            escrow.claim(payee, reseller.accountId, -micros, cause);
-        } else {
-            payLessCommission(lease, reseller.accountId, payee, micros, cause);
-        }
-    }
-
-    /** The payee pays the commission, and does not get it back if it later lowers its report. */
-    private void payLessCommission(Lease lease, int payer, int payee, long micros, PaymentCause cause) {
-        boolean takesFees = grid.runtime.venue().venue().protocolVersion() >= ProtocolVersion.THIN_VENUE.number();
-        // Card money for a related provider goes back to the buyer, so there is no payment to take a share of.
-        boolean isReturned = payer == payee
-                || grid.cardCredit.isRelated(payer, payee)
-                        && grid.cardCredit
-                                .funding(cause.describe())
-                                .filter(funding -> funding.accountId() == payer)
-                                .isPresent();
-        Commission terms = takesFees && !isReturned ? Commission.of(grid.sql(), lease.contract()) : Commission.NONE;
-        long commissionMicros = terms.shareMicros(micros);
-        long netMicros = micros - commissionMicros;
-        if (!isReturned || payer == payee) {
-            netMicros = new SoldRents(grid, bills)
-                    .divert(lease, payee, netMicros, (investor, part) -> escrow.pay(payer, investor, part, cause));
-        }
-        escrow.pay(payer, payee, netMicros, cause);
-        bills.noteUsageMonth(payee, cause.fromS(), cause.toS(), micros, commissionMicros);
-        if (commissionMicros > 0) {
-            escrow.pay(
-                    payer,
-                    Commission.PAYEE_ID,
-                    commissionMicros,
-                    PaymentCause.ofLease(lease.id, Purpose.COMMISSION).during(cause.fromS(), cause.toS(), 0));
-            bills.takeCommission(payee, commissionMicros);
-        }
+        proceeds(lease).payUsage(proceeds(lease).cover(cause.fromS()), reseller.accountId, payee, micros, cause);
     }
 
     /** Pays the fee for releasing time early, to whoever sold it. */
     public void payFee(Lease lease, long micros, long fromS, long toS) {
         money.payFee(lease, micros);
         PaymentCause cause = PaymentCause.ofLease(lease.id, Purpose.FEE).during(fromS, toS, 0);
-        long restMicros = new SoldRents(grid, bills)
-                .divertProceeds(
-                        lease.seller,
-                        lease.contract(),
-                        micros,
-                        (investor, part) -> escrow.pay(lease.accountId, investor, part, cause));
-        escrow.pay(lease.accountId, lease.seller, restMicros, cause);
-        bills.earn(lease.seller, micros);
-        bills.charge(lease, Bills.Kind.FEE, fromS, toS, 0, micros);
+        Sale fee = bills.sale(lease, Bills.Kind.FEE, grid.nowS(), 0);
+        proceeds(lease).payFee(fee, lease.accountId, lease.seller, micros, cause);
+        bills.charge(lease, Bills.Kind.FEE, fromS, toS, 0, micros, fee);
     }
 
     /** The same for resold time, which has several payers and payees. */
@@ -309,13 +278,16 @@ public final class Settlement {
 
     /** Takes that fee back from whoever got it. */
     void refundFee(Lease lease) {
-        escrow.claim(
-                lease.seller,
-                lease.accountId,
-                lease.feeMicros,
-                PaymentCause.ofLease(lease.id, Purpose.FEE).during(lease.feeS, grid.nowS(), 0));
+        Sale fee = bills.sale(lease, Bills.Kind.FEE, lease.feeS, 0);
+        proceeds(lease)
+                .refund(
+                        fee,
+                        lease.accountId,
+                        lease.seller,
+                        lease.feeMicros,
+                        PaymentCause.ofLease(lease.id, Purpose.FEE).during(lease.feeS, grid.nowS(), 0));
         bills.earn(lease.seller, -lease.feeMicros);
-        bills.charge(grid.changed(lease), Bills.Kind.FEE, lease.feeS, grid.nowS(), 0, -lease.feeMicros);
+        bills.charge(grid.changed(lease), Bills.Kind.FEE, lease.feeS, grid.nowS(), 0, -lease.feeMicros, fee);
     }
 
     /** Returns the buyer's money that the unpaid time cannot need. Each payee's rounding may carry a micro. */

@@ -38,6 +38,7 @@ import org.calx.service.NotActiveException;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
 import org.calx.service.internal.Outages;
+import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.store.Transaction;
 
 /** The service's whole state, and the transactions that change it. */
@@ -47,6 +48,9 @@ public final class Grid {
     public final ServiceRuntime runtime;
     /** The tax that prices include. */
     public Optional<Vat> vat = Optional.empty();
+
+    /** Who pays which rate of it. Internal: not a supported API. */
+    public TaxRules taxRules = TaxRules.none("Calx");
 
     /** The terms of new leases. */
     public Commission commission = Commission.NONE;

@@ -8,10 +8,11 @@ import org.calx.grid.internal.CardJournal;
 import org.calx.grid.internal.Commission;
 import org.calx.grid.internal.LinkedDebts;
 import org.calx.grid.internal.Owners;
+import org.calx.grid.internal.RentTax;
 import org.calx.grid.internal.Unclaimed;
 import org.calx.grid.internal.UsageMonths;
 import org.calx.service.Requests;
-import org.calx.service.internal.Papers;
+import org.calx.service.internal.tax.Papers;
 import org.calx.service.money.Payments;
 
 /** The store's tables. */
@@ -151,7 +152,8 @@ public final class Schema {
             UsageMonths.MIGRATION,
             Papers.SERIES_MIGRATION,
             Owners.MIGRATION + Unclaimed.MIGRATION,
-            CardJournal.MIGRATION);
+            CardJournal.MIGRATION,
+            RentTax.MIGRATION);
 
     private Schema() {}
 }

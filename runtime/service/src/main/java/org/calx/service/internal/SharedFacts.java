@@ -148,6 +148,8 @@ public final class SharedFacts {
                         new AccountFacts(owner).of(declared).forEach(facts::add));
         facts.addAll(AccountFacts.allObligations());
         facts.add(CardPayers.fact());
+        facts.addAll(TaxFacts.LAST_PAPERS);
+        facts.addAll(List.of(TaxFacts.FEED, TaxFacts.CLOSE_MONTH));
         return facts;
     }
 

@@ -14,7 +14,7 @@ record HeldWords(HeldMoney money, boolean isChinese) {
                     amount=金额,balance=余额,opening balance=上日结存,closing balance=当日结存,reference=编号,\
                     hold=冻结,release=解冻,payment=支付,request=申请,cancellation=撤销,return=退回,increase=增加,\
                     decrease=减少,seizure=处置,withdrawal=出金,deposit=入金,transfer=转账,\
-                    rent=租金,usage=计量用时,correction=更正,credit=补偿,fee=费用,cover=差价,bond=履约保证金,\
+                    rent=租金,usage=计量用时,correction=更正,credit=补偿,fee=费用,cover=差价,bond=履约保证金,included VAT=所含增值税,\
                     certificates=绿证,carbon credits=碳信用,seller's commission=卖方佣金,lease=租约,bid=出价,contract=合同,\
                     funding=放款资金,draw=提款,collection=扣款,cure=补救款,prepayment=提前还款,interest=利息,principal=本金,\
                     hedge line=套保额度,receivable price=价款,receivable payment=回款,premium=保费,collateral=担保品,\
@@ -54,7 +54,12 @@ record HeldWords(HeldMoney money, boolean isChinese) {
     Optional<String> purpose(long journalId) {
         return Optional.ofNullable(money.purposes().get(journalId)).map(purpose -> {
             // It leaves the buyer's hold, and would otherwise look like the buyer's cost.
-            String word = "commission".equals(purpose.word()) ? "seller's commission" : purpose.word();
+            String word =
+                    switch (purpose.word()) {
+                        case "commission" -> "seller's commission";
+                        case "tax" -> "included VAT";
+                        default -> purpose.word();
+                    };
             return purpose.subject().isEmpty()
                     ? words(word)
                     : words(word) + (isChinese ? "，" : ", ") + words(purpose.subject()) + " " + purpose.subjectId();

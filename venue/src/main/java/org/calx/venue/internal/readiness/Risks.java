@@ -36,6 +36,7 @@ final class Risks {
         checkMargin();
         checkPrices();
         checkPayments();
+        checkTax();
         checkData();
         exchange.ifPresent(this::checkExchange);
         return risks;
@@ -148,6 +149,17 @@ final class Risks {
             add(
                     "bank",
                     "The ledger is not reconciled with bank statements. Set day-end.bank; see docs/operating/end-of-day.md.",
+                    "",
+                    Readiness.operate(folder, "apply"));
+        }
+    }
+
+    private void checkTax() {
+        if (Stream.of("vat", "services.grid.vat", "services.records.vat")
+                .anyMatch(key -> file.has(key) && !file.has(key + ".role"))) {
+            add(
+                    "tax-role",
+                    "The venue owes VAT on all rent, and keeps none of it back. Add role and country to vat; see docs/operating/tax.md.",
                     "",
                     Readiness.operate(folder, "apply"));
         }

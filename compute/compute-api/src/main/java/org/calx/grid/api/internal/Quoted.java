@@ -13,7 +13,7 @@ import org.calx.grid.api.Renting;
 import org.calx.grid.api.Tasks;
 import org.calx.service.method.Field;
 
-/** Quotes with the venue's commission. The records keep the names of those that they extend, which the SDKs use. */
+/** Quotes with the venue's commission and the whole price. The records keep the names of those that they extend, which the SDKs use. */
 public final class Quoted {
     /** No sale takes the GPUs of a running standard or guaranteed workload with less notice. */
     public static final int NOTICE_DAYS = 3;
@@ -27,6 +27,9 @@ public final class Quoted {
             "The venue's share of the price, which the seller pays; absent if it takes none.";
 
     private static final String OWN_HOURS = "The account's idle hours that it uses first; absent if none fit.";
+
+    private static final String WHOLE_PRICE =
+            "With tax, storage and the cost of leaving; absent if the caller buys nothing.";
 
     private Quoted() {}
 
@@ -66,7 +69,23 @@ public final class Quoted {
             Optional<BigDecimal> releaseFee,
 
             @Field("True if they are on the node of the caller's running workload, which will use them.")
-            Optional<Boolean> forWorkload) {
+            Optional<Boolean> forWorkload,
+
+            @Field(WHOLE_PRICE) Optional<WholePrice> wholePrice) {
+        /** Before it is priced for its buyer. */
+        public Quote(
+                Renting.Quote quote,
+                Optional<BigDecimal> commissionPercent,
+                Optional<BigDecimal> releaseFee,
+                Optional<Boolean> forWorkload) {
+            this(quote, commissionPercent, releaseFee, forWorkload, Optional.empty());
+        }
+
+        /** The same with its whole price. */
+        public Quote with(WholePrice price) {
+            return new Quote(quote, commissionPercent, releaseFee, forWorkload, Optional.of(price));
+        }
+
         /** For the reference pages. */
         public static Quote example(Renting.Quote quote) {
             return new Quote(quote, EXAMPLE_PERCENT, Optional.of(new BigDecimal("48.00")), Optional.empty());
@@ -76,25 +95,29 @@ public final class Quoted {
     /** How a job file's lease would renew. */
     public record RenewalPlan(
             @JsonUnwrapped Renewing.RenewalPlan plan,
-            @Field(NOTICE) Optional<Integer> noticeDays) {}
+            @Field(NOTICE) Optional<Integer> noticeDays,
+            @Field(WHOLE_PRICE) Optional<WholePrice> wholePrice) {}
 
     /** What running a task takes. */
     public record TaskPlan(
             @JsonUnwrapped Tasks.TaskPlan plan,
             @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
-            @Field(OWN_HOURS) Optional<OwnHours> ownHours) {}
+            @Field(OWN_HOURS) Optional<OwnHours> ownHours,
+            @Field(WHOLE_PRICE) Optional<WholePrice> wholePrice) {}
 
     /** What running a batch takes. */
     public record BatchPlan(
             @JsonUnwrapped Batching.BatchPlan plan,
             @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
-            @Field(OWN_HOURS) Optional<OwnHours> ownHours) {}
+            @Field(OWN_HOURS) Optional<OwnHours> ownHours,
+            @Field(WHOLE_PRICE) Optional<WholePrice> wholePrice) {}
 
     /** What serving a file takes. */
     public record ServicePlan(
             @JsonUnwrapped Serving.ServicePlan plan,
             @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
-            @Field(OWN_HOURS) Optional<OwnHours> ownHours) {}
+            @Field(OWN_HOURS) Optional<OwnHours> ownHours,
+            @Field(WHOLE_PRICE) Optional<WholePrice> wholePrice) {}
 
     /** What starting an instance costs. */
     public record InstanceQuote(
@@ -104,10 +127,28 @@ public final class Quoted {
             @Field(NOTICE) Optional<Integer> noticeDays,
 
             @Field(value = "From when its GPUs are already sold, so that it will have to wait.", unit = "seconds")
-            Optional<Long> soldFromS) {}
+            Optional<Long> soldFromS,
+
+            @Field(WHOLE_PRICE) Optional<WholePrice> wholePrice) {
+        /** Before it is priced for its buyer. */
+        public InstanceQuote(
+                Instancing.InstanceQuote quote,
+                Optional<BigDecimal> commissionPercent,
+                Optional<OwnHours> ownHours,
+                Optional<Integer> noticeDays,
+                Optional<Long> soldFromS) {
+            this(quote, commissionPercent, ownHours, noticeDays, soldFromS, Optional.empty());
+        }
+
+        /** The same with its whole price. */
+        public InstanceQuote with(WholePrice price) {
+            return new InstanceQuote(quote, commissionPercent, ownHours, noticeDays, soldFromS, Optional.of(price));
+        }
+    }
 
     /** What a conversion comes to. */
     public record ConversionSum(
             @JsonUnwrapped Hedging.ConversionSum sum,
-            @Field(COMMISSION) Optional<BigDecimal> commissionPercent) {}
+            @Field(COMMISSION) Optional<BigDecimal> commissionPercent,
+            @Field(WHOLE_PRICE) Optional<WholePrice> wholePrice) {}
 }

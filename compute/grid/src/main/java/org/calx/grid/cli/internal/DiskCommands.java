@@ -69,7 +69,7 @@ public record DiskCommands(Rpc rpc, DataLink data, Runnable pause, Terminal term
         Disks.DiskQuote quote = client().call(
                         "get_disk_quote", new Disks.GrowDisk(name, sizeGb, Optional.empty()), Disks.DiskQuote.class);
         terminal.confirm(
-                "With %d GB, the disk of %s costs %s %s a day"
+                "With %d GB, the disk of %s costs %s %s a day, including any VAT"
                         .formatted(
                                 sizeGb,
                                 name,

@@ -24,12 +24,12 @@ public final class RecordsApi {
         return Request.of("private/records.get_client_money", new TypeReference<List<ClientMoney>>() {});
     }
 
-    /** Closes a month and all before it, for good. */
+    /** Closes a month and all before it for good, and issues their papers. */
     public static Request<MonthBooks> closeBooks(String month) {
         return Request.of("private/records.close_books", MonthBooks.class).with("month", month);
     }
 
-    /** Moves a bank charge, interest or a sweep's transfer out of suspense. */
+    /** Moves a bank charge, interest, a payment of tax or a sweep's transfer out of suspense. */
     public static Request<BankItem> explainBankItem(
             String reference, String kind, String date, String currency, BigDecimal amount) {
         return Request.of("private/records.explain_bank_item", BankItem.class)
@@ -122,5 +122,38 @@ public final class RecordsApi {
     /** Returns an issued paper as a page to print. Optional: buyer, language. */
     public static Request<Paper> getPaper(String number) {
         return Request.of("private/records.get_paper", Paper.class).with("number", number);
+    }
+
+    /** Lists up to 200 of the account's issued papers, newest first. Optional: month, offset. */
+    public static Request<List<OwnPaper>> getOwnPapers() {
+        return Request.of("private/records.get_own_papers", new TypeReference<List<OwnPaper>>() {});
+    }
+
+    /** Returns one of the account's papers, as a page and in UBL. Optional: language. */
+    public static Request<Document> getOwnDocument(String number) {
+        return Request.of("private/records.get_own_document", Document.class).with("number", number);
+    }
+
+    /** Returns any issued paper, as a page and in UBL. Optional: language. */
+    public static Request<Document> getDocument(String number) {
+        return Request.of("private/records.get_document", Document.class).with("number", number);
+    }
+
+    /** Returns who the account is on its invoices. */
+    public static Request<SavedDetails> getBillingDetails() {
+        return Request.of("private/records.get_billing_details", SavedDetails.class);
+    }
+
+    /** Sets the addressee of later papers, and the tax status of later charges. Optional: tax_id. */
+    public static Request<BillingDetails> setBillingDetails(String name, String address, String country) {
+        return Request.of("private/records.set_billing_details", BillingDetails.class)
+                .with("name", name)
+                .with("address", address)
+                .with("country", country);
+    }
+
+    /** Issues papers for all charges that are on none yet, and returns those issued in this month and the last. Optional: language. */
+    public static Request<List<Document>> issueOpenPapers() {
+        return Request.of("private/records.issue_open_papers", new TypeReference<List<Document>>() {});
     }
 }

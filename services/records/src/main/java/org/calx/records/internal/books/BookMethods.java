@@ -73,7 +73,7 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
                         BOOKS),
                 (journal, _, request) -> {
                     keeper.cards().update(journal, month(request));
-                    return new Reports(journal).month(month(request));
+                    return reports(journal).month(month(request));
                 });
         methods.stored(
                 list(
@@ -82,20 +82,30 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
                         "Holds what is owed to customers against the banks, in each currency.",
                         new BookDate(Optional.of(DATE)),
                         CLIENT_MONEY),
-                (journal, _, request) -> new Reports(journal)
+                (journal, _, request) -> reports(journal)
                         .clientMoney(request.date().map(this::pastDay).orElseGet(keeper::today)));
         methods.stored(
-                command("close_books", Access.OPERATOR, "Closes a month and all before it, for good.", MONTH, BOOKS),
+                command(
+                        "close_books",
+                        Access.OPERATOR,
+                        "Closes a month and all before it for good, and issues their papers.",
+                        MONTH,
+                        BOOKS),
                 this::close);
         methods.stored(
                 command(
                         "explain_bank_item",
                         Access.OPERATOR,
-                        "Moves a bank charge, interest or a sweep's transfer out of suspense.",
+                        "Moves a bank charge, interest, a payment of tax or a sweep's transfer out of suspense.",
                         ITEM,
                         ITEM),
                 this::explain);
         declareSweeps();
+    }
+
+    private Reports reports(Journal journal) {
+        keeper.tax().update(journal, keeper.today());
+        return new Reports(journal);
     }
 
     private void declareSweeps() {
@@ -128,6 +138,7 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
         long micros = micros(request.amount());
         String operator = new SweepOrder(Step.PROPOSE, sweeps.nextId(), request.amount(), request.currency())
                 .signer(caller, request.signature(), keeper.senders());
+        keeper.tax().requireCurrent(journal, keeper.today());
         return sweeps.propose(Currency.valueOf(request.currency()), micros, operator);
     }
 
@@ -136,6 +147,7 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
         Sweep sweep = sweeps.get(request.sweepId());
         String operator = new SweepOrder(Step.APPROVE, sweep.sweepId(), sweep.amount(), sweep.currency())
                 .signer(caller, request.signature(), keeper.senders());
+        keeper.tax().requireCurrent(journal, keeper.today());
         return sweeps.approve(sweep.sweepId(), operator, keeper.today());
     }
 
@@ -146,6 +158,7 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
                     "month", "has not ended; the business date is " + LocalDate.ofEpochDay(keeper.today()));
         }
         keeper.cards().update(journal, month(request));
+        keeper.tax().close(journal, month(request), keeper.today());
         journal.sql().update("INSERT INTO book_close VALUES (?, ?) ON CONFLICT DO NOTHING", lastDay, caller.name());
         return new Reports(journal).month(month(request));
     }
@@ -179,6 +192,8 @@ record BookMethods(Bookkeeper keeper, ServiceMethods<Journal> methods) {
         Leg suspense = new Leg(day, currency, Source.HOUSE, "bank_" + item.kind(), Chart.SUSPENSE);
         switch (item.kind()) {
             case "charge" -> journal.post(suspense, Chart.BANK_CHARGES, -micros);
+            case "tax" -> journal.post(suspense, Chart.TAX_PAID, -micros);
+            case "provider-tax" -> journal.post(suspense, Chart.PROVIDER_TAX, -micros);
             case "interest" -> journal.post(suspense, Chart.BANK_INTEREST, micros);
             default -> new Sweeps(journal).explain(currency, micros, day);
         }

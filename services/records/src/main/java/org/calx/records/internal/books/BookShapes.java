@@ -91,7 +91,7 @@ public final class BookShapes {
 
             @Field(
                     value = "What it is.",
-                    values = {"charge", "interest", "sweep"})
+                    values = {"charge", "interest", "sweep", "tax", "provider-tax"})
             String kind,
 
             @Field("The bank's date. An item of a closed month goes to the first open date.")

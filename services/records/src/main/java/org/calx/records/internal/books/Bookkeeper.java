@@ -47,6 +47,7 @@ public final class Bookkeeper {
     private static final int MICRO_DIGITS = 6;
     private static final long MAX_LIMIT_MICROS = 1_000_000 * Currency.MICROS;
 
+    private final TaxBooks tax;
     private final ServiceRuntime runtime;
     private final BankFolder bank;
     private final CardBooks cards;
@@ -59,6 +60,7 @@ public final class Bookkeeper {
     /** Declares the books' methods. */
     public Bookkeeper(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         this.runtime = runtime;
+        tax = new TaxBooks(runtime, config);
         bank = bankFolder(config);
         cards = new CardBooks(FactClient.of(config, MoneyFacts.CARD_TOTALS));
         new BookMethods(this, new ServiceMethods<>(runtime, api, this::transact)).declare();
@@ -132,6 +134,11 @@ public final class Bookkeeper {
 
     Senders senders() {
         return venue.senders();
+    }
+
+    /** The part of the books that is tax. */
+    public TaxBooks tax() {
+        return tax;
     }
 
     long today() {

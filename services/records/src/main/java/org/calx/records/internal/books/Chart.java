@@ -3,6 +3,7 @@ package org.calx.records.internal.books;
 /** The chart of accounts, in the order of reports. The store has the constants' names. */
 enum Chart {
     BANK("Assets:Bank"),
+    UNSETTLED_RENT("Assets:UnsettledRent"),
     CUSTOMER_DEBTS("Assets:CustomerDebts"),
     CARD_RECEIPTS("Assets:CardReceipts"),
     CARD_DEBTS("Assets:CardDebts"),
@@ -15,6 +16,10 @@ enum Chart {
     COLLATERAL("Liabilities:Customers:Collateral"),
     ESCROW("Liabilities:Customers:Escrow"),
     CLEARING("Liabilities:Customers:Clearing"),
+    PROVIDER_TAX("Liabilities:Customers:ProviderTax"),
+    OUTPUT_TAX("Liabilities:Tax:Output"),
+    INPUT_TAX("Liabilities:Tax:Input"),
+    TAX_PAID("Liabilities:Tax:Paid"),
     TREASURY("Liabilities:Treasury"),
     SUSPENSE("Liabilities:Suspense"),
     SWEEPS_PAYABLE("Liabilities:SweepsPayable"),
@@ -24,8 +29,11 @@ enum Chart {
     SWEPT("Equity:Swept"),
     FEES("Income:ExchangeFees"),
     COMMISSIONS("Income:Commissions"),
+    RENT("Income:Rent"),
     BANK_INTEREST("Income:BankInterest"),
     ROUNDING("Income:Rounding"),
+    PROVIDER_RENT("Expenses:ProviderRent"),
+    UNCOVERED_TAX("Expenses:UncoveredTax"),
     BANK_CHARGES("Expenses:BankCharges"),
     CARD_FEES("Expenses:CardFees"),
     CHARGEBACKS("Expenses:Chargebacks"),
@@ -48,6 +56,6 @@ enum Chart {
             // Card credit is not at the bank. The cash that stands ready for it is.
             return this == CARD_ACCOUNT;
         }
-        return title.startsWith("Liabilities:") && this != SWEEPS_PAYABLE;
+        return title.startsWith("Liabilities:") && !title.startsWith("Liabilities:Tax:") && this != SWEEPS_PAYABLE;
     }
 }

@@ -24,6 +24,10 @@ record Journal(Transaction sql) {
         HOUSE,
         /** A bank entry that the exchange booked after the bank's date. */
         TIMING,
+        /** The compute market's tax ledger. */
+        RENT_TAX,
+        /** That of exchange fees. */
+        FEE_TAX,
         /** What brings the account {@link Chart#BANK} to a statement's balance. */
         STATEMENT
     }

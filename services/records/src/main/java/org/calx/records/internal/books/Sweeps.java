@@ -106,6 +106,7 @@ record Sweeps(Journal journal) {
                 0,
                 balances.getOrDefault(Chart.BANK, 0L)
                         - Reports.owedMicros(balances)
+                        - TaxBooks.owedMicros(balances)
                         + balances.getOrDefault(Chart.CAPITAL, 0L)
                         + balances.getOrDefault(Chart.DEFAULT_LOSSES, 0L)
                         + balances.getOrDefault(Chart.SWEEPS_PAYABLE, 0L));

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.money.TaxArea;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Promise;
@@ -247,8 +248,14 @@ record Bills(Scene scene) implements Check {
     private void checkShares(Deal deal, Charges bill, CashFlows cash, IntPredicate provider, BigDecimal percent) {
         BigDecimal commission = Money.percent(bill.usage, percent);
         BigDecimal taken = cash.paidTo(id -> id < 0);
-        if (Money.differs(taken, commission)
-                || Money.differs(cash.paidTo(provider), bill.gross().subtract(commission))) {
+        // A principal also keeps back up to the lease's tax, and sets off that of refunds and of contracts'
+        // adjustments.
+        boolean hasSetOffs = isPrincipal()
+                && scene.history.calls("dispute_fee", "accept_answer").findAny().isPresent();
+        boolean isWrongShare = Money.exceeds(commission, taken)
+                || Money.exceeds(taken, commission.add(isPrincipal() ? bill.tax : BigDecimal.ZERO));
+        if (isWrongShare && !hasSetOffs
+                || Money.differs(cash.paidTo(provider), bill.gross().subtract(taken))) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "wrong-payout",
@@ -256,6 +263,10 @@ record Bills(Scene scene) implements Check {
                     "is billed %s and fees of %s, of which the provider got %s and the venue %s"
                             .formatted(bill.usage, bill.fees, cash.paidTo(provider), taken));
         }
+    }
+
+    private boolean isPrincipal() {
+        return "principal".equals(TaxArea.role(scene.world.setup()));
     }
 
     /** The provider gets the price at which it sold the hours, whatever they were resold for. */
@@ -267,10 +278,13 @@ record Bills(Scene scene) implements Check {
                 .map(price -> price.subtract(Money.percent(price, percent)))
                 .collect(Collectors.toCollection(TreeSet::new));
         // Of hours that are released for a fee, the resellers keep their gain or loss.
+        BigDecimal maxTax = isPrincipal() ? received.multiply(TaxArea.MAX_RATE) : BigDecimal.ZERO;
         long releasedUnitS = bill.fees.signum() > 0 ? deal.releasedUnitS : 0;
         if (prices.stream()
                 .map(first -> Money.value(deal.view.price().subtract(first), releasedUnitS))
-                .noneMatch(gain -> isPricedWithin(received.add(gain).subtract(bill.fees), netPrices, bill.unitS))) {
+                .map(gain -> received.add(gain).subtract(bill.fees))
+                .allMatch(rent -> Money.exceeds(rent, Money.value(netPrices.last(), bill.unitS))
+                        || Money.exceeds(Money.value(netPrices.first(), bill.unitS), rent.add(maxTax)))) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "wrong-payout",

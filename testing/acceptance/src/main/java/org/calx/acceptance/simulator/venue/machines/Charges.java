@@ -18,6 +18,9 @@ final class Charges {
     /** Credits and refunds, as a positive amount. */
     BigDecimal credits = BigDecimal.ZERO;
 
+    /** The tax in usage and fees. */
+    BigDecimal tax = BigDecimal.ZERO;
+
     long unitS;
 
     /** Reads all of a customer's bills, by lease. */
@@ -41,6 +44,9 @@ final class Charges {
     private void add(String category, JsonNode row) {
         BigDecimal cost = new BigDecimal(row.get("BilledCost").asString());
         unitS += row.path("x_UnitSeconds").asLong(0);
+        if ("Tax".equals(row.get("ChargeCategory").asString())) {
+            tax = tax.add(cost.max(BigDecimal.ZERO));
+        }
         if ("Usage".equals(category)) {
             usage = usage.add(cost);
         } else if (cost.signum() > 0) {

@@ -106,14 +106,35 @@ record BalanceCheck(World world, Ledger ledger, Activity activity, Differences d
                         "Assets:Bank", bank.negate(),
                         "Liabilities:Customers:Held", ledger.cash(HouseAccount.HELD),
                         "Liabilities:Customers:Withdrawals", ledger.cash(HouseAccount.WITHDRAWALS),
-                        "Liabilities:Customers:Clearing", ledger.cash(HouseAccount.CLEARING),
-                        "Income:Commissions", ledger.commissions(),
-                        "Income:ExchangeFees", ledger.cash(HouseAccount.FEES).subtract(ledger.commissions())))
+                        "Liabilities:Customers:Clearing", ledger.cash(HouseAccount.CLEARING)))
                 .forEach((account, credit) -> differences.compare(
                         "books",
                         account,
                         sum(balances.stream().filter(where("account", account)), "closing"),
                         credit.negate()));
+        if (TaxArea.role(world.setup()).isEmpty()) {
+            compareIncome(balances, "Income:Commissions", ledger.commissions());
+            compareIncome(
+                    balances,
+                    "Income:ExchangeFees",
+                    ledger.cash(HouseAccount.FEES).subtract(ledger.commissions()));
+        } else {
+            compareIncome(
+                    balances,
+                    "Income:(Commissions|ExchangeFees|Rounding)|.*Rent|.*Tax.*",
+                    ledger.cash(HouseAccount.FEES).add(ledger.cash(HouseAccount.ROUNDING)));
+        }
+    }
+
+    private void compareIncome(List<JsonNode> balances, String accounts, BigDecimal credit) {
+        differences.compare(
+                "books",
+                accounts,
+                sum(
+                        balances.stream()
+                                .filter(row -> row.get("account").asString().matches(accounts)),
+                        "closing"),
+                credit.negate());
     }
 
     @Override

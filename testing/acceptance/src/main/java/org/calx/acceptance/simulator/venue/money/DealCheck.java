@@ -18,11 +18,10 @@ import tools.jackson.databind.JsonNode;
 
 /** Every hold and payment belongs to a deal, and what a service says of its deals is what the cash has done. */
 record DealCheck(World world, Activity activity, Differences differences) implements Check {
-    static final String UNBILLED_DAMAGES = "damages-on-no-bill";
-    static final String RETURNED_RENT = "returned-rent-on-bill";
+    static final String INDIRECT_DAMAGES = "damages-paid-by-others";
 
     private static final Predicate<JsonNode> RENT =
-            where("purpose", "usage", "correction", "credit", "fee", "cover", "commission");
+            where("purpose", "usage", "correction", "credit", "fee", "cover", "commission", "tax");
 
     @Override
     public void daily() {
@@ -94,30 +93,29 @@ record DealCheck(World world, Activity activity, Differences differences) implem
                         .sum(),
                 2);
         BigDecimal error = stated.subtract(moved).abs().subtract(rounding);
-        BigDecimal damages = lines(customer, "grid")
-                .filter(where("subject", "contract").and(where("purpose", "credit")))
-                .map(line -> line.get("amount").asDecimal().abs())
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
-        if (error.signum() > 0 && error.compareTo(damages) <= 0) {
-            world.violate(
-                    Promise.MONEY_IS_EXPLAINED, UNBILLED_DAMAGES, customer + "'s bills lack damages of a contract");
-        } else if (error.signum() > 0 && error.compareTo(damages.add(returnedCardRent())) <= 0) {
+        if (error.signum() > 0 && error.compareTo(indirectDamages()) <= 0) {
             world.violate(
                     Promise.MONEY_IS_EXPLAINED,
-                    RETURNED_RENT,
-                    customer + " is shown rent that went back to card credit");
+                    INDIRECT_DAMAGES,
+                    customer + "'s bills differ from the damages that its cash has paid");
         } else if (error.signum() > 0) {
             differences.compare("bill", customer + "'s earnings less rent", stated, moved);
         }
     }
 
-    /** Card credit does not pay a provider that has turned out to be related. */
-    private BigDecimal returnedCardRent() {
-        return sum(
-                world.customers().stream()
-                        .flatMap(each -> each.api().readAll("private/grid.get_card_activity", "lines", "").stream())
-                        .filter(where("kind", "released").and(RENT)),
-                "amount");
+    /** The most damages that guarantors or titles can have paid, or investors have got. */
+    private BigDecimal indirectDamages() {
+        boolean hasThirdParties = Stream.of(
+                        "private/grid.guarantee_contract",
+                        "private/finance.accept_titles",
+                        "private/finance.buy_lease_receivable")
+                .anyMatch(world.journal().succeeded()::contains);
+        return world.customers().stream()
+                .filter(_ -> hasThirdParties)
+                .flatMap(customer -> lines(customer, "grid"))
+                .filter(where("subject", "contract").and(where("purpose", "credit")))
+                .map(line -> line.get("amount").asDecimal().abs())
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     private void checkFinance(Customer customer) {

@@ -163,10 +163,8 @@ public final class MoneyArea implements Area {
     public List<KnownFailure> knownFailures() {
         return List.of(
                 KnownFailure.of(
-                        "The damages for an ended contract are on no bill of its buyer", DealCheck.UNBILLED_DAMAGES),
-                KnownFailure.of(
-                        "Card credit that returns, because the provider is related, stays on the bill and in the earnings",
-                        DealCheck.RETURNED_RENT),
+                        "A contract's damages stay on its parties' bills, even if a guarantor pays them or an investor gets them",
+                        DealCheck.INDIRECT_DAMAGES),
                 KnownFailure.of(
                         "A restore gives back cash that the bank has paid out, and it can be spent before the operator takes it off",
                         Bank.PAID_TWICE,

@@ -9,6 +9,7 @@ import org.calx.acceptance.simulator.venue.faults.FaultsArea;
 import org.calx.acceptance.simulator.venue.machines.MachinesArea;
 import org.calx.acceptance.simulator.venue.market.MarketArea;
 import org.calx.acceptance.simulator.venue.money.MoneyArea;
+import org.calx.acceptance.simulator.venue.money.TaxArea;
 import org.calx.acceptance.simulator.venue.people.PeopleArea;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
@@ -20,7 +21,13 @@ public final class Areas {
 
     /** New instances for one run. The market comes before those that need its prices, and people leave last. */
     static List<Area> create() {
-        return List.of(new MarketArea(), new MachinesArea(), new MoneyArea(), new FaultsArea(), new PeopleArea());
+        return List.of(
+                new MarketArea(),
+                new MachinesArea(),
+                new MoneyArea(),
+                new FaultsArea(),
+                new PeopleArea(),
+                new TaxArea());
     }
 
     static List<Action> actions(List<Area> areas) {

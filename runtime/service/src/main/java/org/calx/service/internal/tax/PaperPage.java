@@ -1,15 +1,19 @@
-package org.calx.service.internal;
+package org.calx.service.internal.tax;
+
+import static org.calx.service.internal.tax.XmlText.escape;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.service.Invoice;
+import org.calx.service.internal.tax.TaxTerms.Category;
 
 /** An invoice, credit note or payout statement as one HTML page for printing. */
 record PaperPage(boolean isChinese) {
@@ -39,6 +43,8 @@ record PaperPage(boolean isChinese) {
     private static final String CANCELS = "This cancels %s, whose addressee was wrong.";
     private static final String REPLACES = "This replaces %s.";
     private static final String SETTLED = "These amounts have been settled through your account. Nothing is due.";
+    private static final String AS_AGENT = "Issued by %s in the name and on behalf of the seller.";
+    private static final String SELF_BILLED = "Self-billing: the buyer has issued this for the seller.";
     private static final String RENTAL = " rental";
 
     /** An invoice is a 账单, because only the tax authority's system issues a 发票. */
@@ -51,6 +57,22 @@ record PaperPage(boolean isChinese) {
             Map.entry("Invoice", "账单"),
             Map.entry("Credit note", "贷项通知单"),
             Map.entry("Payout statement", "收款结算单"),
+            Map.entry("Self-billed invoice", "代开账单"),
+            Map.entry("Self-billed credit note", "代开贷项通知单"),
+            Map.entry(AS_AGENT, "由 %s 以卖方名义代为开具。"),
+            Map.entry(SELF_BILLED, "本单由买方代卖方开具。"),
+            Map.entry(Category.REVERSE_CHARGE.note, "反向征收（Reverse charge）：增值税由接受方申报（2006/112/EC 指令第 196 条）。"),
+            Map.entry(Category.ABROAD.note, "客户位于境外，不在卖方所在国征收增值税。"),
+            Map.entry(Category.UNREGISTERED.note, "卖方未提供税号，未计增值税。"),
+            Map.entry(Category.UNKNOWN_RATE.note, "未列明卖方所在国的增值税，请向卖方索取发票。"),
+            Map.entry(Category.NO_SUPPLY.note, "以上款项属于赔偿或同一方内部往来，不征增值税。"),
+            Map.entry("Unit price", "单价"),
+            Map.entry("release fee", "退租费"),
+            Map.entry("damages", "违约赔偿"),
+            Map.entry("cover", "差价"),
+            Map.entry("certificates", "绿证"),
+            Map.entry("carbon credits", "碳信用"),
+            Map.entry("VAT kept back", "扣留的增值税"),
             Map.entry("From", "开具方"),
             Map.entry("To", "抬头"),
             Map.entry("Tax number", "税号"),
@@ -77,47 +99,68 @@ record PaperPage(boolean isChinese) {
             Map.entry("Commission", "佣金"),
             Map.entry("Commission on rentals and resales", "租赁及转售佣金"));
 
-    /**
-     * The earlier paper that one cancels or replaces.
-     *
-     * @param number empty for none
-     */
-    record Link(String number, boolean cancels) {
-        static final Link NONE = new Link("", false);
+    String html(Printout print) {
+        StoredPaper paper = print.paper();
+        Invoice data = paper.content();
+        return PAGE.formatted(
+                text(paper.title()) + " " + paper.number(),
+                text(ISSUED).formatted(paper.issued(), data.month(), data.currency()),
+                print.earlier()
+                        .map(text(paper.isCancellation() ? CANCELS : REPLACES)::formatted)
+                        .orElse(""),
+                party("From", print.seller()),
+                party("To", print.buyer()),
+                table(data, paper.particulars().isPresent()),
+                escape(notes(print)),
+                isChinese ? "zh" : "en");
     }
 
-    String html(String title, String number, LocalDate issued, Invoice data, Link link) {
+    /** The sentences below the amounts. */
+    String notes(Printout print) {
+        String agent = print.paper()
+                .particulars()
+                .filter(stored -> stored.supplierId() != 0)
+                .map(stored -> text(AS_AGENT).formatted(stored.venueName()))
+                .orElse("");
+        return Stream.of(
+                        text(print.terms().category().note),
+                        print.isSelfBilled() ? text(SELF_BILLED) : agent,
+                        text(SETTLED))
+                .filter(note -> !note.isEmpty())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** A paper from before 0.6 had no unit prices, and must print as it did. */
+    private String table(Invoice data, boolean mayHavePrices) {
         boolean hasVat = data.rate().signum() != 0;
+        boolean hasPrices = mayHavePrices
+                && data.lines().stream().anyMatch(line -> line.unitPrice().isPresent());
+        List<Boolean> shown = List.of(true, true, hasPrices, hasVat, hasVat, true);
         String vat = text("VAT") + " "
                 + data.rate().movePointRight(2).stripTrailingZeros().toPlainString() + " %";
-        StringBuilder rows =
-                new StringBuilder(row("th", hasVat, text("Item"), text("Quantity"), text("Net"), vat, text("Amount")));
+        StringBuilder rows = new StringBuilder(
+                row("th", shown, text("Item"), text("Quantity"), text("Unit price"), text("Net"), vat, text("Amount")));
         for (Invoice.Line line : data.lines()) {
             String quantity = line.quantity()
                     .map(units -> units.stripTrailingZeros().toPlainString() + " "
                             + text(line.unit().orElse("")))
                     .orElse("");
+            String price = line.unitPrice()
+                    .map(BigDecimal::stripTrailingZeros)
+                    .map(each -> each.setScale(Math.max(2, each.scale())).toPlainString())
+                    .orElse("");
             rows.append(row(
                     "td",
-                    hasVat,
+                    shown,
                     item(line.item()),
                     quantity,
+                    price,
                     cents(line.net()),
                     cents(line.tax()),
                     cents(line.gross())));
         }
-        rows.append(row("th", hasVat, text("Total"), "", cents(data.net()), cents(data.tax()), cents(data.gross())));
-        return PAGE.formatted(
-                text(title) + " " + number,
-                text(ISSUED).formatted(issued, data.month(), data.currency()),
-                link.number.isEmpty()
-                        ? ""
-                        : text(link.cancels ? CANCELS : REPLACES).formatted(link.number),
-                party("From", data.seller()),
-                party("To", data.buyer()),
-                rows,
-                text(SETTLED),
-                isChinese ? "zh" : "en");
+        return rows
+                + row("th", shown, text("Total"), "", "", cents(data.net()), cents(data.tax()), cents(data.gross()));
     }
 
     String text(String english) {
@@ -134,17 +177,19 @@ record PaperPage(boolean isChinese) {
                 .collect(Collectors.joining("："));
     }
 
-    private static String row(
-            String tag, boolean hasVat, String item, String quantity, String net, String tax, String gross) {
-        return (hasVat ? Stream.of(item, quantity, net, tax, gross) : Stream.of(item, quantity, gross))
-                .map(cell -> "<" + tag + ">" + escape(cell) + "</" + tag + ">")
+    private static String row(String tag, List<Boolean> shown, String... cells) {
+        return IntStream.range(0, cells.length)
+                .filter(shown::get)
+                .mapToObj(column -> "<" + tag + ">" + escape(cells[column]) + "</" + tag + ">")
                 .collect(Collectors.joining("", "<tr>", "</tr>\n"));
     }
 
-    private String party(String heading, Invoice.Party party) {
+    private String party(String heading, Printout.Side side) {
+        Invoice.Party party = side.party();
         return Stream.of(
                         Optional.of(party.name()),
                         party.address(),
+                        Optional.of(side.country()).filter(code -> !code.isEmpty()),
                         party.taxId().map(id -> text("Tax number") + " " + id),
                         party.phone(),
                         party.bank(),
@@ -156,9 +201,5 @@ record PaperPage(boolean isChinese) {
 
     private static String cents(BigDecimal amount) {
         return String.format(Locale.ROOT, "%,.2f", amount.setScale(2, RoundingMode.HALF_UP));
-    }
-
-    private static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

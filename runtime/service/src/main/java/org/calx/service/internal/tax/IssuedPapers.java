@@ -1,4 +1,4 @@
-package org.calx.service.internal;
+package org.calx.service.internal.tax;
 
 import static org.calx.service.ServiceMethods.list;
 import static org.calx.service.ServiceMethods.query;
@@ -9,12 +9,9 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.calx.service.Invoice;
 import org.calx.service.ServiceMethods;
-import org.calx.service.internal.Papers.Paper;
-import org.calx.service.internal.Papers.Stored;
+import org.calx.service.internal.tax.Papers.Paper;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Field;
@@ -24,8 +21,6 @@ import org.calx.service.store.Transaction;
 public final class IssuedPapers {
     /** The max length of a list. */
     public static final int PAGE_SIZE = 1_000;
-
-    private static final Pattern NUMBER = Pattern.compile("([A-Z0-9-]+)-(\\d{6,18})");
 
     /** Asks for a page of a month's papers. */
     public record PaperQuery(
@@ -40,7 +35,7 @@ public final class IssuedPapers {
             @Field("Its series and its place in it.") String number,
             @Field("What it is.") String title,
             @Field("To whom it was issued.") int accountId,
-            @Field("When it was first asked for.") LocalDate issued,
+            @Field("Its date.") LocalDate issued,
             @Field("Of both amounts.") String currency,
             @Field("The VAT.") BigDecimal tax,
             @Field("With VAT; negative in a credit note.") BigDecimal total) {}
@@ -49,7 +44,7 @@ public final class IssuedPapers {
     public record PaperReprint(
             @Field(value = "Such as RENT-000001.", max = 64) String number,
 
-            @Field("The addressee as it was issued. Without it the page names only the account.")
+            @Field("The addressee as it was issued. Needed only if a request named it, so that it is not stored.")
             Optional<Invoice.Party> buyer,
 
             @Field(
@@ -90,7 +85,7 @@ public final class IssuedPapers {
     private static List<IssuedPaper> page(Transaction sql, PaperQuery query) {
         YearMonth month = new Invoice.Request(query.month(), Invoice.EXAMPLE_REQUEST.buyer()).yearMonth();
         // A cancellation's subject has no month.
-        return Stored.select(
+        return StoredPaper.select(
                         sql,
                         "content LIKE ? ORDER BY series, serial LIMIT ? OFFSET ?",
                         "%\"month\":\"" + month + "\"%",
@@ -99,7 +94,7 @@ public final class IssuedPapers {
                 .stream()
                 .map(paper -> new IssuedPaper(
                         paper.number(),
-                        paper.series().title(),
+                        paper.title(),
                         paper.accountId(),
                         paper.issued(),
                         paper.content().currency(),
@@ -109,15 +104,8 @@ public final class IssuedPapers {
     }
 
     private static Paper reprint(Transaction sql, PaperReprint request) {
-        Matcher number = NUMBER.matcher(request.number());
-        List<Stored> found = number.matches()
-                ? Stored.select(sql, "series = ? AND serial = ?", number.group(1), Long.parseLong(number.group(2)))
-                : List.of();
-        if (found.isEmpty()) {
-            throw ApiException.invalid("number", "is not that of an issued paper");
-        }
-        Stored paper = found.getFirst();
-        Papers.Options options = new Papers.Options(Optional.empty(), request.language());
-        return new Papers(sql, paper.accountId(), paper.issued(), options).reprint(paper, request.buyer());
+        StoredPaper paper = StoredPaper.byNumber(sql, request.number())
+                .orElseThrow(() -> ApiException.invalid("number", "is not that of an issued paper"));
+        return Printout.of(sql, paper, request.buyer(), request.language()).asPaper();
     }
 }

@@ -1,0 +1,76 @@
+package org.calx.acceptance.simulator.venue.money;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import org.calx.acceptance.simulator.venue.story.Action;
+import org.calx.acceptance.simulator.venue.story.Area;
+import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Setup;
+import org.calx.acceptance.simulator.venue.story.Turn;
+import org.calx.acceptance.simulator.venue.story.World;
+
+/** Venues with VAT whose rate changes in mid-story, and customers in several countries. */
+public final class TaxArea implements Area {
+    /** The highest rate of any story. */
+    public static final BigDecimal MAX_RATE = new BigDecimal("0.25");
+
+    private static final List<String> STATUSES = List.of(
+            "'country': 'DE', 'tax_id': 'DE111111111'",
+            "'country': 'FR', 'tax_id': 'FR32123456789'",
+            "'country': 'CN', 'tax_id': '91310000000000000X'",
+            "'country': 'DE'",
+            "'country': 'FR'",
+            "'country': 'US'");
+
+    /** The venue's role; empty if it states no tax. */
+    public static String role(Setup setup) {
+        List<String> roles = List.of("", "agent", "principal");
+        return setup.isChina() ? "principal" : roles.get(setup.random("tax").nextInt(roles.size()));
+    }
+
+    @Override
+    public void configure(Setup setup) {
+        if (!setup.isChina() && !role(setup).isEmpty()) {
+            setup.addSetting(
+                    "vat { role = %s, country = DE, rate = 0.19, changes { %s = %s }, countries.FR.rate = 0.2 }"
+                            .formatted(role(setup), setup.firstDate().plusDays(setup.days() / 2), MAX_RATE));
+            setup.addSetting("vat.seller { name = Venue, address = Berlin, tax-id = DE123456789 }");
+        }
+    }
+
+    @Override
+    public List<Action> actions() {
+        return List.of(
+                Action.of(
+                        "tax.details",
+                        0.5,
+                        turn -> turn.call(
+                                "private/grid.set_billing_details",
+                                "'name': 'Firm %s', 'address': 'Main Street', %s",
+                                turn.customer().accountId(),
+                                turn.pick(STATUSES)),
+                        "private/grid.set_billing_details"),
+                Action.of(
+                        "tax.papers",
+                        0.2,
+                        TaxArea::issue,
+                        "private/grid.issue_open_papers",
+                        "private/records.issue_open_papers"));
+    }
+
+    private static void issue(Turn turn) {
+        turn.call("private/grid.issue_open_papers", "");
+        turn.call("private/records.issue_open_papers", "");
+    }
+
+    @Override
+    public List<Check> open(World world) {
+        return List.of(new TaxCheck(world, new Differences(world)));
+    }
+
+    @Override
+    public Map<String, String> uncalledMethods() {
+        return Map.of("private/records.set_billing_details", "it is for a venue without a compute market");
+    }
+}

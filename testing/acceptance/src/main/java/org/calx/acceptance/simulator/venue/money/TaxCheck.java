@@ -1,0 +1,79 @@
+package org.calx.acceptance.simulator.venue.money;
+
+import static org.calx.acceptance.simulator.venue.story.Rows.sum;
+import static org.calx.acceptance.simulator.venue.story.Rows.where;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.World;
+import tools.jackson.databind.JsonNode;
+
+/** Once all papers are issued, the tax in the books is the tax on them, and none of it can be swept. */
+record TaxCheck(World world, Differences differences) implements Check {
+    private static final List<String> ISSUERS = List.of("private/grid.", "private/records.");
+
+    @Override
+    public void atEnd() {
+        String role = TaxArea.role(world.setup());
+        if (role.isEmpty()) {
+            return;
+        }
+        world.customers()
+                .forEach(customer -> ISSUERS.forEach(issuer -> customer.api().read(issuer + "issue_open_papers", "")));
+        Predicate<JsonNode> inCurrency = where("currency", world.setup().currency());
+        JsonNode money = world.staff()
+                .read("private/records.get_client_money", "")
+                .valueStream()
+                .filter(inCurrency)
+                .findFirst()
+                .orElseThrow();
+        YearMonth month = YearMonth.from(LocalDate.parse(money.get("date").asString()));
+        List<JsonNode> balances = world.staff()
+                .read("private/records.get_books", "'month': '%s'", month)
+                .get("balances")
+                .valueStream()
+                .filter(inCurrency)
+                .toList();
+        BigDecimal output = sum(balances.stream().filter(where("account", "Liabilities:Tax:Output")), "closing")
+                .negate();
+        BigDecimal input = sum(balances.stream().filter(where("account", "Liabilities:Tax:Input")), "closing");
+        BigDecimal sweepable = money.get("sweepable").decimalValue();
+        differences.compare(
+                "books",
+                "what can be swept beside the tax",
+                sweepable,
+                sweepable.min(money.get("excess")
+                        .decimalValue()
+                        .subtract(output)
+                        .add(input)
+                        .max(BigDecimal.ZERO)));
+        List<JsonNode> papers = papers().filter(inCurrency).toList();
+        differences.compare(
+                "books",
+                "the output tax",
+                output,
+                tax(papers, "agent".equals(role) ? "FEES|COMMISSION" : "FEES|RENT|OTHER"));
+        differences.compare("books", "the input tax", input, tax(papers, "SELFBILL"));
+    }
+
+    private Stream<JsonNode> papers() {
+        YearMonth last = YearMonth.from(world.today()).plusMonths(1);
+        return Stream.iterate(
+                        YearMonth.from(world.setup().firstDate()),
+                        month -> !month.isAfter(last),
+                        month -> month.plusMonths(1))
+                .flatMap(month -> ISSUERS.stream().flatMap(issuer -> world.staff()
+                        .read(issuer + "get_papers", "'month': '%s'", month)
+                        .valueStream()));
+    }
+
+    private static BigDecimal tax(List<JsonNode> papers, String series) {
+        return sum(
+                papers.stream().filter(paper -> paper.get("number").asString().matches("(" + series + ")-.*")), "tax");
+    }
+}

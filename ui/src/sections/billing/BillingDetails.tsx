@@ -1,0 +1,58 @@
+import { Form, Loaded, Note, Panel, type Answer } from '../../kit';
+import { useExchange } from '../../services/context';
+import { useInvoiceTexts } from './invoiceTexts';
+
+export interface Details {
+  name: string;
+  address: string;
+  country: string;
+  tax_id?: string;
+}
+
+interface Props {
+  /** The service that keeps them. */
+  service: string;
+  answer: Answer<{ details?: Details }>;
+  mayChange: boolean;
+}
+
+/** Who the account is on its invoices. */
+export function BillingDetails({ service, answer, mayChange }: Props) {
+  const texts = useInvoiceTexts();
+  const { api } = useExchange();
+  return (
+    <Panel title={texts.details}>
+      <Loaded answer={answer}>
+        {({ details }) => (
+          <Form
+            top={<Note>{texts.about}</Note>}
+            fields={[
+              { name: 'name', label: texts.name, defaultValue: details?.name },
+              { name: 'address', label: texts.address, defaultValue: details?.address },
+              {
+                name: 'country',
+                label: texts.country,
+                hint: texts.countryHint,
+                maxLength: 2,
+                defaultValue: details?.country,
+              },
+              {
+                name: 'tax_id',
+                label: texts.taxId,
+                hint: texts.taxIdHint,
+                required: false,
+                defaultValue: details?.tax_id,
+              },
+            ]}
+            submit={texts.save}
+            done={texts.saved}
+            disabled={!mayChange}
+            onSubmit={({ tax_id, ...rest }) =>
+              api.call(`private/${service}.set_billing_details`, { ...rest, tax_id: tax_id || undefined })
+            }
+          />
+        )}
+      </Loaded>
+    </Panel>
+  );
+}

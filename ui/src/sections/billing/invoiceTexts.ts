@@ -1,0 +1,70 @@
+import { useTranslated } from '../section';
+
+const en = {
+  details: 'Billing details',
+  about:
+    'Your country and tax number decide the VAT of later charges. Until you save them, you are taxed as a consumer in the venue’s country.',
+  name: 'Registered name',
+  address: 'Street, postcode and city',
+  country: 'Country',
+  countryHint: 'Two letters, such as DE or FR',
+  taxId: 'VAT or tax number',
+  taxIdHint: 'For a business. Leave it empty if you are a consumer.',
+  save: 'Save details',
+  saved: 'Saved.',
+  lists: { grid: 'Invoices for compute', records: 'Invoices for exchange fees' },
+  none: 'None yet. The venue issues them when it closes a month.',
+  number: 'Number',
+  kind: 'Kind',
+  month: 'Month',
+  tax: 'VAT',
+  total: 'Total',
+  page: 'Download',
+  sale: ' (your sale)',
+  issue: 'Issue now',
+  aboutIssue: 'Issues papers for all that has been billed so far. Later charges get their own.',
+  correct: 'Correct',
+  aboutCorrect:
+    'Cancels this month’s papers if they have another name or address, and issues them again with your billing details. Amounts and tax stay.',
+  older: 'Older',
+  newest: 'Newest',
+  titles: {} as Record<string, string>,
+};
+
+const zh: typeof en = {
+  details: '开票信息',
+  about: '国家和税号决定此后费用的增值税。保存之前，您按交易场所所在国的消费者计税。',
+  name: '注册名称',
+  address: '街道、邮编和城市',
+  country: '国家',
+  countryHint: '两个字母，如 CN 或 DE',
+  taxId: '增值税号或税号',
+  taxIdHint: '企业填写；个人消费者请留空。',
+  save: '保存信息',
+  saved: '已保存。',
+  lists: { grid: '算力账单', records: '手续费账单' },
+  none: '暂无。交易场所月结时开具。',
+  number: '编号',
+  kind: '类型',
+  month: '月份',
+  tax: '增值税',
+  total: '合计',
+  page: '下载',
+  sale: '（您的销售）',
+  issue: '立即开具',
+  aboutIssue: '为目前已计费的全部款项开具单据。此后的费用另行开具。',
+  correct: '更正',
+  aboutCorrect: '如该月单据的名称或地址不符，则予以冲销，并按您的开票信息重开。金额和税额不变。',
+  older: '更早',
+  newest: '最新',
+  titles: {
+    Invoice: '账单',
+    'Credit note': '贷项通知单',
+    'Payout statement': '收款结算单',
+    'Self-billed invoice': '代开账单',
+    'Self-billed credit note': '代开贷项通知单',
+  },
+};
+
+/** The words of invoices and billing details. */
+export const useInvoiceTexts = () => useTranslated({ en, zh });
