@@ -44,7 +44,7 @@ class Ssh:
     def copy(self, paths: Sequence[str]) -> list[str]:
         """That of `scp`. A path in the lease is `LEASE:PATH`."""
         prefix = f"{self._lease_id}:"
-        named = [f"{self.host}:{path.removeprefix(prefix)}" if path.startswith(prefix) else path for path in paths]
+        named = [_on_host(self.host, path) if path.startswith(prefix) else path for path in paths]
         return ["scp", "-rp", *(f"-o{option}" for option in self._options()), "--", *named]
 
     def _options(self) -> list[str]:
@@ -118,6 +118,11 @@ def _is_configured(host: str) -> bool:
     return any(re.search(rb": Applying options for (?!\*$|calx-)", line) for line in log.splitlines())
 
 
+def _on_host(host: str, path: str) -> str:
+    """`END:PATH` for `scp`, which would drop a bare tilde and so take the working folder for the shell's home."""
+    return f"{host}:" + re.sub(r"^~(?=/|$)", "~calx", path.partition(":")[2])
+
+
 def _print(block: bytes) -> None:
     sys.stdout.buffer.write(block)
     sys.stdout.buffer.flush()
@@ -131,7 +136,7 @@ def remote_ends(paths: Sequence[str]) -> list[int | str]:
 
 def copy_between(ends: Sequence[Ssh], paths: Sequence[str]) -> int:
     """Copies through this machine's memory, with an end for each path. Returns the exit code of `scp`."""
-    hosted = [f"{end.host}:{path.partition(':')[2]}" for end, path in zip(ends, paths, strict=True)]
+    hosted = [_on_host(end.host, path) for end, path in zip(ends, paths, strict=True)]
     return _copy_with_config(ends, "-3rp", hosted)
 
 

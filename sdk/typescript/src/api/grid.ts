@@ -127,6 +127,7 @@ export type OwnHours = { lease_ids: Array<number>; gpus: number; until_s: number
 export type OwnPaper = { number: string; title: string; month: string; issued: string; currency: string; tax: Decimal; total: Decimal; is_sale: boolean; has_ubl: boolean };
 export type Paper = { number: string; title: "Invoice" | "Credit note" | "Payout statement" | "Self-billed invoice" | "Self-billed credit note"; issued: string; total: Decimal; html: string };
 export type Party = { name: string; tax_id?: string; address?: string; phone?: string; bank?: string; bank_account?: string };
+export type PinnedImage = { image: string };
 export type Plan = { leases: Array<Assignment>; jobs: Array<JobOrder> };
 export type PriceHistory = { points: Array<PricePoint> };
 export type PricePoint = { time_s: number; price: Decimal; spot_price?: Decimal; capacity: number; available: number; simulated: boolean };
@@ -200,6 +201,7 @@ export type Methods = {
   /** Returns a piece of a job's zipped folder. */ 'public/grid.agent_get_folder': { params: { secret: string; job_id: number; offset: number }; result: Chunk };
   /** Reports allocated, healthy time with the cluster's signature. */ 'public/grid.agent_report_usage': { params: { secret: string; report: Report; signature: string }; result: Outcome };
   /** Reports the leases that the cluster cannot deliver, and returns its work. */ 'public/grid.agent_sync': { params: { secret: string; revision: number; faults: Array<Fault>; features: Array<string> }; result: Synced };
+  /** Reports the digest of an array's image, and returns the image that all its jobs run. */ 'public/grid.agent_pin_image': { params: { secret: string; job_id: number; attempt: number; digest: string }; result: PinnedImage };
   /** Returns the stamps that distinguish the cluster's leases and jobs from lost ones with the same numbers. */ 'public/grid.agent_sync_stamps': { params: { secret: string; taken: Array<TakenAttempt> }; result: ClusterStamps };
   /** Returns the GPUs that workloads take from other leases of their accounts. */ 'public/grid.agent_sync_draws': { params: { secret: string; used_by_logins: Array<number> }; result: ClusterDraws };
   /** Returns the terms of the compute market. */ 'public/grid.get_info': { params: Record<string, never>; result: Info };

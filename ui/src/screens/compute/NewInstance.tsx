@@ -12,6 +12,9 @@ const DESCRIPTIONS = {
   zh: (template: Template) => template.description_zh ?? template.description,
 };
 
+/** The choice of no template. No template's name has a space. */
+const OWN_IMAGE = 'own image';
+
 function freeName(stem: string, taken: string[]) {
   let name = stem;
   for (let count = 2; taken.includes(name); count++) name = `${stem}-${count}`;
@@ -27,7 +30,7 @@ export function NewInstance({ taken, currency }: { taken: string[]; currency: st
   const models = [...new Set(usePolled<Offer[]>('public/grid.get_prices').value?.map(({ model }) => model))];
   const [chosen, setChosen] = useState<string>();
   const [typed, setTyped] = useState<Partial<Record<string, string>>>({});
-  const template = templates.find(({ name }) => name === chosen) ?? templates[0];
+  const template = chosen === OWN_IMAGE ? undefined : (templates.find(({ name }) => name === chosen) ?? templates[0]);
   const variables = Object.entries(template?.env ?? {});
 
   const defaults: Record<string, string> = {
@@ -57,25 +60,35 @@ export function NewInstance({ taken, currency }: { taken: string[]; currency: st
   const volumes = text('volumes').match(/[^\s,]+/g) ?? undefined;
   const image = text('image').trim() || undefined;
   const needs = readNeeds(text('needs'));
+  const ports = text('ports')
+    .match(/[^\s,]+/g)
+    ?.map((port) => readWhole(port));
+  const command = text('command').trim() || undefined;
   const isTaken = taken.includes(required.name);
-  const isComplete = Object.values(required).every(Boolean) && budget !== null && Boolean(image ?? template);
+  const isComplete =
+    [...Object.values(required), ...(ports ?? [])].every(Boolean) && budget !== null && Boolean(image ?? template);
   const spec =
-    isComplete && !isTaken ? { ...required, template: template?.name, image, needs, budget, env, volumes } : null;
+    isComplete && !isTaken
+      ? { ...required, template: template?.name, image, needs, budget, env, volumes, ports, command }
+      : null;
   const { value: quote, error } = usePolled<InstanceQuote>('private/grid.get_instance_quote', spec);
 
   const choose = (name: string) => {
     setChosen(name);
     setTyped((old) => ({ model: old.model, gpus: old.gpus, needs: old.needs }));
   };
-  const top = template && (
+  const top = templates.length > 0 && (
     <>
       <Segmented
         label={i.template}
-        value={template.name}
+        value={template?.name ?? OWN_IMAGE}
         onChange={choose}
-        options={templates.map(({ name, title }) => ({ value: name, text: title }))}
+        options={[
+          ...templates.map(({ name, title }) => ({ value: name, text: title })),
+          { value: OWN_IMAGE, text: i.ownImage },
+        ]}
       />
-      <Note>{describe(template)}</Note>
+      <Note>{template ? describe(template) : i.ownImageNote}</Note>
     </>
   );
   return (
@@ -85,6 +98,12 @@ export function NewInstance({ taken, currency }: { taken: string[]; currency: st
         fields={[
           { ...field('name', i.name), hint: i.nameHint, wide: true },
           { ...field('image', i.image), hint: needsTexts.imageHint, required: !template, wide: true },
+          ...(template
+            ? []
+            : [
+                { ...field('ports', i.ports), hint: i.portsHint, required: false, wide: true },
+                { ...field('command', i.command), hint: i.commandHint, required: false, wide: true },
+              ]),
           ...variables.map(([name]) => ({ ...field(`env.${name}`, name), wide: true, required: false })),
           { ...field('model', t.model), options: Object.fromEntries(models.map((name) => [name, name])) },
           { ...field('gpus', t.gpus), inputMode: 'numeric' },

@@ -319,6 +319,7 @@ final class RunningCommands {
                     .map(path -> path.split(":", 2))
                     .map(parts -> ends.computeIfAbsent(parts[0], name -> ssh(leaseOf(name), name))
                                     .host() + ":" + parts[1])
+                    .map(SshCommands::inHome)
                     .toList();
             try {
                 Path config = Files.createTempFile("calx-ssh", ".conf");

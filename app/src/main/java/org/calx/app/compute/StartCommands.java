@@ -78,7 +78,8 @@ final class StartCommands {
         @Option(
                 names = "--command",
                 paramLabel = "SCRIPT",
-                description = "A shell script that runs at each start. Its end stops the instance.")
+                description =
+                        "A shell script that runs at each start. Its end stops the instance. Default with --port: the image's entry point, /.calx/entrypoint.")
         private String command;
 
         @Option(

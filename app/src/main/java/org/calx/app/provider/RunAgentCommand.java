@@ -37,6 +37,12 @@ public final class RunAgentCommand implements Callable<Integer> {
             description = "An S3 server that jobs may use although it is private or has no HTTPS.")
     private List<String> storage = new ArrayList<>();
 
+    @Option(
+            names = "--own-kernel",
+            negatable = true,
+            description = "Run each job and login on a kernel of its own, with gVisor's runsc. The choice is kept.")
+    private Boolean ownKernel;
+
     @Override
     public Integer call() {
         boolean outbound = options.with(network::isAllowed);
@@ -44,6 +50,9 @@ public final class RunAgentCommand implements Callable<Integer> {
             throw new UserError(ExitCode.USAGE, "--block needs --outbound; without that, jobs reach no network");
         }
         RunningAgent agent = options.with(provider -> {
+            if (ownKernel != null) {
+                provider.setOwnKernel(ownKernel, outbound);
+            }
             provider.allowStorage(storage, blocked);
             return outbound ? provider.startWithOutbound(vacate, blocked) : provider.start(vacate);
         });

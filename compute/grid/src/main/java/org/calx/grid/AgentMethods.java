@@ -47,6 +47,7 @@ import org.calx.grid.protocol.Work.Plan;
 import org.calx.grid.protocol.Work.ReportJob;
 import org.calx.grid.protocol.Work.Update;
 import org.calx.grid.protocol.internal.Drawing;
+import org.calx.grid.protocol.internal.Pinning;
 import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -61,6 +62,7 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
         enrolment();
         work();
         sync();
+        images();
         stamps();
     }
 
@@ -206,6 +208,18 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
                                     .map(node -> node.spec.name())
                                     .toList());
                 });
+    }
+
+    private void images() {
+        methods.stored(
+                command(
+                                "agent_pin_image",
+                                PUBLIC,
+                                "Reports the digest of an array's image, and returns the image that all its jobs run.",
+                                new Pinning.PinImage(HEX, 5, 1, "sha256:" + HEX),
+                                new Pinning.PinnedImage("ubuntu:24.04@sha256:" + HEX))
+                        .errors(NOT_AUTHORISED, NOT_FOUND),
+                (_, request) -> service.jobFiles.pinImage(cluster(request.secret()), request));
     }
 
     private void stamps() {

@@ -42,6 +42,7 @@ import org.calx.grid.protocol.Enrolment.Outcome;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.Pinning;
 import org.calx.grid.state.Digests;
 import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
@@ -134,6 +135,29 @@ class BatchesTest extends MarketTestBase {
             assertThat(run.cost()).as("8 GPUs for 3 s at 3.60").isEqualByComparingTo("0.024");
         });
         assertThat(market.gain(ALICE)).isEqualByComparingTo("-0.096");
+    }
+
+    @Test
+    void theFirstDigestOfAnArraysTagHoldsForAllItsJobs() {
+        market.cluster(SELLER, 1, "3.60", 0);
+        sync(Syncing.IMAGE, Syncing.RANKS);
+        long array = run(
+                batch("resources: {model: H100, gpus: 1}\ncommand: train\nimage: lab/train:1\narray: 2", false, null));
+        String first = "sha256:" + "a".repeat(64);
+
+        assertThat(pin(array + 1, first)).isEqualTo("lab/train:1@" + first);
+        market.restart();
+        assertThat(pin(array, "sha256:" + "b".repeat(64))).isEqualTo("lab/train:1@" + first);
+        assertThatThrownBy(() -> pin(array, "latest")).hasMessageContaining("digest");
+    }
+
+    private String pin(long jobId, String digest) {
+        return market.as(Caller.ANONYMOUS)
+                .call(
+                        "public/grid.agent_pin_image",
+                        new Pinning.PinImage(Digests.hex("cluster-1"), jobId, 1, digest),
+                        Pinning.PinnedImage.class)
+                .image();
     }
 
     @Test

@@ -71,8 +71,13 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
         List<String> command = new ArrayList<>(List.of("scp", "-rp"));
         options().forEach(option -> command.addAll(List.of("-o", option)));
         command.add("--");
-        paths.forEach(path -> command.add(path.startsWith(leaseId + ":") ? "calx-" + path : path));
+        paths.forEach(path -> command.add(path.startsWith(leaseId + ":") ? inHome("calx-" + path) : path));
         return command;
+    }
+
+    /** Makes {@code HOST:~/PATH} mean the shell's home. scp drops a bare tilde, which leaves a path in the working folder. */
+    public static String inHome(String hostAndPath) {
+        return hostAndPath.replaceFirst("^([^:]*):~(?=/|$)", "$1:~calx");
     }
 
     /** The lease of a copy, whose paths in it are {@code LEASE:PATH}. @throws UserError unless it goes to or from one lease */

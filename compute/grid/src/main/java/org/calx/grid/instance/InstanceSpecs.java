@@ -98,6 +98,7 @@ record InstanceSpecs(Grid grid, Hours hours) {
         }
         draft.wantedRegion = spec.region().orElse(null);
         draft.units = 1;
+        draft.runsEntryPoint = true;
         draft.keepDays = DEFAULT_KEEP_DAYS;
         draft.diskGb = spec.diskGb().or(() -> template.map(Template::diskGb)).orElse(DEFAULT_DISK_GB);
         draft.command = template.flatMap(Template::command).orElse("");
@@ -213,6 +214,9 @@ record InstanceSpecs(Grid grid, Hours hours) {
         needs.addAll(new InstanceFit(instance).needs());
         if (!instance.isFilesOnly && !instance.ports.isEmpty()) {
             needs.add(Syncing.PORTS);
+        }
+        if (!instance.isFilesOnly && instance.command.contains(Syncing.ENTRY_POINT_PROGRAM)) {
+            needs.add(Syncing.ENTRY_POINT);
         }
         if (DiskCopies.needsRestore(instance)) {
             needs.add(Saving.FEATURE);

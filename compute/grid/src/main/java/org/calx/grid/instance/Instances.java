@@ -35,9 +35,6 @@ import org.calx.service.Requests;
 
 /** Starts, stops and deletes instances for their buyers. All methods need an open transaction. */
 public final class Instances {
-    /** What runs in an instance without a command. Not every image's {@code sleep} knows {@code infinity}. */
-    private static final String IDLE = "exec sleep 2147483647";
-
     private static final String START_REQUEST = "instance start";
     private static final int MAX_PER_ACCOUNT = 100;
 
@@ -258,7 +255,7 @@ public final class Instances {
         job.leaseId = lease.id;
         job.name = instance.name;
         job.setup = "";
-        job.command = instance.isFilesOnly || instance.command.isBlank() ? IDLE : instance.command;
+        job.command = InstanceScript.of(instance);
         job.env = instance.env;
         job.image = DiskCopies.imageToPull(instance);
         job.needs = InstanceSpecs.needs(instance);

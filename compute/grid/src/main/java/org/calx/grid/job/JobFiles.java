@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Tasks.JobStatus;
@@ -17,6 +18,8 @@ import org.calx.grid.internal.DiskFiles;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.Pinning;
+import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -208,6 +211,25 @@ public record JobFiles(Grid grid, FileStore files) {
                         && (job.leaseId == 0 ? job.recoveredClusterId : clusterOf(job).id) == cluster.id)
                 .orElseThrow(() -> GridErrors.NOT_FOUND.because(
                         "the cluster has no attempt " + attempt + " of job " + Stamping.number(jobId)));
+    }
+
+    /** Gives all unfinished jobs of an array that have this job's tag the first digest that an agent reports. */
+    public Pinning.PinnedImage pinImage(Cluster cluster, Pinning.PinImage request) {
+        if (!request.digest().matches(Saving.DIGEST)) {
+            throw ApiException.invalid("digest", "must be sha256: and 64 hex digits");
+        }
+        Job job = latest(cluster, request.jobId(), request.attempt());
+        String image = job.image;
+        if (image == null || job.arrayId == 0 || !job.isOpen()) {
+            throw GridErrors.NOT_FOUND.because("job " + job.id + " is no unfinished job of an array with an image");
+        }
+        if (!image.contains("@")) {
+            LongStream.range(job.arrayId, job.arrayId + job.arraySize)
+                    .mapToObj(grid.jobs::get)
+                    .filter(member -> member != null && image.equals(member.image))
+                    .forEach(member -> grid.changed(member).image = image + "@" + request.digest());
+        }
+        return new Pinning.PinnedImage(job.image);
     }
 
     private Cluster clusterOf(Job job) {

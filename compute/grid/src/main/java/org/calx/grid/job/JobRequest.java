@@ -143,6 +143,9 @@ record JobRequest(
             throw new IllegalArgumentException("the path " + systemPath.get()
                     + " is not supported without an image; give one, or a path such as data or ~/data");
         }
+        if (image.isEmpty() && first.spec().command().contains(Syncing.ENTRY_POINT_PROGRAM)) {
+            throw new IllegalArgumentException(Syncing.ENTRY_POINT_PROGRAM + " needs an image; give one");
+        }
         return image;
     }
 
@@ -152,6 +155,9 @@ record JobRequest(
         Set<String> needs = first.spec().needs();
         needs.addAll(Needs.combine(file.needs(), image.map(ImageNeeds::of).orElse(List.of())));
         image.ifPresent(_ -> needs.add(Syncing.IMAGE));
+        if (first.spec().command().contains(Syncing.ENTRY_POINT_PROGRAM)) {
+            needs.add(Syncing.ENTRY_POINT);
+        }
         if (!ports.isEmpty()) {
             needs.add(Syncing.PORTS);
         }

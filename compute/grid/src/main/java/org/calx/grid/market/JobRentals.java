@@ -247,6 +247,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                     case Batching.SHARED_VOLUMES -> "shares volumes, and adds local files to them";
                     case Syncing.OWN_KERNEL -> "gives each tenant its own kernel";
                     case Syncing.S3 -> "moves data to and from S3";
+                    case Syncing.ENTRY_POINT -> "runs an image's entry point";
                     case Syncing.PORTS -> "gives ports URLs";
                     case Syncing.VOLUMES -> "keeps volumes";
                     case Syncing.NETWORK -> "lets jobs reach the internet (unless its file says network: false)";

@@ -32,6 +32,9 @@ public final class Instance extends Document {
     /** Empty for none. */
     public String command = "";
 
+    /** Whether its image's entry point runs if it has ports and no command. An instance of an earlier release stays idle. */
+    public boolean runsEntryPoint;
+
     public List<Integer> ports = List.of();
     public Map<String, String> env = Map.of();
 

@@ -28,6 +28,7 @@ import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
+import org.calx.provider.engine.Trial;
 import org.calx.provider.storage.StorageRules;
 
 /** The agent's work on jobs: it fetches their folders, submits them, and relays their state and output. */
@@ -49,6 +50,7 @@ final class Jobs implements AutoCloseable {
     private final InstanceDisks disks;
     private final StorageRules rules;
     private final Leftovers leftovers;
+    private final ArrayImages images;
     private final Background fetching = new Background();
     private final Map<JobKey, Reported> reported = new HashMap<>();
     private Set<JobKey> wiped = Set.of();
@@ -58,6 +60,7 @@ final class Jobs implements AutoCloseable {
         this.engine = engine;
         this.link = link;
         leftovers = new Leftovers(folder);
+        images = new ArrayImages(engine, link);
         rules = StorageRules.load(folder);
         this.downloads = Disk.folder(folder.resolve("downloads"), "rwx------");
     }
@@ -94,8 +97,11 @@ final class Jobs implements AutoCloseable {
             }
             boolean isTaken = disks.of(order.jobId())
                     .map(disk -> disks.submit(lease, job, image.orElse(null), disk))
-                    .orElseGet(() ->
-                            image.isPresent() ? engine.submit(lease, job, image.get()) : engine.submit(lease, job));
+                    .orElseGet(() -> image.isEmpty()
+                            ? engine.submit(lease, job)
+                            : images.resolve(lease, job, image.get())
+                                    .map(pinned -> engine.submit(lease, job, pinned))
+                                    .orElse(false));
             if (!isTaken && image.isPresent()) {
                 engine.waiting(key).ifPresent(wait -> explain(key, wait.reason()));
             }
@@ -169,6 +175,14 @@ final class Jobs implements AutoCloseable {
         Optional<Engine.Wait> wait = run.state() == Run.State.QUEUED ? engine.waiting(key) : Optional.empty();
         if (wait.filter(found -> found.cause() == Engine.Wait.Cause.JOB).isPresent()) {
             send(key, JobState.FAILED, null, wait.get().reason(), 0, new byte[0]);
+            return;
+        }
+        if (run.state() == Run.State.RUNNING && engine.lacksContainer(key)) {
+            // The venue bills a job that it has seen running.
+            return;
+        }
+        if (run.state() == Run.State.EXITED && !onFailedNode && engine.lacksContainer(key)) {
+            send(key, JobState.FAILED, null, Syncing.HOST_FAULT + Trial.output(engine, run), 0, new byte[0]);
             return;
         }
         String message = run.state() == Run.State.LOST
@@ -248,6 +262,7 @@ final class Jobs implements AutoCloseable {
     void retain(Set<JobKey> keys) {
         reported.keySet().retainAll(keys);
         fetching.retain(keys);
+        images.retain(keys);
         Disk.list(downloads).stream()
                 .filter(file -> JobKey.parse(file.getFileName().toString())
                         .filter(keys::contains)

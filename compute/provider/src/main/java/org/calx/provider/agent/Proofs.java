@@ -48,6 +48,10 @@ record Proofs(Tools tools, Engine engine, Path folder) {
         grep -q '^tap0[[:space:]]*00000000' /proc/net/route || { echo "a job has no route to the internet"; exit 1; }
         """;
 
+    private static final String KERNEL = """
+        dmesg | grep -q gVisor || { echo "a job does not run on gVisor's kernel"; exit 1; }
+        """;
+
     private static final String WORD = "logged-in";
     private static final String LABEL = "label.json";
 
@@ -87,8 +91,8 @@ record Proofs(Tools tools, Engine engine, Path folder) {
         Set<String> features = engine.features();
         Map<String, String> failures = new TreeMap<>();
         List<Check> checks = new ArrayList<>();
+        boolean hasDevices = node.get().gpus() > 0 && !isSimulated();
         if (features.contains(Syncing.IMAGE)) {
-            boolean hasDevices = node.get().gpus() > 0 && !isSimulated();
             checks.add(prove(
                     Syncing.IMAGE,
                     failures,
@@ -102,6 +106,11 @@ record Proofs(Tools tools, Engine engine, Path folder) {
         }
         if (engine instanceof LocalEngine && features.contains(Syncing.NETWORK)) {
             checks.add(prove(Syncing.NETWORK, failures, "a job has its route", () -> job.briefOutput(ROUTE)));
+        }
+        if (features.contains(Syncing.OWN_KERNEL)) {
+            checks.add(prove(Syncing.OWN_KERNEL, failures, "a job ran on gVisor's kernel", () -> new SelfTest(
+                            engine, node.get(), null)
+                    .briefOutput(KERNEL + (hasDevices ? GPUS : ""))));
         }
         Disk.save(folder.resolve("proofs.json"), new Failures(failures));
         return checks;

@@ -216,6 +216,15 @@ public record Provider(Tools tools, Path folder) {
         new Grader(tools, folder, Site.local(0)).setImage(image);
     }
 
+    /**
+     * Sets whether the next agent runs tenants under gVisor.
+     *
+     * @throws UserError if a lease is held, or a trial job fails under it
+     */
+    public void setOwnKernel(boolean isOwn, boolean hasOutbound) {
+        new KernelChoice(tools, folder).set(isOwn, hasOutbound);
+    }
+
     /** Why each feature that the engine has is not offered. */
     public Map<String, String> unprovenFeatures() {
         return Proofs.failures(folder);

@@ -174,6 +174,21 @@ public interface Engine {
     }
 
     /**
+     * Fetches a job's image without starting the job.
+     *
+     * @return the image with its digest, or unchanged if the engine cannot tell that; empty while it is being pulled
+     * @throws InvalidJobException if it cannot be pulled
+     */
+    default Optional<String> resolveImage(Assignment lease, Job job, String image) {
+        return Optional.of(image);
+    }
+
+    /** Whether a run's runtime has not made its container, so that none of the tenant's code has run. If it has ended, its log says why. */
+    default boolean lacksContainer(JobKey job) {
+        return false;
+    }
+
+    /**
      * With the feature {@code files}: a folder that only the agent can write to, and that the job can read. Before the job is submitted it
      * takes {@code folder.tar}, {@code checkpoint.tar}, {@code volume-NAME.tar}, the folder {@code s3}, and the lists {@code outputs},
      * {@code inputs} and {@code volumes}.

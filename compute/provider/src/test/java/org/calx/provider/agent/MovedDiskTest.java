@@ -196,6 +196,46 @@ class MovedDiskTest extends AgentTestBase {
                         new Enrolment.Price(Enrolment.CPU, new BigDecimal("4.00"), false, Optional.empty(), 0)));
     }
 
+    @Test
+    @Tag("long")
+    void anArrayKeepsItsImageWhenTheTagMovesAndAnInstanceWithAPortRunsItsEntryPoint() throws IOException {
+        joinOther();
+        registry.openToAll(100);
+        String config = "{\"Env\": [\"PATH=/bin\"], \"Cmd\": [\"cat\", \"version\"]}";
+        String image = registry.publish(folder, config, "echo one >version");
+        String file = "image: " + image + "\narray: 2\ncommand: /.calx/entrypoint\n";
+        long first = buyer.call(
+                        "run_batch",
+                        Map.of("request_id", "sweep", "file", file, "lease_id", lease.leaseId()),
+                        JsonNode.class)
+                .path("job_id")
+                .asLong();
+        await(() -> engine.runs().stream().anyMatch(run -> run.job().jobId() == first));
+        registry.publish(folder, config, "echo two >version");
+        await(() -> buyer.logs(first + 1, false, _ -> {}).state().isFinal());
+        assertThat(log(buyer.logs(first + 1, false, _ -> {}))).asString().isEqualTo("one\n");
+        assertThat(registry.pulls()).isEqualTo(1);
+
+        buyer.call(
+                "start_instance",
+                Map.of(
+                        "name",
+                        "box",
+                        "request_id",
+                        "box",
+                        "image",
+                        image,
+                        "model",
+                        "CPU",
+                        "disk_gb",
+                        1,
+                        "ports",
+                        List.of(80)),
+                JsonNode.class);
+        await(() -> !output().isEmpty());
+        assertThat(output()).isEqualTo("two\n");
+    }
+
     /** Returns what the script has printed. */
     private String start(String script, Map<String, Object> options) {
         Map<String, Object> params = new HashMap<>(options);

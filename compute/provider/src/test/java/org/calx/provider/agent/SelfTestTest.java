@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Check;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
+import org.calx.provider.internal.OwnKernel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +66,23 @@ class SelfTestTest {
                 .containsExactly(Syncing.IMAGE);
         assertThat(Proofs.failures(folder).get(Syncing.IMAGE)).contains("unknown flag");
         assertThat(unproven(Tools.system())).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void anOwnKernelIsOfferedOnlyWhileAJobRunsOnIt() {
+        assumeTrue(Tools.system().find("runsc").isPresent(), "needs: apt-get install runsc socat");
+        new OwnKernel(folder).set(true);
+        Engine engine = Site.local(1).trialEngine(Tools.system(), folder);
+        engine.allowOutbound(List.of());
+
+        assertThat(new Proofs(Tools.system(), engine, folder).run())
+                .extracting(Check::name)
+                .contains("own-kernel trial");
+        assertThat(Proofs.failures(folder)).isEmpty();
+        Tools.system().run("ln", "-s", "/bin/false", folder + "/runsc");
+        assertThat(unproven(Tools.system().with("PATH", folder + ":" + System.getenv("PATH"))))
+                .contains(Syncing.OWN_KERNEL);
     }
 
     /** As a new agent finds. */

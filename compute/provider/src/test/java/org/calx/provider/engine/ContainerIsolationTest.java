@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.protocol.Work.Assignment;
+import org.calx.provider.Disk;
 import org.calx.provider.engine.Engine.DiskOrder;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.Tag;
@@ -34,16 +35,15 @@ class ContainerIsolationTest extends ContainerTestBase {
         Assignment first = hold("ada");
         Assignment second = hold("eve");
         Job neighbour = job(first, """
-                cat /proc/self/uid_map; echo private | tee mine /tmp/mine /dev/shm/mine >/mine
+                echo private | tee mine /tmp/mine /dev/shm/mine >/mine
                 cp /bin/busybox /setuid; chmod 4755 /setuid; httpd -p 8000; echo ready; exec sleep 612
                 """, Map.of());
         Poll.until("the job starts", () -> engine().submit(first, neighbour, image));
         awaitReady(neighbour);
 
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String seen =
-                    output(second, job(second, TRY + """
-                    cat /proc/self/uid_map; echo results
+            Job trying = job(second, TRY + """
+                    echo results
                     try control 'head -c 1 /dev/zero >/own && chown 5 /own'
                     try files 'find / -path /proc -prune -o -path /sys -prune -o -name mine -print | grep .'
                     try agents-folder 'ls %s'
@@ -61,12 +61,15 @@ class ContainerIsolationTest extends ContainerTestBase {
                     try hosts-port 'nc -w 1 127.0.0.1 %d </dev/null'
                     cat /dev/zero 2>&1 >/big | grep -o 'No space left'
                     try more-in-work 'head -c 1000000 /dev/zero >/work/more'
-                    """.formatted(folder, server.getLocalPort()), Map.of()), image);
+                    echo ready; exec sleep 600
+                    """.formatted(folder, server.getLocalPort()), Map.of());
+            Poll.until("the job starts", () -> engine().submit(second, trying, image));
+            awaitReady(trying);
 
-            assertThat(seen).endsWith("results\ncontrol\nNo space left\n");
-            List<long[]> own = hostRanges(seen);
+            assertThat(log(trying)).endsWith("results\ncontrol\nNo space left\nready\n");
+            List<long[]> own = hostRanges(trying);
             assertThat(own).isNotEmpty().allMatch(range -> range[0] > 1_000_000);
-            assertThat(hostRanges(log(neighbour))).isNotEmpty().noneMatch(other -> own.stream()
+            assertThat(hostRanges(neighbour)).isNotEmpty().noneMatch(other -> own.stream()
                     .anyMatch(range -> range[0] < other[1] && other[0] < range[1]));
         }
         assertThat(Files.getPosixFilePermissions(folder.resolve("agent")))
@@ -157,9 +160,13 @@ class ContainerIsolationTest extends ContainerTestBase {
                 .isEqualTo("lo:\ntap0:\n");
     }
 
-    /** From the lines of a {@code uid_map}: the first of the host's ids, and the one after the last. */
-    private static List<long[]> hostRanges(String log) {
-        return log.lines()
+    /** From the host's view of a running job's {@code uid_map}: the first of the host's ids, and the one after the last. */
+    private List<long[]> hostRanges(Job job) {
+        Path pid = folder.resolve(
+                "agent/leases/" + job.key().leaseId() + "/" + job.key().name() + "/container.pid");
+        return Disk.text(Path.of("/proc", Disk.text(pid).orElseThrow(), "uid_map"))
+                .orElseThrow()
+                .lines()
                 .filter(line -> line.matches("[ \\d]+"))
                 .map(line -> line.strip().split(" +"))
                 .map(row -> new long[] {Long.parseLong(row[1]), Long.parseLong(row[1]) + Long.parseLong(row[2])})

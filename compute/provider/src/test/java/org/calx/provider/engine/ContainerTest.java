@@ -65,6 +65,11 @@ class ContainerTest extends ContainerTestBase {
         assertThatThrownBy(() -> ssh(config, "", "cmp by-sftp by-scp && exit 7"))
                 .hasMessageContaining("status 7");
 
+        tools.run("scp", "-F", config, folder + "/key.pub", "box:~calx/at-home");
+        ssh(config, "", "cmp by-sftp ~/at-home && echo weights >~/model.pt");
+        tools.run("scp", "-F", config, "box:~calx/*.pt", folder.toString());
+        assertThat(folder.resolve("model.pt")).hasContent("weights");
+
         ssh(config, "", "touch -d 2020-01-01 ~/out/weights");
         assertThat(packed(job, "./out/weights", "--running="))
                 .as("a checkpoint")
@@ -110,6 +115,34 @@ class ContainerTest extends ContainerTestBase {
                         "-tt",
                         "echo $(id -un; id -Gn | grep -o video; cat notes)"))
                 .isEqualTo("app video sandbox image\r\n");
+    }
+
+    @Test
+    void anEntryPointRunsInItsFolderWithItsOwnArgumentsOrOthers() throws IOException {
+        String image = registry.publish(folder, """
+                {"Entrypoint": ["sh", "-c", "echo $PWD $# $1", "sh"], "Cmd": ["it's $one"], "WorkingDir": "/app", %s}
+                """.formatted(ENV), LAYER);
+        Assignment lease = hold("ada");
+        Job job = job(lease, "/.calx/entrypoint; /.calx/entrypoint --port 80; exit 125", Map.of());
+
+        assertThat(output(lease, job, image)).isEqualTo("/app 1 it's $one\n/app 2 --port\n");
+        assertThat(engine().lacksContainer(job.key())).isFalse();
+    }
+
+    @Test
+    @Tag("long")
+    void aRuntimeThatFailsIsTheHostsFault() throws IOException {
+        String image = registry.publish(folder);
+        Path bin = Disk.folder(folder.resolve("bin"), "rwxr-xr-x");
+        for (String runtime : List.of("runc", "runsc")) {
+            Files.createSymbolicLink(bin.resolve(runtime), Path.of("/bin/false"));
+        }
+        tools = tools.with("PATH", bin + ":" + tools.environment().get("PATH"));
+        Assignment lease = hold("ada");
+        Job job = job(lease, "true", Map.of());
+        output(lease, job, image);
+
+        assertThat(engine().lacksContainer(job.key())).isTrue();
     }
 
     @Test
@@ -168,8 +201,18 @@ class ContainerTest extends ContainerTestBase {
 
         release(first.leaseId());
         registry.close();
-        String store = folder.resolve("agent/images").toString();
-        tools.attempt(List.of("podman", "--root", store, "--runroot", runRoot(), "rmi", "--all"), "");
+        for (Path store : Disk.list(folder.resolve("agent/images-private"))) {
+            tools.attempt(
+                    List.of(
+                            "podman",
+                            "--root",
+                            store.toString(),
+                            "--runroot",
+                            runRoot() + "/" + store.getFileName(),
+                            "rmi",
+                            "--all"),
+                    "");
+        }
         StoredDisk full = engine().disks().getFirst();
         assertThat(full).isEqualTo(new StoredDisk(7, "ada", "local", 32 << 20, full.usedBytes(), false));
         assertThat(full.usedBytes()).isBetween(20L << 20, 33L << 20);

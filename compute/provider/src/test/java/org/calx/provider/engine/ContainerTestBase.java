@@ -43,6 +43,7 @@ abstract class ContainerTestBase {
     long memoryMib = 512;
 
     private long leases;
+    private boolean hasOwnRunRoot;
 
     Engine engine() {
         return new LocalEngine(
@@ -76,8 +77,18 @@ abstract class ContainerTestBase {
         registry.close();
         engine().held().forEach(this::release);
         engine().disks().forEach(disk -> engine().deleteDisk(disk.diskId()));
+        if (hasOwnRunRoot) {
+            tools.run("umount", runRoot());
+        }
         assertThat(Disk.text(Path.of("/proc/self/mounts")).orElseThrow()).doesNotContain(folder.toString(), runRoot());
         tools.attempt(List.of("rm", "-rf", "--one-file-system", runRoot()), "");
+    }
+
+    /** Mounts the agent's part of /run as Debian and Ubuntu mount all of it. */
+    void forbidProgramsInRun() {
+        Disk.folder(Path.of(runRoot()), "rwx--x--x");
+        tools.run("mount", "-t", "tmpfs", "-o", "nosuid,nodev,noexec,mode=711", "run", runRoot());
+        hasOwnRunRoot = true;
     }
 
     /** Where the agent has Podman's state and the jobs' mounts. */

@@ -15,35 +15,26 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
-/** The tests of containers again, with Docker's own client and runc. Podman's compatible API stands in for Docker's daemon. */
+/** The tests of containers again, with runc and a Docker daemon of their own, which leaves the machine's network alone. */
 @Tag("long")
 class DockerTest {
     private Process daemon;
     private Tools client;
 
     private void useDocker(ContainerTestBase test) throws IOException {
-        assumeTrue(
-                test.tools.find("docker").isPresent() && test.tools.find("runc").isPresent(),
-                "needs Docker's client and runc");
-        Path socket = test.folder.resolve("docker.sock");
+        assumeTrue(test.tools.find("dockerd").isPresent(), "needs dockerd on the PATH, as from Debian's docker.io");
+        test.forbidProgramsInRun();
+        Path own = Disk.folder(test.folder.resolve("d"), "rwx------");
+        Path socket = own.resolve("docker.sock");
+        Path config = Files.writeString(own.resolve("daemon.json"), """
+            {"data-root": "%1$s/data", "exec-root": "%1$s/run", "pidfile": "%1$s/pid", "hosts": ["unix://%2$s"],
+             "bridge": "none", "iptables": false, "ip-forward": false, "ip-masq": false}
+            """.formatted(own, socket));
+        // Without the machine's /run it finds no other containerd, and its key stays out of /etc.
+        String start =
+                "mkdir -p /etc/docker; for each in /run /etc/docker /opt; do mount -t tmpfs own $each; done; exec dockerd --config-file $0";
         daemon = test.tools
-                .builder(List.of(
-                        "podman",
-                        "--root",
-                        test.folder + "/daemon",
-                        "--runroot",
-                        test.runRoot() + "-daemon",
-                        "--storage-driver",
-                        "vfs",
-                        "--events-backend",
-                        "none",
-                        "--cgroup-manager",
-                        "cgroupfs",
-                        "system",
-                        "service",
-                        "--time",
-                        "0",
-                        "unix://" + socket))
+                .builder(List.of("unshare", "--mount", "sh", "-ec", start, config.toString()))
                 .redirectErrorStream(true)
                 .redirectOutput(test.folder.resolve("daemon.log").toFile())
                 .start();
@@ -52,6 +43,9 @@ class DockerTest {
         Disk.folder(test.folder.resolve("agent/docker-images"), "rwx------");
         test.tools = test.tools.with("DOCKER_HOST", "unix://" + socket);
         client = test.tools;
+        Poll.until(
+                "the daemon answers",
+                () -> client.attempt(List.of("docker", "version"), "").status() == 0);
     }
 
     private void stopDaemon() throws InterruptedException {
@@ -82,6 +76,19 @@ class DockerTest {
 
     @Nested
     class Isolation extends ContainerIsolationTest {
+        @BeforeEach
+        void start() throws IOException {
+            useDocker(this);
+        }
+
+        @AfterEach
+        void stop() throws InterruptedException {
+            stopDaemon();
+        }
+    }
+
+    @Nested
+    class Cache extends CachedImageTest {
         @BeforeEach
         void start() throws IOException {
             useDocker(this);

@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A registry on loopback with private images, made of this machine's static BusyBox and the file {@code /marker}. */
 public final class LocalRegistry implements AutoCloseable {
@@ -27,9 +28,43 @@ public final class LocalRegistry implements AutoCloseable {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final Map<String, byte[]> contents = new ConcurrentHashMap<>();
 
+    private final AtomicInteger pulls = new AtomicInteger();
+    private volatile int maxPulls = Integer.MAX_VALUE;
+    private volatile boolean isPublic;
+
     public LocalRegistry() throws IOException {
+        server.createContext("/token", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write("{\"token\": \"anonymous\"}".getBytes(UTF_8));
+            }
+        });
         server.createContext("/v2/", this::answer);
         server.start();
+    }
+
+    /** Acts as Docker Hub does for public images: anybody gets a token, and each GET of a manifest counts against a limit. */
+    public void openToAll(int pullLimit) {
+        isPublic = true;
+        maxPulls = pullLimit;
+    }
+
+    /** Asks for the login again. */
+    public void makePrivate() {
+        isPublic = false;
+    }
+
+    /** How many manifests have been asked for by GET. */
+    public int pulls() {
+        return pulls.get();
+    }
+
+    /** Publishes another registry's last manifest and configuration, without the layers. */
+    public String publishWithoutLayers(LocalRegistry other) {
+        other.contents.entrySet().stream()
+                .filter(entry -> entry.getValue()[0] == '{')
+                .forEach(entry -> contents.put(entry.getKey(), entry.getValue()));
+        return host() + "/train:1";
     }
 
     public String host() {
@@ -70,6 +105,7 @@ public final class LocalRegistry implements AutoCloseable {
                         descriptor(layerType, lower),
                         descriptor(layerType, upper))
                 .getBytes(UTF_8);
+        add(manifest);
         contents.put("1", manifest);
         return host() + "/train:1";
     }
@@ -109,11 +145,29 @@ public final class LocalRegistry implements AutoCloseable {
             String path = exchange.getRequestURI().getPath();
             byte[] body = contents.get(path.substring(path.lastIndexOf('/') + 1));
             String login = "Basic " + Base64.getEncoder().encodeToString((USER + ":" + PASSWORD).getBytes(UTF_8));
-            if (!login.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-                exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"test\"");
+            boolean isManifest = path.contains("/manifests/");
+            if (!(isPublic ? "Bearer anonymous" : login)
+                    .equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+                exchange.getResponseHeaders()
+                        .set(
+                                "WWW-Authenticate",
+                                isPublic
+                                        ? "Bearer realm=\"http://" + host() + "/token\",service=\"test\""
+                                        : "Basic realm=\"test\"");
                 exchange.sendResponseHeaders(401, -1);
             } else if (body == null) {
                 exchange.sendResponseHeaders(404, -1);
+            } else if ("HEAD".equals(exchange.getRequestMethod())) {
+                exchange.getResponseHeaders().set("Content-Type", MANIFEST);
+                exchange.getResponseHeaders().set("Content-Length", Integer.toString(body.length));
+                exchange.getResponseHeaders().set("Docker-Content-Digest", add(body));
+                exchange.sendResponseHeaders(200, -1);
+            } else if (isManifest && pulls.incrementAndGet() > maxPulls) {
+                exchange.getResponseHeaders().set("Content-Type", "application/json");
+                exchange.getResponseHeaders().set("Retry-After", "0");
+                exchange.sendResponseHeaders(429, 0);
+                exchange.getResponseBody().write("""
+                    {"errors": [{"code": "TOOMANYREQUESTS", "message": "You have reached your pull rate limit."}]}""".getBytes(UTF_8));
             } else {
                 exchange.getResponseHeaders().set("Content-Type", MANIFEST);
                 exchange.sendResponseHeaders(200, body.length);

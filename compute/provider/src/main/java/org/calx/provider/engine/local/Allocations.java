@@ -94,6 +94,14 @@ record Allocations(Machine machine, GpuReset reset, Path folder) {
         return holding;
     }
 
+    /** The leases that have the GPU at a position. */
+    Set<Long> holders(int gpu) {
+        return held().stream()
+                .filter(id ->
+                        of(id).filter(holding -> holding.units().contains(gpu)).isPresent())
+                .collect(Collectors.toSet());
+    }
+
     /** The leases whose logins have left processes behind. */
     Set<Long> usedByLogins() {
         return held().stream()

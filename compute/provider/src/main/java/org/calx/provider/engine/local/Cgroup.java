@@ -91,6 +91,17 @@ record Cgroup(List<String> folders) {
         return command;
     }
 
+    /** Kills what is left in it, and removes it. */
+    void destroy() {
+        LocalRun.await(() -> {
+            String pids = Disk.text(Path.of(folders.getLast(), "cgroup.procs")).orElse("");
+            pids.lines().map(Long::valueOf).forEach(pid -> ProcessHandle.of(pid)
+                    .ifPresent(ProcessHandle::destroyForcibly));
+            return pids.isEmpty();
+        });
+        remove();
+    }
+
     /** Fails while a process is left in it. */
     void remove() {
         folders.forEach(folder -> Disk.delete(Path.of(folder)));

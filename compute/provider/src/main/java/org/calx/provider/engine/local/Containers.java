@@ -4,10 +4,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.JobKey;
 
-/** What pulls, keeps and runs images on this machine. An image's id is 64 hex digits. */
+/** What pulls, keeps and runs images on this machine. An image's id matches {@link ImageCache#ID}. */
 sealed interface Containers permits Podman, Docker {
     /** Podman, or else Docker. A folder that has used Docker stays with it, because its disks need their images. */
     static Containers of(Tools tools, Path store) {
@@ -35,8 +36,14 @@ sealed interface Containers permits Podman, Docker {
     /** Whether its programs are there. Only a trial shows whether they work. */
     boolean isInstalled();
 
-    /** A command that asks the registry with this login, and prints the image's id as its last line. */
-    List<String> pull(String image, Path login);
+    /**
+     * A command that asks the registry with this login. Its last line has the image's id, and then its digests.
+     *
+     * @param owner the tenant for whom alone its layers may be reused; empty if they are public
+     */
+    List<String> pull(String image, Path login, Optional<String> owner);
+
+    boolean has(String imageId);
 
     /** Makes an image of a folder, and returns its id. */
     String add(Path folder);

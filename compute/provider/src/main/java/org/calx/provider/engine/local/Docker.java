@@ -37,7 +37,7 @@ record Docker(Tools tools, Path store) implements Containers {
               du -sxB1 "$next/files" | cut -f1 >"$next/bytes"
               mv -T "$next" "$store/$id"
             fi
-            echo "$id"
+            echo "$id" $(docker image inspect --format '{{range .RepoDigests}}{{.}} {{end}}' "$image")
             """;
 
     /** Arguments: the store, the name of a lock, the image, and its source. Docker's copy is removed at the end, unless the provider had it. */
@@ -72,7 +72,12 @@ record Docker(Tools tools, Path store) implements Containers {
     }
 
     @Override
-    public List<String> pull(String image, Path login) {
+    public boolean has(String imageId) {
+        return Files.exists(store.resolve(imageId));
+    }
+
+    @Override
+    public List<String> pull(String image, Path login, Optional<String> owner) {
         return script(PULL, image, login);
     }
 
@@ -118,7 +123,7 @@ record Docker(Tools tools, Path store) implements Containers {
 
     @Override
     public void pin(String name, String imageId) {
-        if (!Files.exists(store.resolve(imageId))) {
+        if (!has(imageId)) {
             throw new ToolException("the node no longer has the image");
         }
         Disk.save(Disk.folder(store.resolve("pins"), "rwx------").resolve(name), imageId);

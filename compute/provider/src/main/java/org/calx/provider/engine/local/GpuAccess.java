@@ -146,7 +146,7 @@ record GpuAccess(Map<String, Path> devices, Map<String, Path> mounts, Map<String
                 && LIBRARY.matcher(file.getFileName().toString()).matches();
     }
 
-    private static Path real(Path file) {
+    static Path real(Path file) {
         try {
             return file.toRealPath();
         } catch (IOException e) {

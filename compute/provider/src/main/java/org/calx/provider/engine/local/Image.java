@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  * @param user its {@code USER}, such as {@code app} or {@code 1000:100}
  * @param home empty if the image names none for that user
  * @param digest that of its manifest, if it has one
+ * @param platform such as {@code linux/amd64}; a part that it does not state is empty
  */
 record Image(
         List<Path> layers,
@@ -31,7 +32,9 @@ record Image(
         int uid,
         int gid,
         String home,
-        Optional<String> digest) {
+        Optional<String> digest,
+        String platform,
+        EntryPoint entryPoint) {
     private static final int MAX_TABLE_BYTES = 1 << 20;
     private static final String NUMBER = "\\d{1,10}";
 
@@ -71,7 +74,16 @@ record Image(
                 .asString(inspected.at("/RepoDigests/0").asString(""))
                 .replaceFirst(".*@", "");
         return new Image(
-                layers, env, user, uid, gid, home, Optional.of(digest).filter(text -> text.matches(Saving.DIGEST)));
+                layers,
+                env,
+                user,
+                uid,
+                gid,
+                home,
+                Optional.of(digest).filter(text -> text.matches(Saving.DIGEST)),
+                inspected.path("Os").asString("") + "/"
+                        + inspected.path("Architecture").asString(""),
+                EntryPoint.of(inspected.path("Config")));
     }
 
     private static int id(String name, Optional<String> listed) {

@@ -27,6 +27,7 @@ record ImageAdditions(Path root, Image image, IdRange ids) {
     static final String ENTER = Login.FOLDER + "/enter.sh";
 
     private static final int SHARED_FOLDER_MODE = 01777;
+    private static final int SHARED_WRITE_BITS = 022;
 
     /** Stock images run as root and have no sudo, which many scripts call all the same. The real package replaces this. */
     private static final String SUDO = """
@@ -89,13 +90,21 @@ record ImageAdditions(Path root, Image image, IdRange ids) {
                         + "[ ! -d %1$s ] || export LD_LIBRARY_PATH=\"${LD_LIBRARY_PATH:+$LD_LIBRARY_PATH:}%1$s\"\n"
                                 .formatted(GpuAccess.LIBRARIES)
                         + """
+                [ -z "$CALX_CUDA_COMPAT" ] || export LD_LIBRARY_PATH="$CALX_CUDA_COMPAT${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
                 export CALX_HOME=%s
                 [ -d "$CALX_HOME" ] && [ -w "$CALX_HOME" ] || CALX_HOME=/work
                 %s
                 exec "$@" >&3 3>&-
                 """.formatted(
-                                quote(image.home()), image.uid() == 0 ? "" : "PATH=$PATH:$CALX_HOME/.local/bin"));
+                                        quote(home()),
+                                        image.uid() == 0
+                                                        || image.env()
+                                                                .getOrDefault("PATH", "")
+                                                                .startsWith("/work/.local/bin:")
+                                                ? ""
+                                                : "PATH=$PATH:$CALX_HOME/.local/bin"));
         Disk.writePublic(folder.resolve("home"), image.home());
+        Login.executable(folder.resolve("entrypoint"), image.entryPoint().script());
         Disk.writePublic(folder.resolve("link.sh"), LINK);
         Disk.writePublic(folder.resolve("gather.sh"), GATHER);
     }
@@ -107,7 +116,7 @@ record ImageAdditions(Path root, Image image, IdRange ids) {
                 "etc/passwd",
                 List.of(
                         "root:x:0:0::/root:/bin/sh",
-                        "calx:*:" + image.uid() + ":" + image.gid() + "::/work:" + Login.SHELL,
+                        "calx:*:" + image.uid() + ":" + image.gid() + "::" + home() + ":" + Login.SHELL,
                         "sshd:*:65533:65534::/run/sshd:/usr/sbin/nologin"));
         addRows(
                 "etc/group",
@@ -119,6 +128,30 @@ record ImageAdditions(Path root, Image image, IdRange ids) {
         create("etc/profile.d/00-calx.sh", PROFILE, "rw-r--r--");
         if (image.uid() == 0 && !Files.exists(root.resolve("bin/sudo"), NOFOLLOW_LINKS)) {
             create("usr/bin/sudo", SUDO, "rwxr-xr-x");
+        }
+    }
+
+    /** The home of the job, its shells and its copies: the image's, unless that is missing or its user cannot write to it. */
+    private String home() {
+        if (!image.home().matches("/[ -9;-~]*")) {
+            return "/work";
+        }
+        Path folder = root;
+        for (Path name : Path.of(image.home()).normalize()) {
+            folder = folder.resolve(name);
+            if (Files.isSymbolicLink(folder)) {
+                // Only the container can follow it.
+                return image.home();
+            }
+        }
+        try {
+            Map<String, Object> owner = Files.readAttributes(folder, "unix:uid,mode", NOFOLLOW_LINKS);
+            boolean isWritable = image.uid() == 0
+                    || owner.get("uid").equals(ids.userId())
+                    || ((int) owner.get("mode") & SHARED_WRITE_BITS) != 0;
+            return isWritable ? image.home() : "/work";
+        } catch (IOException missing) {
+            return "/work";
         }
     }
 
@@ -185,7 +218,7 @@ record ImageAdditions(Path root, Image image, IdRange ids) {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }
 
-    private static String quote(String text) {
+    static String quote(String text) {
         return "'" + text.replace("\0", "").replace("'", "'\\''") + "'";
     }
 }

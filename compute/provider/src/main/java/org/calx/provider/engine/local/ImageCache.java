@@ -15,6 +15,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
+import org.calx.provider.engine.Trial;
 import org.calx.provider.internal.TrialImage;
 
 /**
@@ -24,7 +25,8 @@ import org.calx.provider.internal.TrialImage;
  * @param maxBytes what the leases leave of the disk; 0 for no limit but the file system's
  */
 record ImageCache(Tools tools, Containers containers, long maxBytes) {
-    static final String ID = "[0-9a-f]{64}";
+    /** With a prefix if the image is in one tenant's store. */
+    static final String ID = "([0-9a-f]{20}-)?[0-9a-f]{64}";
 
     private static final int HIGH_PERCENT = 85;
     private static final int LOW_PERCENT = 80;
@@ -32,45 +34,59 @@ record ImageCache(Tools tools, Containers containers, long maxBytes) {
     /** Covers the time from a pull's end to its job's pin. */
     private static final Duration MIN_AGE = Duration.ofMinutes(2);
 
-    /** A pull stops before it takes the last room of the leases' sparse disks, or of the agent. */
-    private static final long MIN_FREE_BYTES = 1L << 30;
-
     private record Own(String name, String id) {}
 
     /**
-     * An image's id, once it is here.
+     * An image, once it is here.
      *
+     * @param pulls the folder of the lease's pulls
      * @throws InvalidJobException if it cannot be pulled
      */
-    Optional<String> fetch(ImagePull pull, Job job, String image) {
+    Optional<ImageFetch.Found> fetch(Path pulls, String tenant, Job job, String image) {
+        Optional<String> ownId;
         if (TrialImage.NAME.equals(image)) {
-            return own("trial", image)
+            ownId = own("trial", image)
                     .or(() -> Optional.of(
                             keep("trial", image, containers.add(TrialImage.build(tools, folder("trial-image"))))));
-        }
-        if (Benchmark.IMAGE.equals(image)) {
+        } else if (Benchmark.IMAGE.equals(image) && job.registryLogin().isEmpty()) {
             // Checks of a grade run in the image that measured it, which the provider may have replaced.
             String source = Disk.text(folder("grade-image")).orElse(image);
-            return own("grade", source).or(() -> pull(pull, job, source).map(id -> keep("grade", source, id)));
+            ownId = own("grade", source)
+                    .or(() -> pull(pulls, tenant, job, source).map(found -> keep("grade", source, found.imageId())));
+        } else {
+            return pull(pulls, tenant, job, image);
         }
-        return pull(pull, job, image);
+        return ownId.map(id -> new ImageFetch.Found(id, null, false));
     }
 
-    private Optional<String> pull(ImagePull pull, Job job, String image) {
-        if (!Files.exists(pull.folder())) {
-            trim(Instant.now());
-        } else if (pull.progress().isPresent() && Disk.freeBytes(containers.store()) < MIN_FREE_BYTES) {
-            pull.kill();
-            throw new InvalidJobException("the image " + image + " does not fit on the node's disk");
-        }
-        Optional<String> imageId = pull.advance(tools, login -> containers.pull(image, login), job, image);
-        imageId.ifPresent(id -> {
-            if (!id.matches(ID)) {
-                throw new InvalidJobException("cannot pull the image " + image + ": " + id);
+    /**
+     * Fetches an image for a run that is about to start, and returns its id.
+     *
+     * @throws InvalidJobException if it cannot be pulled, or cannot run on this machine with these GPUs
+     */
+    Optional<String> prepare(Path pulls, String tenant, Job job, String image, LocalRun run, List<Path> gpus) {
+        return fetch(pulls, tenant, job, image).map(found -> {
+            new ImageNeeds(tools, containers.inspect(found.imageId()), gpus)
+                    .require(job.order().env());
+            if (found.isUnconfirmed() && !Trial.isTrial(job.key())) {
+                Disk.folder(run.folder(), "rwx------");
+                Disk.write(
+                        run.log(),
+                        "calx: the registry has not confirmed the tag; running the cached " + found.pin(image) + "\n");
             }
-            stamp(id, Instant.now());
+            return found.imageId();
         });
-        return imageId;
+    }
+
+    private Optional<ImageFetch.Found> pull(Path pulls, String tenant, Job job, String image) {
+        Disk.folder(containers.store(), "rwx------");
+        Optional<ImageFetch.Found> found = new ImageFetch(this, pulls, tenant, job, image).advance();
+        found.ifPresent(each -> stamp(each.imageId(), Instant.now()));
+        return found;
+    }
+
+    PulledImages pulled() {
+        return new PulledImages(containers, folder("images-pulled"));
     }
 
     /** The id of the agent's own image of a kind, if the store has it. */
@@ -78,7 +94,7 @@ record ImageCache(Tools tools, Containers containers, long maxBytes) {
         return Disk.load(folder("images-own").resolve(kind), Own.class)
                 .filter(own -> own.name().equals(name))
                 .map(Own::id)
-                .filter(id -> containers.sizesBytes().containsKey(id));
+                .filter(containers::has);
     }
 
     /** Whether a grade was measured in an image. It asks no program. */
@@ -98,6 +114,7 @@ record ImageCache(Tools tools, Containers containers, long maxBytes) {
             return;
         }
         Map<String, Long> sizes = new HashMap<>(containers.sizesBytes());
+        pulled().retain(sizes.keySet());
         Disk.list(folder("images-used")).stream()
                 .filter(file -> !sizes.containsKey(file.getFileName().toString()))
                 .forEach(Disk::delete);

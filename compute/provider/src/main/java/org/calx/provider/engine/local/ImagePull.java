@@ -3,9 +3,13 @@ package org.calx.provider.engine.local;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.InvalidJobException;
@@ -16,6 +20,16 @@ import org.calx.provider.engine.Run;
 /** The pull of one attempt's image. It is a process of its own, before the job and outside its accounting. */
 public record ImagePull(JobKey job, Path folder) {
     private static final int MAX_LOG_BYTES = 1 << 16;
+
+    static final String PROGRESS = "pulling its image.";
+
+    private static final Pattern REFUSAL = Pattern.compile(
+            "(?i)unauthorized|denied:|(access|is) denied|forbidden|authentication required|no basic auth|invalid username|(manifest|name) unknown|not found");
+
+    /** What another host may not meet: this one's pull limit, network, disk, daemon or processor. */
+    private static final Pattern HOST_FAULT = Pattern.compile(
+            "(?i)too ?many ?requests|rate limit|status[a-z :]*(429|5\\d\\d)|timeout|timed out|connection re|unreachable|no route|misbehaving"
+                    + "|temporary failure|unexpected EOF|no space left|docker daemon|no matching manifest|no image found in");
 
     /**
      * Starts it if need be.
@@ -36,9 +50,38 @@ public record ImagePull(JobKey job, Path folder) {
         }
         Disk.delete(login);
         if (run.exitCode() == null || run.exitCode() != 0) {
-            throw new InvalidJobException("cannot pull the image " + image + ": " + lastLine());
+            boolean isHostFault = run.exitCode() == null
+                    || HOST_FAULT.matcher(complaint(image)).find();
+            throw new InvalidJobException(
+                    (isHostFault ? Syncing.HOST_FAULT : "") + "cannot pull the image " + image + ": " + lastLine());
         }
         return Optional.of(lastLine());
+    }
+
+    boolean hasStarted() {
+        return run().hasStarted();
+    }
+
+    /** Its last line, if it has succeeded. */
+    Optional<String> result() {
+        return hasStarted() && Objects.equals(run().read(0, 0).exitCode(), 0)
+                ? Optional.of(lastLine())
+                : Optional.empty();
+    }
+
+    /** Whether it failed because the registry has no such image for this login. */
+    boolean wasRefused(String image) {
+        return REFUSAL.matcher(complaint(image)).find();
+    }
+
+    /** Whether it has run this long without a word from the registry. */
+    boolean isSilentFor(long seconds) {
+        return Instant.now().getEpochSecond() - run().read(0, 0).startS() > seconds
+                && lastLine().matches("|Trying to pull .*|Using default tag.*");
+    }
+
+    private String complaint(String image) {
+        return lastLine().replace("/" + ImageName.parse(image).repository(), "");
     }
 
     /** What Podman and Apptainer pull. Both reject a tag beside a digest, which alone decides. */
@@ -49,7 +92,7 @@ public record ImagePull(JobKey job, Path folder) {
     /** How far it is, while it runs. */
     public Optional<String> progress() {
         return run().hasStarted() && !run().read(0, 0).hasEnded()
-                ? Optional.of(("pulling its image. " + lastLine()).strip())
+                ? Optional.of((PROGRESS + " " + lastLine()).strip())
                 : Optional.empty();
     }
 

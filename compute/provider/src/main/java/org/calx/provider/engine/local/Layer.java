@@ -129,6 +129,18 @@ record Layer(Tools tools, Path folder, IdRange ids) {
         return Path.of(sys);
     }
 
+    /** Mounts a file or folder where the container's root reaches it, for a runtime that opens it as that user. */
+    Path expose(Path source, String name) {
+        Path target = folder.resolve(name);
+        if (Files.isDirectory(source)) {
+            Disk.folder(target, "rwx------");
+        } else {
+            Disk.write(target, "");
+        }
+        tools.run("mount", "--bind", "--make-private", source.toString(), target.toString());
+        return target;
+    }
+
     /** The file of a user namespace that has the whole id range. */
     Path userNamespace(int uid, int gid) {
         Disk.folder(folder.getParent(), "rwx--x--x");

@@ -1,5 +1,6 @@
 package org.calx.provider.engine.local;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +31,24 @@ final class LocalChecks {
                         ? "no network, no home folder"
                         : result.errors().strip(),
                 required,
-                "run the agent as root on the host, not in a container");
+                sandboxRemedy(
+                        Machine.isRoot(),
+                        result.errors(),
+                        tools.find("bwrap").map(GpuAccess::real).orElse(Path.of("/usr/bin/bwrap"))));
+    }
+
+    /** From Ubuntu 24.04 on, AppArmor gives a program no rights in its user namespace unless a profile does. */
+    static String sandboxRemedy(boolean isRoot, String errors, Path bwrap) {
+        if (isRoot) {
+            return "run the agent as root on the host, not in a container";
+        }
+        if (errors.matches("(?s).*(setting up [ug]id map: Permission denied|loopback: Failed RTM_NEW).*")) {
+            return "AppArmor keeps bwrap from using user namespaces; allow that with: echo 'abi <abi/4.0>, profile calx-bwrap "
+                    + bwrap
+                    + " flags=(unconfined) { userns, }' | sudo tee /etc/apparmor.d/calx-bwrap && sudo apparmor_parser -r /etc/apparmor.d/calx-bwrap";
+        }
+        return "allow user namespaces, with the sysctls user.max_user_namespaces and kernel.unprivileged_userns_clone,"
+                + " or run the agent as root on the host, not in a container";
     }
 
     /** Whether all that images need is installed. No remedy names runc beside Docker, since apt would remove Docker for it. */

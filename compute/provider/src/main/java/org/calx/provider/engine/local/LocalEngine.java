@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Work.Assignment;
@@ -168,14 +167,14 @@ public final class LocalEngine implements Engine {
     @Override
     public void release(long leaseId) {
         Tenancy.idleRun(home(leaseId)).stop();
-        holding(leaseId).ifPresent(_ -> attempts(leaseId).forEach(tenancy(leaseId)::clear));
+        holding(leaseId).ifPresent(_ -> tenancy(leaseId).clearAll());
         disks.release(leaseId);
         holding(leaseId).map(Holding::cgroup).ifPresent(Cgroup::remove);
         if (wasUsed(leaseId)) {
             holding(leaseId).map(Holding::units).ifPresent(reset::clean);
         }
         new JobNetworks(tools, home(leaseId)).closeAll();
-        Disk.list(home(leaseId).resolve("pulls")).forEach(pull -> new ImagePull(null, pull).kill());
+        Disk.list(pulls(leaseId)).forEach(pull -> new ImagePull(null, pull).kill());
         if (root) {
             new LeaseDisk(tools, scratch(leaseId).folder()).unmount();
         }
@@ -218,7 +217,8 @@ public final class LocalEngine implements Engine {
         Optional<Label> label = disk == null ? Optional.empty() : disks.label(disk.diskId());
         String imageId = label.map(Label::imageId).orElse(null);
         if (label.isEmpty() && image != null) {
-            imageId = images.fetch(pull(job.key()), job, image).orElse(null);
+            imageId = images.prepare(pulls(lease.leaseId()), lease.tenant(), job, image, run, machine.gpusOf(all))
+                    .orElse(null);
             if (imageId == null) {
                 return false;
             }
@@ -291,13 +291,23 @@ public final class LocalEngine implements Engine {
         return tenancy(job.leaseId()).sshd(Optional.of(run(job)), publicKey);
     }
 
-    private ImagePull pull(JobKey job) {
-        return new ImagePull(job, home(job.leaseId()).resolve("pulls").resolve(job.name()));
+    private Path pulls(long leaseId) {
+        return home(leaseId).resolve("pulls");
+    }
+
+    @Override
+    public Optional<String> resolveImage(Assignment lease, Job job, String image) {
+        return images.fetch(pulls(lease.leaseId()), lease.tenant(), job, image).map(found -> found.pin(image));
+    }
+
+    @Override
+    public boolean lacksContainer(JobKey job) {
+        return run(job).lacksContainer();
     }
 
     @Override
     public Optional<Wait> waiting(JobKey job) {
-        return pull(job).progress().map(text -> new Wait(Wait.Cause.PROGRESS, text));
+        return ImageFetch.progress(pulls(job.leaseId()), job).map(text -> new Wait(Wait.Cause.PROGRESS, text));
     }
 
     @Override
@@ -344,8 +354,7 @@ public final class LocalEngine implements Engine {
     }
 
     private Stream<JobKey> attempts(long leaseId) {
-        return Disk.list(home(leaseId)).stream()
-                .flatMap(entry -> JobKey.parse(entry.getFileName().toString()).stream());
+        return Tenancy.attempts(home(leaseId));
     }
 
     @Override
@@ -363,11 +372,7 @@ public final class LocalEngine implements Engine {
 
     @Override
     public Optional<Set<Long>> holders(String node, String pciBusId) {
-        return machine.gpuAt(pciBusId).map(gpu -> held().stream()
-                .filter(id -> holding(id)
-                        .filter(holding -> holding.units().contains(gpu))
-                        .isPresent())
-                .collect(Collectors.toSet()));
+        return machine.gpuAt(pciBusId).map(allocations::holders);
     }
 
     private Path home(long leaseId) {

@@ -10,6 +10,7 @@ import org.calx.grid.protocol.internal.Drawing;
 import org.calx.provider.Check;
 import org.calx.provider.Tools;
 import org.calx.provider.internal.OpenSsh;
+import org.calx.provider.internal.OwnKernel;
 
 /** What jobs may use on this machine, whose leases are in {@code folder}. */
 record LocalFeatures(Tools tools, Machine machine, ImageCache images, GpuReset reset, Path folder) {
@@ -31,6 +32,10 @@ record LocalFeatures(Tools tools, Machine machine, ImageCache images, GpuReset r
                         hasNetwork,
                         Syncing.DISKS,
                         root && diskBytes > 0,
+                        Syncing.OWN_KERNEL,
+                        new OwnKernel(folder.getParent()).isOn(),
+                        Syncing.ENTRY_POINT,
+                        root,
                         Syncing.PORTS,
                         root)
                 .forEach((feature, isOffered) -> features.addAll(isOffered ? Set.of(feature) : Set.of()));

@@ -107,12 +107,17 @@ record LocalRun(JobKey job, Path folder) {
 
     /** Whether its namespaces have more than their first process and the program that it started. */
     boolean hasOtherProcesses() {
-        return first().filter(process -> process.descendants().count() > 1).isPresent();
+        return first().filter(process -> descendants(process) > 1).isPresent();
+    }
+
+    private long descendants(ProcessHandle first) {
+        return Gvisor.of(this).map(kernel -> kernel.processes() - 1L).orElseGet(() -> first.descendants()
+                .count());
     }
 
     /** The same as {@link #first}, once that has a child. Before, a sandbox may still see the host's files. */
     Optional<ProcessHandle> started() {
-        return first().filter(process -> process.children().findAny().isPresent());
+        return first().filter(process -> descendants(process) > 0);
     }
 
     /** @throws ToolException unless it has {@link #started} within seconds */
@@ -130,7 +135,7 @@ record LocalRun(JobKey job, Path folder) {
         await(() -> !isRunning());
     }
 
-    private static void await(BooleanSupplier condition) {
+    static void await(BooleanSupplier condition) {
         long deadlineNs = System.nanoTime() + MAX_WAIT.toNanos();
         while (!condition.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -140,6 +145,18 @@ record LocalRun(JobKey job, Path folder) {
     /** Whether it is a container of Podman's. */
     boolean hasImage() {
         return Files.exists(pidFile());
+    }
+
+    /** Notes that its program is a container runtime, which writes {@link #pidFile} unless it fails. */
+    void expectContainer() {
+        Disk.write(folder.resolve("container"), "");
+    }
+
+    /** Whether its runtime has not made the container. The tenant's code cannot bring that about, since none has run. */
+    boolean lacksContainer() {
+        return Files.exists(folder.resolve("container"))
+                && number("end", 0).filter(status -> status == 0).isEmpty()
+                && number("container.pid", 0).isEmpty();
     }
 
     /** Where Podman notes a container's first process. */
@@ -159,11 +176,12 @@ record LocalRun(JobKey job, Path folder) {
         if (nowS - number("cancelled", 0).orElseThrow() >= GRACE_S) {
             first.ifPresent(ProcessHandle::destroyForcibly);
             kill();
-        } else if (first.filter(process -> process.children().findAny().isPresent())
-                        .isPresent()
-                && !Files.exists(folder.resolve("terminated"))) {
+        } else if (first.isPresent() && !Files.exists(folder.resolve("terminated")) && descendants(first.get()) > 0) {
             Disk.write(folder.resolve("terminated"), "");
-            Stream.concat(first.stream(), first.get().descendants()).toList().forEach(ProcessHandle::destroy);
+            Gvisor.of(this).ifPresentOrElse(Gvisor::terminate, () -> Stream.concat(
+                            first.stream(), first.get().descendants())
+                    .toList()
+                    .forEach(ProcessHandle::destroy));
         }
     }
 
@@ -177,7 +195,7 @@ record LocalRun(JobKey job, Path folder) {
         supervisor().stream()
                 .flatMap(ProcessHandle::descendants)
                 .filter(process ->
-                        process.info().command().orElse("").matches(".*/(bwrap|unshare|podman|runc|apptainer)"))
+                        process.info().command().orElse("").matches(".*/(bwrap|unshare|podman|runc|runsc|apptainer)"))
                 .forEach(ProcessHandle::destroyForcibly);
     }
 
@@ -186,7 +204,7 @@ record LocalRun(JobKey job, Path folder) {
         return supervisor()
                 .flatMap(supervisor -> Files.exists(pidFile())
                         ? number("container.pid", 0).flatMap(ProcessHandle::of).filter(process -> commandLine(process)
-                                .contains("/calx/init.sh"))
+                                .contains(Gvisor.of(this).map(Gvisor::name).orElse("/calx/init.sh")))
                         : supervisor
                                 .descendants()
                                 .filter(process -> isBubblewrap(process)
@@ -205,7 +223,7 @@ record LocalRun(JobKey job, Path folder) {
         long startS = number("start", 1).orElseThrow();
         // Read before the end: a supervisor that is gone has written its end by then, or never will.
         boolean alive = supervisor().isPresent();
-        Optional<Long> endS = number("end", 1);
+        Optional<Long> endS = number("end", 1).map(end -> lacksContainer() ? startS : end);
         if (endS.isPresent()) {
             return Files.exists(folder.resolve("cancelled"))
                     ? new Run(job, Run.State.CANCELLED, null, startS, endS.get(), units)

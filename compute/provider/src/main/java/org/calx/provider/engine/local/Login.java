@@ -14,6 +14,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.internal.OpenSsh;
+import org.calx.provider.internal.OwnKernel;
 
 /**
  * SSH into a running sandbox or container, with the job's variables. An image needs no server: it gets a copy of {@link OpenSsh}, with the
@@ -49,12 +50,13 @@ record Login(Tools tools, OpenSsh ssh, Path folder) {
             exec 3<&0 4>&1
             (env -i OPENSSL_CONF=/dev/null $server -i -e -f /dev/null -h %1$s/host-key -o "AuthorizedKeysFile %1$s/$key" "$@" \\
               -o 'StrictModes no' -o 'PasswordAuthentication no' -o 'UsePAM no' -o 'PidFile none' -o 'LogLevel FATAL' \\
-              -o 'PrintLastLog no' -o 'Subsystem sftp internal-sftp' -o 'MaxSessions 100' 2>&1 <&3 >&4 3<&- 4>&- &) | cat >&2
+              -o 'PrintLastLog no' -o 'Subsystem sftp internal-sftp -d /work' -o 'MaxSessions 100' 2>&1 <&3 >&4 3<&- 4>&- &) | cat >&2
             """.formatted(FOLDER, SERVER_FOLDER);
 
     private static final String LOGIN_SHELL = """
             #!/bin/sh
             [ ! -r /dev/shm/.calx-env ] || . /dev/shm/.calx-env
+            cd /work
             export SHELL="$(command -v bash || echo /bin/sh)"
             case $2 in 'scp '*) command -v scp >/dev/null || PATH=$PATH:%s ;; esac
             [ $# != 0 ] || set -- -l
@@ -97,8 +99,10 @@ record Login(Tools tools, OpenSsh ssh, Path folder) {
      */
     Path server() {
         Path parent = ssh.agentFolder().resolve("ssh");
-        List<Path> programs =
-                PROGRAMS.stream().flatMap(name -> ssh.find(name).stream()).toList();
+        List<Path> programs = Stream.concat(
+                        PROGRAMS.stream().flatMap(name -> ssh.find(name).stream()),
+                        tools.find("socat").filter(_ -> new OwnKernel(ssh.agentFolder()).isOn()).stream())
+                .toList();
         Path server = parent.resolve(Digests.hex(programs.stream()
                 .map(program -> program + " " + program.toFile().lastModified())
                 .toList()
@@ -152,7 +156,7 @@ record Login(Tools tools, OpenSsh ssh, Path folder) {
                 "#!/bin/sh\nexec " + loader + inside + "/" + program.getFileName() + " \"$@\"\n");
     }
 
-    private static void executable(Path file, String script) {
+    static void executable(Path file, String script) {
         Disk.writePublic(file, script);
         if (!file.toFile().setExecutable(true, false)) {
             throw new ToolException("cannot make " + file + " executable");

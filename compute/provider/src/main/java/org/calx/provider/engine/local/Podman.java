@@ -9,18 +9,34 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.grid.state.Digests;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.JobKey;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The commands that pull and run buyers' images. Their store is the agent's own, and keeps layers for later jobs. */
+/**
+ * The commands that pull and run buyers' images. Their store is the agent's own, and keeps layers for later jobs.
+ *
+ * <p>Podman takes a layer from its store for any manifest that names its digest. So what a tenant pulls with a login goes to a store of that
+ * tenant's, whose name is the prefix of the image's id.
+ */
 record Podman(Tools tools, Path store) implements Containers {
     private static final Map<String, String> ULIMITS =
             Map.of("nofile", "Max open files", "memlock", "Max locked memory");
     /** Podman lowers its own limit of processes to the kernel's {@code pid_max}. */
     private static final int LOWEST_PID_MAX = 32_768;
+
+    private static final int PREFIX_DIGITS = 20;
+
+    /** Arguments: the login, the image, the prefix of its id, and Podman's command. */
+    private static final String PULL = """
+            login=$1 image=$2 prefix=$3; shift 3
+            id=$("$@" pull --authfile "$login" "$image")
+            exec "$@" image inspect --format "$prefix{{.Id}} {{.Digest}} {{.RepoDigests}}" "$id"
+            """;
 
     static final int FIRST_DEVICE_GID = 100_000;
 
@@ -47,33 +63,44 @@ record Podman(Tools tools, Path store) implements Containers {
     public String add(Path folder) {
         List<String> command = with(new ArrayList<>(), "sh", "-c", "tar -cf - -C \"$0\" . | \"$@\"", folder.toString());
         Disk.folder(store, "rwx------");
-        command.addAll(with(podman(), "import", "--quiet", "-"));
+        command.addAll(with(podman(""), "import", "--quiet", "-"));
         return tools.run(command, "").strip().replaceFirst("(?s).*sha256:", "");
     }
 
     @Override
     public Map<String, Long> sizesBytes() {
         Map<String, Long> sizes = new TreeMap<>();
-        JsonMapper.shared()
-                .readTree(tools.run(with(podman(), "images", "--format", "json"), ""))
+        Stream<String> tenants = Disk.list(tenantStores()).stream()
+                .filter(own -> Disk.list(own.resolve("overlay-images")).stream().anyMatch(Files::isDirectory))
+                .map(own -> own.getFileName() + "-");
+        Stream.concat(Stream.of(""), tenants).forEach(prefix -> JsonMapper.shared()
+                .readTree(tools.run(with(podman(prefix), "images", "--format", "json"), ""))
                 .forEach(image -> sizes.put(
-                        image.path("Id").asString(), image.path("Size").asLong(0)));
+                        prefix + image.path("Id").asString(), image.path("Size").asLong(0))));
         return sizes;
     }
 
     /** An image with several names cannot be removed by its id. Pulls do not need the names. */
     @Override
     public boolean evict(String imageId) {
-        tools.attempt(with(podman(), "untag", imageId), "");
-        return tools.attempt(with(podman(), "rmi", imageId), "").status() == 0;
+        tools.attempt(with(podman(imageId), "untag", bare(imageId)), "");
+        return tools.attempt(with(podman(imageId), "rmi", bare(imageId)), "").status() == 0;
     }
 
-    /** It always asks the registry, so that a cached private image needs its login too. The transport is fixed: others read the host's files. */
+    /** The transport is fixed: others read the host's files. */
     @Override
-    public List<String> pull(String image, Path login) {
-        List<String> command = podman();
-        command.addAll(List.of("pull", "--authfile", login.toString(), ImagePull.address(image)));
+    public List<String> pull(String image, Path login, Optional<String> owner) {
+        String prefix = owner.map(tenant -> Digests.hex(tenant).substring(0, PREFIX_DIGITS) + "-")
+                .orElse("");
+        List<String> command = podman(prefix);
+        command.addAll(0, List.of("sh", "-ec", PULL, "calx-pull", login.toString(), ImagePull.address(image), prefix));
         return command;
+    }
+
+    /** It reads the store's folder, since Podman would wait for the lock of another job's pull. */
+    @Override
+    public boolean has(String imageId) {
+        return Files.isDirectory(storeOf(imageId).resolve("overlay-images").resolve(bare(imageId)));
     }
 
     /** What a container may use. */
@@ -108,7 +135,7 @@ record Podman(Tools tools, Path store) implements Containers {
     /** @throws InvalidJobException if the image is gone or cannot run */
     @Override
     public Image inspect(String imageId) {
-        Tools.Result result = tools.attempt(with(podman(), "image", "inspect", imageId), "");
+        Tools.Result result = tools.attempt(with(podman(imageId), "image", "inspect", bare(imageId)), "");
         if (result.status() != 0) {
             throw new InvalidJobException(
                     "the node no longer has the image: " + result.errors().strip());
@@ -119,14 +146,19 @@ record Podman(Tools tools, Path store) implements Containers {
     /** Keeps an image in the store, by a container that never starts. Only {@code rmi --force} removes such an image. */
     @Override
     public void pin(String name, String imageId) {
-        List<String> command = with(podman(), "create", "--replace", "--name", "pin-" + name);
+        if (!bare(imageId).equals(imageId)) {
+            Disk.save(Disk.folder(tenantPins(), "rwx------").resolve(name), imageId);
+        }
+        List<String> command = with(podman(imageId), "create", "--replace", "--name", "pin-" + name);
         command.addAll(Sandbox.words("--pull never --network none --image-volume ignore --no-healthcheck --user 0:0"));
-        tools.run(with(command, "--entrypoint", "/bin/sh", imageId), "");
+        tools.run(with(command, "--entrypoint", "/bin/sh", bare(imageId)), "");
     }
 
     @Override
     public void unpin(String name) {
-        tools.attempt(with(podman(), "rm", "--ignore", "pin-" + name), "");
+        String imageId = Disk.load(tenantPins().resolve(name), String.class).orElse("");
+        tools.attempt(with(podman(imageId), "rm", "--ignore", "pin-" + name), "");
+        Disk.delete(tenantPins().resolve(name));
     }
 
     /** The folder of a job's {@link Layer}. */
@@ -206,7 +238,7 @@ record Podman(Tools tools, Path store) implements Containers {
     @Override
     public List<String> exec(JobKey job, boolean isOlder) {
         if (isOlder) {
-            return with(podman(), "exec", "--interactive", "--detach-keys=", job.name());
+            return with(podman(""), "exec", "--interactive", "--detach-keys=", job.name());
         }
         List<String> command = with(passing("3>&1 4<&0 </dev/null", runner()), "exec", "--preserve-fds", "2");
         return with(command, job.name(), "/bin/sh", "-c", "exec /bin/sh \"$0\" \"$@\" <&4 4<&-", ImageAdditions.ENTER);
@@ -228,9 +260,29 @@ record Podman(Tools tools, Path store) implements Containers {
         return Path.of("/run/calx-" + Integer.toHexString(store.hashCode()));
     }
 
-    /** For the store of images. */
-    private List<String> podman() {
-        return with(podman(store, runtime(), "overlay"), "--storage-opt", "overlay.skip_mount_home=true");
+    /** For the store of an image, given its id or only the prefix of that. */
+    private List<String> podman(String imageId) {
+        Path root = storeOf(imageId);
+        Path runRoot = root.equals(store) ? runtime() : runtime().resolve(root.getFileName());
+        return with(podman(root, runRoot, "overlay"), "--storage-opt", "overlay.skip_mount_home=true");
+    }
+
+    private Path storeOf(String imageId) {
+        return imageId.contains("-")
+                ? Disk.folder(tenantStores(), "rwx------").resolve(imageId.substring(0, PREFIX_DIGITS))
+                : store;
+    }
+
+    private static String bare(String imageId) {
+        return imageId.substring(imageId.indexOf('-') + 1);
+    }
+
+    private Path tenantStores() {
+        return store.resolveSibling("images-private");
+    }
+
+    private Path tenantPins() {
+        return store.resolveSibling("images-private-pins");
     }
 
     /** For running containers. They have a store of their own, since Podman opens every folder above it to their users. */

@@ -7,6 +7,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -32,6 +33,10 @@ final class Ports {
             firsts.values().removeIf(process -> !process.isAlive());
             first = run.started().orElseThrow(() -> new IOException("the job is not running"));
             firsts.put(run.job(), first);
+        }
+        Optional<Gvisor> kernel = Gvisor.of(run).filter(found -> !found.hasHostSockets());
+        if (kernel.isPresent()) {
+            return GvisorPorts.connect(kernel.get(), port);
         }
         ProcessHandle process = first;
         CompletableFuture<SocketChannel> result = new CompletableFuture<>();

@@ -45,6 +45,10 @@ record RuncBundle(Path folder, String cgroup, Image image, Podman.Limits limits,
     private static final List<String> READ_ONLY = List.of("nosuid", "nodev", "noexec", "ro");
 
     void write() {
+        Disk.write(folder.resolve("config.json"), spec().toString());
+    }
+
+    ObjectNode spec() {
         ObjectNode spec = (ObjectNode) JsonMapper.shared().readTree(BASE);
         spec.putObject("root").put("path", start.root().toString());
         process(spec.withObjectProperty("process"));
@@ -59,7 +63,7 @@ record RuncBundle(Path folder, String cgroup, Image image, Podman.Limits limits,
                 .forEach(gid -> map(linux, "gidMappings", new IdRange.Extent(gid, gid - Podman.FIRST_DEVICE_GID, 1)));
         resources(linux.putObject("resources"));
         mounts(spec.withArrayProperty("mounts"));
-        Disk.write(folder.resolve("config.json"), spec.toString());
+        return spec;
     }
 
     private void process(ObjectNode process) {
@@ -104,15 +108,17 @@ record RuncBundle(Path folder, String cgroup, Image image, Podman.Limits limits,
         ArrayNode devices = resources.putArray("devices");
         devices.addObject().put("allow", false).put("access", "rwm");
         for (Path device : limits.gpus().devices().values()) {
-            long number = Vendor.deviceNumber(device);
-            // The layout of Linux's dev_t.
-            devices.addObject()
-                    .put("allow", true)
-                    .put("type", "c")
-                    .put("access", "rw")
-                    .put("major", number >> 8 & 0xfff)
-                    .put("minor", number & 0xff | number >> 12 & 0xffffff00L);
+            describe(devices.addObject().put("allow", true).put("access", "rw"), device);
         }
+    }
+
+    /** Adds a device's type and numbers. */
+    static void describe(ObjectNode entry, Path device) {
+        long number = Vendor.deviceNumber(device);
+        // The layout of Linux's dev_t.
+        entry.put("type", "c")
+                .put("major", number >> 8 & 0xfff)
+                .put("minor", number & 0xff | number >> 12 & 0xffffff00L);
     }
 
     private void mounts(ArrayNode mounts) {
@@ -133,12 +139,34 @@ record RuncBundle(Path folder, String cgroup, Image image, Podman.Limits limits,
         }
         for (String volume : volumes) {
             String[] parts = (volume + ":rw").split(":");
-            mount(mounts, "bind", parts[0], parts[1], List.of(("rbind,nosuid,nodev," + parts[2]).split(",")));
+            bind(mounts, Path.of(parts[0]), parts[1], "rbind,nosuid,nodev," + parts[2]);
         }
-        limits.gpus()
-                .devices()
-                .forEach((inside, host) -> mount(mounts, "bind", host.toString(), inside, List.of("bind", "nosuid")));
+        limits.gpus().devices().forEach((inside, host) -> bind(mounts, host, inside, "bind,nosuid"));
         mount(mounts, "cgroup", "cgroup", "/sys/fs/cgroup", READ_ONLY);
+    }
+
+    /** A user namespace may not drop a flag of the host's mount, as of a {@code noexec} /run, and runc before 1.2 does not keep it unasked. */
+    private static void bind(ArrayNode mounts, Path host, String inside, String options) {
+        Stream<String> locked = mountFlags(host).filter(flag -> flag.matches("ro|noexec"));
+        mount(
+                mounts,
+                "bind",
+                host.toString(),
+                inside,
+                Stream.concat(Stream.of(options.split(",")), locked).distinct().toList());
+    }
+
+    private static Stream<String> mountFlags(Path file) {
+        Path real = GpuAccess.real(file);
+        return Disk.text(Path.of("/proc/self/mounts"))
+                .orElse("")
+                .lines()
+                .map(line -> line.split(" "))
+                .filter(row ->
+                        (real + "/").startsWith(row[1].replace("\\040", " ").replaceFirst("/?$", "/")))
+                .reduce((outer, next) -> next[1].length() >= outer[1].length() ? next : outer)
+                .stream()
+                .flatMap(row -> Stream.of(row[3].split(",")));
     }
 
     private static void mount(ArrayNode mounts, String type, String source, String inside, List<String> options) {

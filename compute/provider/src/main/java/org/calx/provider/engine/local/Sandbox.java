@@ -12,11 +12,10 @@ import org.calx.provider.Tools;
 /** The command of a job, for bubblewrap or {@link Unshare}: the machine's programs read-only, and no network, home folder or other process. */
 public final class Sandbox {
     /** Of {@code /sys}, what the GPU driver's loader and NCCL read; not other tenants' cgroups. */
-    private static final String SYSTEM =
-            "/usr /bin /sbin /lib /lib64 /opt /etc/alternatives /etc/ld.so.cache /etc/os-release"
-                    + " /sys/bus /sys/class /sys/dev /sys/devices /sys/module /sys/kernel/mm";
+    static final String SYSTEM = "/usr /bin /sbin /lib /lib64 /opt /etc/alternatives /etc/ld.so.cache /etc/os-release"
+            + " /sys/bus /sys/class /sys/dev /sys/devices /sys/module /sys/kernel/mm";
 
-    private static final String PATH = "/usr/local/bin:/usr/bin:/bin:/usr/local/cuda/bin:/opt/conda/bin";
+    static final String PATH = "/usr/local/bin:/usr/bin:/bin:/usr/local/cuda/bin:/opt/conda/bin";
 
     private static final String BUBBLEWRAP = "bwrap --unshare-ipc --unshare-pid --unshare-net --unshare-uts"
             + " --unshare-cgroup-try --new-session --die-with-parent";

@@ -15,6 +15,7 @@ import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Scratch;
 import org.calx.provider.internal.OpenSsh;
+import org.calx.provider.internal.OwnKernel;
 
 /** A held lease on this machine, and the commands that run as its tenant. @param home the lease's folder */
 record Tenancy(Tools tools, Machine machine, Containers containers, Path home, Holding holding) {
@@ -42,8 +43,8 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         if (units.size() < holding.units().size()) {
             scratch().separate(job.key());
         }
-        if (imageId != null) {
-            run.start(tools, container(run, units, imageId));
+        if (imageId != null || hasOwnKernel()) {
+            run.start(tools, container(run, scratch().files(job.key()), units, imageId, INIT));
             return;
         }
         List<String> program = new ArrayList<>(INIT);
@@ -73,7 +74,12 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         run.start(tools.only("PATH"), limited(command));
     }
 
-    private List<String> container(LocalRun run, List<Integer> units, String imageId) {
+    private boolean hasOwnKernel() {
+        return new OwnKernel(home.getParent().getParent()).isOn();
+    }
+
+    private List<String> container(
+            LocalRun run, Path files, List<Integer> units, String imageId, List<String> program) {
         List<Integer> cores = machine.coresOf(units);
         GpuAccess gpus = machine.access(tools, units);
         Workspace space = workspace(run);
@@ -85,8 +91,8 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
                 gpus,
                 networks().open(run),
                 units.isEmpty());
-        Image image = containers.inspect(imageId);
-        if (run.diskId().isEmpty()) {
+        Image image = imageId == null ? HostImage.create(home.getParent().getParent()) : containers.inspect(imageId);
+        if (imageId != null && run.diskId().isEmpty()) {
             containers.pin(run.job().name(), imageId);
         }
         Layer layer = layer(run, space);
@@ -98,27 +104,38 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         if (!gpus.mounts().isEmpty()) {
             gpus.link(scripts.resolve("gpu"));
         }
-        List<String> volumes = new ArrayList<>(List.of(
-                scratch().files(run.job()) + ":/calx:ro",
+        List<String> volumes = new ArrayList<>(imageId == null ? HostImage.volumes() : List.of());
+        volumes.addAll(List.of(
+                files + ":/calx:ro",
                 scripts + ":" + Login.FOLDER + ":ro",
                 login(run).server() + ":" + Login.SERVER_FOLDER + ":ro",
                 space.work() + ":/work",
                 space.shared() + ":/lease"));
         limits.network().map(layer::mountSys).ifPresent(sys -> volumes.add(sys + ":/sys:ro,nosuid,nodev,noexec"));
         gpus.mounts().forEach((inside, host) -> volumes.add(host + ":" + inside + ":ro"));
+        List<String> arguments =
+                new ArrayList<>(List.of(ImageAdditions.ENTER, "/bin/sh", "-c", "exec \"$@\" 2>&1", "sh"));
+        arguments.addAll(program);
+        Containers.Start start = new Containers.Start(layer.root(), volumes, variables(image, gpus, units), arguments);
+        run.expectContainer();
+        return hasOwnKernel()
+                ? Gvisor.run(run, layer, image, limits, start)
+                : containers.run(run, image, limits, start);
+    }
+
+    private List<String> variables(Image image, GpuAccess gpus, List<Integer> units) {
         Map<String, String> env = new TreeMap<>(gpus.env());
+        new ImageNeeds(tools, image, machine.gpusOf(units))
+                .compatibilityLibraries()
+                .ifPresent(folder -> env.put("CALX_CUDA_COMPAT", folder));
         // With NVIDIA's older hook installed, an image could name all GPUs itself.
         env.put("NVIDIA_VISIBLE_DEVICES", "void");
         env.put("CALX_GPUS_PER_NODE", Integer.toString(machine.gpusOf(units).size()));
         env.put("CALX_LEASE_FOLDER", "/lease");
         env.put("CALX_FIRST_UNIT", Integer.toString(units.equals(holding.units()) ? 0 : units.getFirst()));
-        List<String> arguments =
-                new ArrayList<>(List.of(ImageAdditions.ENTER, "/bin/sh", "-c", "exec \"$@\" 2>&1", "sh"));
-        arguments.addAll(INIT);
-        List<String> variables = env.entrySet().stream()
+        return env.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .toList();
-        return containers.run(run, image, limits, new Containers.Start(layer.root(), volumes, variables, arguments));
     }
 
     private Workspace workspace(LocalRun run) {
@@ -157,12 +174,34 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
 
     /** Removes an ended job's container, and its writable layer unless that is on a lasting disk. */
     void clear(JobKey job) {
+        clear(new LocalRun(job, home.resolve(job.name())));
+    }
+
+    private void clear(LocalRun run) {
+        JobKey job = run.job();
+        Gvisor.of(run).ifPresent(kernel -> {
+            kernel.cgroup().destroy();
+            Layer.unmount(tools, containers.mounts(job));
+        });
         containers.stop(job);
-        networks().close(new LocalRun(job, home.resolve(job.name())));
+        networks().close(run);
         if (storage(job).toFile().exists()) {
-            containers.unpin(job.name());
+            if (containers.isInstalled()) {
+                containers.unpin(job.name());
+            }
             new Scratch(tools, storage(job), holding.uid().toString()).wipe();
         }
+    }
+
+    /** Clears all jobs of the lease, and the place of its logins. */
+    void clearAll() {
+        attempts(home).forEach(this::clear);
+        clear(idleRun(home));
+    }
+
+    static Stream<JobKey> attempts(Path home) {
+        return Disk.list(home).stream()
+                .flatMap(entry -> JobKey.parse(entry.getFileName().toString()).stream());
     }
 
     /** It runs this machine's programs, never the image's, where a tenant's links lead to none of this machine's data. */
@@ -198,7 +237,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
             // The image's programs must never run as the host's root, as setpriv does at first.
             return tools.builder(Stream.of(
                             Sandbox.words("nsenter --target " + first + " --net --"),
-                            containers.exec(run.job(), isOlder),
+                            Gvisor.of(run).map(Gvisor::exec).orElseGet(() -> containers.exec(run.job(), isOlder)),
                             server)
                     .flatMap(List::stream)
                     .toList());
@@ -213,12 +252,24 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     private LocalRun idle() {
         LocalRun run = idleRun(home);
         if (!run.isRunning()) {
-            networks().close(run);
+            clear(run);
             new Scratch(tools, run.folder(), null).wipe();
             Scratch files = new Scratch(tools, Disk.folder(run.folder(), "rwx------"), null);
             files.stage(new Job(new JobOrder(0, 0, run.job().leaseId(), "idle", "", "", Map.of(), 0, "", 0), null, 0));
             run.assign(holding.units());
-            startSandbox(run, files.files(run.job()), holding.units(), List.of("sleep", "infinity"));
+            if (hasOwnKernel()) {
+                // The shell reaps what logins leave behind.
+                run.start(
+                        tools,
+                        container(
+                                run,
+                                files.files(run.job()),
+                                holding.units(),
+                                null,
+                                List.of("/bin/sh", "-c", "sleep infinity; exit")));
+            } else {
+                startSandbox(run, files.files(run.job()), holding.units(), List.of("sleep", "infinity"));
+            }
         }
         return run;
     }

@@ -3,8 +3,10 @@ package org.calx.provider.engine.slurm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
+import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Scratch;
@@ -22,10 +24,20 @@ record Apptainer(Tools tools, Path folder) {
         return tools.find("apptainer").isPresent();
     }
 
+    /** Whether it takes a login for one pull, as from version 1.4 on. */
+    static boolean canPull(Tools tools) {
+        return tools.attempt(List.of("apptainer", "pull", "--help"), "").text().contains("--authfile");
+    }
+
     /** @return whether the image is among the job's files */
     boolean advance(Job job, String image, Path files) {
         Path own = Disk.folder(folder, "rwx------");
         ImagePull pull = pull(job.key());
+        // The trial builds its image, and must still fail where no pull would work.
+        if (!Files.exists(pull.folder()) && !canPull(tools)) {
+            throw new InvalidJobException(
+                    Syncing.HOST_FAULT + "its Apptainer has no --authfile; install version 1.4 or later");
+        }
         if (!Files.exists(pull.folder()) && !trim(Disk.freeBytes(own))) {
             return false;
         }

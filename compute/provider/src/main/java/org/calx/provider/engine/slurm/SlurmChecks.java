@@ -81,12 +81,14 @@ final class SlurmChecks {
                 "no time limit, as a lease can be extended",
                 "in slurm.conf: PartitionName=" + settings.partition() + " Nodes=... MaxTime=UNLIMITED"));
         boolean apptainer = tools.find("apptainer").isPresent();
-        boolean images = apptainer || Enroot.isInstalled(tools);
+        boolean images = apptainer ? Apptainer.canPull(tools) : Enroot.isInstalled(tools);
         checks.add(Check.advise(
                 "images",
                 images,
-                apptainer ? "Apptainer" : images ? "Enroot" : "jobs with an image go to other providers",
-                "Apptainer 1.3 or later, or the Enroot of Pyxis",
+                apptainer
+                        ? "Apptainer" + (images ? "" : " before 1.4")
+                        : images ? "Enroot" : "jobs with an image go to other providers",
+                "Apptainer 1.4 or later, or the Enroot of Pyxis",
                 "install it here and on every node"));
         boolean root = Machine.isRoot();
         checks.add(Check.require(

@@ -113,6 +113,15 @@ public final class GridApi {
                 .with("signature", signature);
     }
 
+    /** Reports the digest of an array's image, and returns the image that all its jobs run. */
+    public static Request<PinnedImage> agentPinImage(String secret, long jobId, long attempt, String digest) {
+        return Request.of("public/grid.agent_pin_image", PinnedImage.class)
+                .with("secret", secret)
+                .with("job_id", jobId)
+                .with("attempt", attempt)
+                .with("digest", digest);
+    }
+
     /** Returns the stamps that distinguish the cluster's leases and jobs from lost ones with the same numbers. */
     public static Request<ClusterStamps> agentSyncStamps(String secret, List<TakenAttempt> taken) {
         return Request.of("public/grid.agent_sync_stamps", ClusterStamps.class)

@@ -157,6 +157,7 @@ final class JobUsers {
                         program(turn, hours),
                         "resources: {model: %s, gpus: %s, hours: %s}"
                                 .formatted(Draws.model(scene.world), Draws.gpus(turn), hours),
+                        "image: registry.example/sweep:1",
                         "array: " + count)
                 + ", 'may_wait': true";
         BigDecimal maxTotal =

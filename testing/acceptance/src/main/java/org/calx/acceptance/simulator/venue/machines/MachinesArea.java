@@ -126,6 +126,7 @@ public final class MachinesArea implements Area {
                         "report_platforms",
                         "report_usage",
                         "report_job",
+                        "pin_image",
                         "report_outputs",
                         "defer_outputs",
                         "save_checkpoint",

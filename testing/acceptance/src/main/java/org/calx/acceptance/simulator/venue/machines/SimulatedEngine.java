@@ -30,7 +30,7 @@ import org.calx.provider.engine.Run;
 import org.calx.provider.internal.PortableDisks;
 
 /** Machines that run {@link Program}s in virtual time. They outlive their agent, and record the {@link Truth}. */
-final class SimulatedEngine implements Engine {
+final class SimulatedEngine implements MovingTags {
     private static final int CORES = 96;
     private static final long MEMORY_MIB = 1 << 20;
     private static final long DISK_MIB = 8 << 20;
@@ -259,11 +259,6 @@ final class SimulatedEngine implements Engine {
     @Override
     public boolean submit(Assignment lease, Job job) {
         return start(lease, job, workingFolders.get(lease.leaseId()));
-    }
-
-    @Override
-    public boolean submit(Assignment lease, Job job, String image) {
-        return submit(lease, job);
     }
 
     @Override
