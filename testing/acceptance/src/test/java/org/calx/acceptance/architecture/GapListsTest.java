@@ -43,13 +43,13 @@ class GapListsTest {
             AcceptedCredentials.expires_s BasisQuote.expiresS CredentialTables.expires_ms FxQuote.expiresS Governance.lockedUntilNs
             HedgeRequest.expiresS IdentityProvider.expires_ms IssuedCredentials.expires_s Leavers.expires_ms MailQueue.expires_ms
             Makers.dueMs Makers.due_ms Order.expiresS OrderEntry.validUntilNs QuoteGroup.frozenUntilNs Schema.expires_s
-            Teams.expires_ms Title.gradeExpiresS Transfer.expiresS
+            Identities.kept_until_ns Teams.expires_ms Title.gradeExpiresS Transfer.expiresS
             """;
 
     /** When the venue itself next tries something. */
     private static final String TIMERS = """
             Book.due_s CardAllowance.dueS CardCredit.due_s CardPayment.dueS Credentials.dueNs Dispatcher.dueMs
-            HomeProvider.due_ms MailQueue.dueMs MailQueue.due_ms SavedCard.dueS
+            HomeProvider.due_ms MailQueue.dueMs MailQueue.due_ms Prover.deadlineNs SavedCard.dueS
             """;
 
     @Test
