@@ -97,7 +97,7 @@ final class IdentityService implements Service {
         sql.update(
                 "UPDATE bank_account SET usable_ms = usable_ms + ? WHERE usable_ms > ?",
                 TimeUnit.SECONDS.toMillis(real.toS() - real.fromS()),
-                TimeUnit.SECONDS.toMillis(real.fromS()));
+                TimeUnit.SECONDS.toMillis(real.fromS() + 1));
     }
 
     @Override

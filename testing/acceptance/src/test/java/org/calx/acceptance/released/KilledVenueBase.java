@@ -52,6 +52,8 @@ abstract class KilledVenueBase {
             "maintenance_margin",
             "collateral_value",
             "overdue",
+            // A start that takes over a minute is an outage, which postpones a dispute.
+            "due_ms",
             "ticket",
             "is_provider_away");
 
