@@ -33,7 +33,8 @@ final class Customer {
                 "'orders': [{%s, 'direction': '%s'}]".formatted(terms(lots, price), side(lots)));
     }
 
-    void deposit(BigDecimal amount) {
+    void deposit(BigDecimal needed) {
+        BigDecimal amount = needed.setScale(2, RoundingMode.UP);
         venue.operator.run("deposit", "--account", accountId, "--amount", amount.toPlainString(), "--currency", "USD");
         paidIn = paidIn.add(amount);
     }

@@ -2,6 +2,8 @@ package org.calx.acceptance.simulator.venue.faults;
 
 import static org.calx.acceptance.simulator.venue.story.Rows.where;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -194,6 +196,10 @@ final class FinalAnswers implements Check {
                         .filter(where("instrument_name", params.get("instrument_name")))
                         .filter(order ->
                                 call.method().endsWith(order.get("direction").asString()));
+        if (WITHDRAW.equals(call.method())) {
+            BigDecimal cents = params.get("amount").decimalValue().setScale(2, RoundingMode.DOWN);
+            return rows.filter(row -> row.get("amount").decimalValue().compareTo(cents) == 0);
+        }
         return rows.filter(row -> Stream.of("amount", "price")
                 .allMatch(field ->
                         row.path(field).asDouble(0) == params.path(field).asDouble(0)));
