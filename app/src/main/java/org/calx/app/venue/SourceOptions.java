@@ -104,7 +104,7 @@ final class SourceOptions implements AutoCloseable {
                     return;
                 }
                 if (key == null) {
-                    throw new IOException("it needs --key; restore the archive itself to lose less");
+                    throw new IOException("it is encrypted; to lose less, restore the archive itself with --key");
                 }
                 archive = ArchiveReader.open(settings.get(), key);
             }

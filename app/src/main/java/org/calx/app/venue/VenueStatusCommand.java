@@ -1,6 +1,7 @@
 package org.calx.app.venue;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,18 +49,18 @@ public final class VenueStatusCommand implements Callable<Integer> {
         VenueHealth health = VenueHealth.of(folder);
         Optional<String> version = Release.running(folder);
         Optional<ArchiveState> archive = ArchiveState.read(folder).filter(_ -> health.running());
+        Instant now = Environment.now();
         List<String> notes = new ArrayList<>(LocalState.notes(folder));
         notes.addAll(health.running() ? DatabaseFacts.notes(folder) : List.of());
         if (json) {
             ObjectNode fields = JsonMapper.shared().valueToTree(health);
-            archive.filter(state -> state.event() > 0)
-                    .ifPresent(state -> fields.put("archiveLagMs", state.lagMs(Environment.now())));
+            archive.filter(state -> state.event() > 0).ifPresent(state -> fields.put("archiveLagMs", state.lagMs(now)));
             notes.forEach(fields.putArray("notes")::add);
             System.out.println(fields.put("version", version.orElse(null)).put("copy", LiveMark.isCopy(folder)));
         } else if (health.running()) {
             version.ifPresent(text -> System.out.println("calx " + text));
             health.lines().forEach(System.out::println);
-            archive.ifPresent(state -> System.out.println(state.summary(Environment.now())));
+            archive.ifPresent(state -> System.out.println(state.summary(now)));
             notes.forEach(note -> System.out.println("note: " + note));
         } else {
             System.out.println("The venue is not running; start it with: calx up " + VenueFolder.quoted(path));
