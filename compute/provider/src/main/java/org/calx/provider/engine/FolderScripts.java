@@ -84,7 +84,7 @@ final class FolderScripts {
      * nothing if they have the fingerprint in {@code $known}, and exits with 75 if any file but a log is being written: shards of two
      * steps make no checkpoint. Small files go first and are checked by themselves, since a counter may change while weights are read.
      *
-     * <p>The kernel refuses a read lease on a file that is open for writing. Without Perl, and on a network's file system, a file must
+     * <p>The kernel refuses a read lease on a file that is open for writing. Without Perl, under gVisor, and on a network's file system, a file must
      * instead have rested for 30 seconds.
      */
     static final String CHECKPOINT = """
@@ -97,7 +97,7 @@ final class FolderScripts {
               fingerprint=$(find "$@" -printf '%p %s %T@\\n' 2>/dev/null | sort | sha256sum | cut -c1-32)
               [ "$fingerprint" != "$known" ] || exit 0
               large=$(state "! $SMALL" "$@") small=$(state "$SMALL" "$@")
-              if command -v perl >/dev/null && stat -f -c %T . | grep -qxE 'ext2/ext3|xfs|btrfs|tmpfs|zfs|overlayfs|f2fs'; then
+              if [ -z "$CALX_FILES_STAY_OPEN" ] && command -v perl >/dev/null && stat -f -c %T . | grep -qxE 'ext2/ext3|xfs|btrfs|tmpfs|zfs|overlayfs|f2fs'; then
                 file=$(matching "! $SMALL -mmin -0.05" "$@" | head -n 1)
                 [ -n "$file" ] || file=$(matching -print0 "$@" | perl -0 -ne '
                   BEGIN { $SIG{IO} = "IGNORE" } chomp; open(F, "<", $_) or next;

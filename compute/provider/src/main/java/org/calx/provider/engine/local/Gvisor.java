@@ -107,8 +107,6 @@ record Gvisor(List<String> runsc, String name, Cgroup cgroup, List<String> userF
         // An overlay of its own would lose a lasting disk's writes.
         runsc.addAll(List.of(
                 program.toString(), "--root", layer.folder().toString(), "--ignore-cgroups", "--overlay2=none"));
-        // Cached files stay open for writing on the host, where a checkpoint would wait for them forever.
-        runsc.add("--dcache=0");
         runsc.add(limits.network().isPresent() ? "--network=host" : "--network=none");
         if (isCurrent) {
             runsc.addAll(List.of("--directfs=false", "--nvproxy=" + hasGpus));

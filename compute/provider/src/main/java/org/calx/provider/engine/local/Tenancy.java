@@ -208,6 +208,10 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     ProcessBuilder packer(LocalRun run) {
         Workspace space = workspace(run);
         List<String> command = sandbox(run, scratch().files(run.job()), space, List.of(), Optional.empty());
+        if (Gvisor.of(run).isPresent()) {
+            // It keeps files open on the host after the job has closed them.
+            command.addAll(List.of("--setenv", "CALX_FILES_STAY_OPEN", "1"));
+        }
         if (run.hasImage()) {
             command.addAll(List.of("--ro-bind-try", layer(run, space).root().toString(), "/.image", "--"));
             // As root of the tenant's id range, so that it reads what any user of the image has written.

@@ -260,6 +260,50 @@ public final class GridApi {
                 .with("buyer", buyer);
     }
 
+    /** Lists up to 1000 of the papers that were issued for a month, by number. Optional: offset. */
+    public static Request<List<IssuedPaper>> getPapers(String month) {
+        return Request.of("private/grid.get_papers", new TypeReference<List<IssuedPaper>>() {})
+                .with("month", month);
+    }
+
+    /** Returns an issued paper as a page to print. Optional: buyer, language. */
+    public static Request<Paper> getPaper(String number) {
+        return Request.of("private/grid.get_paper", Paper.class).with("number", number);
+    }
+
+    /** Lists up to 200 of the account's issued papers, newest first. Optional: month, offset. */
+    public static Request<List<OwnPaper>> getOwnPapers() {
+        return Request.of("private/grid.get_own_papers", new TypeReference<List<OwnPaper>>() {});
+    }
+
+    /** Returns one of the account's papers, as a page and in UBL. Optional: language. */
+    public static Request<Document> getOwnDocument(String number) {
+        return Request.of("private/grid.get_own_document", Document.class).with("number", number);
+    }
+
+    /** Returns any issued paper, as a page and in UBL. Optional: language. */
+    public static Request<Document> getDocument(String number) {
+        return Request.of("private/grid.get_document", Document.class).with("number", number);
+    }
+
+    /** Returns who the account is on its invoices. */
+    public static Request<SavedDetails> getBillingDetails() {
+        return Request.of("private/grid.get_billing_details", SavedDetails.class);
+    }
+
+    /** Sets the addressee of later papers, and the tax status of later charges. Optional: tax_id. */
+    public static Request<BillingDetails> setBillingDetails(String name, String address, String country) {
+        return Request.of("private/grid.set_billing_details", BillingDetails.class)
+                .with("name", name)
+                .with("address", address)
+                .with("country", country);
+    }
+
+    /** Issues papers for all charges that are on none yet, and returns those issued in this month and the last. Optional: language. */
+    public static Request<List<Document>> issueOpenPapers() {
+        return Request.of("private/grid.issue_open_papers", new TypeReference<List<Document>>() {});
+    }
+
     /** Returns the commission on new rentals and resales. */
     public static Request<CommissionRate> getCommission() {
         return Request.of("public/grid.get_commission", CommissionRate.class);
@@ -272,15 +316,21 @@ public final class GridApi {
                 .with("buyer", buyer);
     }
 
-    /** Lists up to 1000 of the papers that were issued for a month, by number. Optional: offset. */
-    public static Request<List<IssuedPaper>> getPapers(String month) {
-        return Request.of("private/grid.get_papers", new TypeReference<List<IssuedPaper>>() {})
-                .with("month", month);
+    /** Lists the VAT that waits to be set off against providers' next payments. */
+    public static Request<List<OwedTax>> getProviderTax() {
+        return Request.of("private/grid.get_provider_tax", new TypeReference<List<OwedTax>>() {});
     }
 
-    /** Returns an issued paper as a page to print. Optional: buyer, language. */
-    public static Request<Paper> getPaper(String number) {
-        return Request.of("private/grid.get_paper", Paper.class).with("number", number);
+    /** Returns the tax and the cost of leaving for an amount that the caller names, such as a bid. Optional: provider, start_s, end_s. */
+    public static Request<WholePrice> getWholePrice(String kind, BigDecimal total) {
+        return Request.of("private/grid.get_whole_price", WholePrice.class)
+                .with("kind", kind)
+                .with("total", total);
+    }
+
+    /** Returns what a lease has been billed, by kind. */
+    public static Request<LeaseCharges> getLeaseCharges(long leaseId) {
+        return Request.of("private/grid.get_lease_charges", LeaseCharges.class).with("lease_id", leaseId);
     }
 
     /** Signs a month's bill with its hours and prices hidden, for a proof to a third party. */
