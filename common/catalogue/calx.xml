@@ -2932,6 +2932,22 @@
         <field name="finish" id="5" type="BooleanType" description="Whether creditors are paid without waiting for the remaining assets."/>
         <field name="open" id="6" type="BooleanType" description="False once it has ended."/>
     </sbe:message>
+    <sbe:message name="LogNote" id="470" sinceVersion="15" description="Logs a fact that must outlive the service's store, such as a revocation. It changes no state." calx:protocol="KEPT_PROMISES" calx:desk="accountDesk">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <data name="note" id="2" type="varText" description="Words without personal data; the first names the kind."/>
+    </sbe:message>
+    <sbe:message name="NoteLogged" id="471" sinceVersion="15" description="A service logged a note. State images do not repeat it.">
+        <field name="envelope" id="1" type="eventEnvelope"/>
+        <field name="senderId" id="2" type="int32"/>
+        <data name="note" id="3" type="varText"/>
+    </sbe:message>
+    <sbe:message name="RaiseAllowance" id="472" sinceVersion="15" description="Raises an account's allowance for a service to an amount, so that the service can take back a payment." calx:operator="true" calx:home="CollateralOrder" calx:protocol="KEPT_PROMISES">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="agentSenderId" id="3" type="int32" description="The service's sender id."/>
+        <field name="currency" id="4" type="Currency"/>
+        <field name="amountMicros" id="5" type="int64"/>
+    </sbe:message>
     <sbe:message name="AssignDelivery" id="443" sinceVersion="15" description="Has a delivery's next payments go to another account than its seller, within the seller's allowance for the sender." calx:protocol="KEPT_PROMISES" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="deliveryId" id="2" type="int64"/>

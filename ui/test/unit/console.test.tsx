@@ -31,6 +31,7 @@ it('the inbox lists what waits in each service, and decides a dispute', async ()
         { account_id: 4, admission: 'waiting', clusters: [] },
         { account_id: 5, admission: 'admitted', clusters: [] },
       ],
+      get_open_items: [],
       get_card_cases: [],
       get_contested_leases: [{ lease_id: 7, provider: 'rack', notes: [{ text: 'It was down.' }] }],
     },
@@ -46,11 +47,44 @@ it('the inbox lists what waits in each service, and decides a dispute', async ()
   await waitFor(() => expect(call).toHaveBeenCalledWith('private/grid.resolve_dispute', { lease_id: 7, upheld: true }));
 });
 
+it('the inbox books an open item for the owner whom the operator names', async () => {
+  const item = {
+    item_id: 2,
+    deal: 'payment pi_1',
+    description: '500',
+    book: 'credit',
+    needs_account: true,
+    state: 'open',
+  };
+  const none = {
+    get_open_items: [],
+    get_card_cases: [],
+    get_proposals: [],
+    get_provider_accounts: [],
+    get_contested_leases: [],
+  };
+  const call = show(InboxPage, { ...none, get_readiness: { checks: [], problems: [] }, get_open_items: [item] }, [
+    'operator',
+  ]);
+  fireEvent.click((await screen.findAllByRole('button', { name: 'Book' })).at(-1)!);
+  expect(screen.queryByRole('button', { name: 'Reverse', hidden: true })).toBeNull();
+  fireEvent.change(screen.getByLabelText('Account of its owner'), { target: { value: '7' } });
+  fireEvent.submit(screen.getByRole('form'));
+  const decision = { item_id: 2, decision: 'book', account_id: 7 };
+  await waitFor(() => expect(call).toHaveBeenCalledWith('private/grid.decide_open_item', decision));
+});
+
 it('the inbox approves a sweep, and then asks for its transfer', async () => {
   const sweep = (sweep_id: number, state: string) => ({
     ...{ sweep_id, state, amount: 800, currency: 'USD', reference: `CALXS00000000${sweep_id}` },
   });
-  const none = { get_proposals: [], get_provider_accounts: [], get_card_cases: [], get_contested_leases: [] };
+  const none = {
+    get_proposals: [],
+    get_provider_accounts: [],
+    get_open_items: [],
+    get_card_cases: [],
+    get_contested_leases: [],
+  };
   const get_sweeps = [sweep(3, 'proposed'), sweep(2, 'approved'), sweep(1, 'paid')];
   const answers = { ...none, get_readiness: { checks: [], problems: [] }, get_sweeps };
   const call = show(InboxPage, answers, ['operator'], { records: true }, { senderId: 2, role: 'operator' });
@@ -64,7 +98,13 @@ it('the inbox approves a sweep, and then asks for its transfer', async () => {
 });
 
 it('the inbox refunds a payment that is reported as fraud', async () => {
-  const none = { get_proposals: [], get_provider_accounts: [], get_contested_leases: [] };
+  const none = {
+    get_open_items: [],
+    get_card_cases: [],
+    get_proposals: [],
+    get_provider_accounts: [],
+    get_contested_leases: [],
+  };
   const get_card_cases = [{ kind: 'fraud_warning', account_id: 4, payment_id: 9, currency: 'USD', amount: 50 }];
   const call = show(InboxPage, { ...none, get_readiness: { checks: [], problems: [] }, get_card_cases }, ['operator']);
   fireEvent.click(await screen.findByRole('button', { name: 'Refund' }));

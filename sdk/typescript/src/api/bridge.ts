@@ -5,6 +5,8 @@ export type BridgeInfo = { health: "starting" | "running" | "stalled" | "paused"
 export type Chain = { chain_id: number; health: "starting" | "running" | "stalled" | "paused" | "halted"; halted?: string; finalised_block?: number; vault?: Decimal; settled: Decimal; in_transit: Decimal; available: Decimal; room?: Decimal; leases: number; titles: number };
 export type Contracts = { stablecoin: string; leases: string; titles: string; feeds: Record<string, string> };
 export type Destination = { destination: string; usable_s: number; chain_id?: number };
+export type OpenItemView = { item_id: number; kind: string; deal: string; accounts: Array<number>; description: string; book?: string; reverse?: string; needs_account: boolean; state: "open" | "booking" | "reversing" | "closed"; note?: string; decided_by?: string; step?: OperatorStep };
+export type OperatorStep = { command: string; fields: string };
 export type Order = { action: "withdraw" | "mint_lease" | "mint_title" | "revoke" | "price" | "anchor"; id: number; to: string; subject: string; amount: number; time: number; deadline: number; text: string };
 export type PendingDeposit = { address: string; amount: Decimal; block: number; chain_id?: number };
 export type Rules = { signers: Array<string>; quorum: number; price_quorum: number; large_quorum: number; daily_limit_micros: number };
@@ -26,5 +28,7 @@ export type Methods = {
   /** Returns each chain's vault and tokens, against what the venue has settled and keeps in custody. */ 'public/bridge.get_supply': { params: Record<string, never>; result: Supply };
   /** Stops all traffic with one chain, or with all. */ 'private/bridge.halt': { params: { reason: string; chain_id?: number }; result: string };
   /** Ends a halt. */ 'private/bridge.resume': { params: { chain_id?: number }; result: string };
+  /** Lists up to 200 differences that a loss of data has left, oldest first. */ 'private/bridge.get_open_items': { params: { after_id?: number; closed?: boolean }; result: Array<OpenItemView> };
+  /** Books, reverses or dismisses an open item. */ 'private/bridge.decide_open_item': { params: { item_id: number; decision: "book" | "reverse" | "dismiss"; account_id?: number; reason?: string }; result: OpenItemView };
 };
 export type Channels = never;

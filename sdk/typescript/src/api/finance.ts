@@ -29,6 +29,8 @@ export type LoanView = { id: number; state: "requested" | "active" | "defaulted"
 export type MachineView = { title_id: number; gpus: number; working_gpus: number; state: "working" | "ungraded" | "down" | "missing"; grade: string; grade_measured_s?: number; grade_expires_s: number };
 export type Movement = { id: number; purpose: "funding" | "draw" | "collection" | "cure" | "prepayment" | "interest" | "principal" | "hedge_line" | "bid" | "receivable_price" | "receivable_payment" | "premium" | "collateral" | "claim" | "units" | "creation" | "redemption" | "fee" | "distribution" | "return" | "unit_bid" | "swap" | "estate"; document_id: number; from_account: number; to_account?: number; amount: Decimal; time_s: number; state: "sent" | "done" | "rejected"; reason?: string };
 export type OfferView = { id: number; symbol: string; seller: number; units: number; price: Decimal };
+export type OpenItemView = { item_id: number; kind: string; deal: string; accounts: Array<number>; description: string; book?: string; reverse?: string; needs_account: boolean; state: "open" | "booking" | "reversing" | "closed"; note?: string; decided_by?: string; step?: OperatorStep };
+export type OperatorStep = { command: string; fields: string };
 export type PayoffQuote = { time_s: number; principal: Decimal; interest: Decimal; kept: Decimal; payoff: Decimal; schedule: Array<DueInstalment> };
 export type PolicyQuote = { premium: Decimal; collateral: Decimal };
 export type PolicyTerms = { supply?: SupplyCover; put?: ResidualPut };
@@ -120,5 +122,7 @@ export type Methods = {
   /** Returns whether the consortium's ledger has a loan's lien. */ 'private/finance.get_lien': { params: { id: number }; result: LoanLien };
   /** Lists whether the consortium's ledger has each of the account's titles; empty without a consortium. */ 'private/finance.get_title_records': { params: Record<string, never>; result: Array<LedgerRecord> };
   /** Gives up an unpledged title, so that its GPUs can be registered at another venue. */ 'private/finance.retire_title': { params: { title_id: number }; result: string };
+  /** Lists up to 200 differences that a loss of data has left, oldest first. */ 'private/finance.get_open_items': { params: { after_id?: number; closed?: boolean }; result: Array<OpenItemView> };
+  /** Books, reverses or dismisses an open item. */ 'private/finance.decide_open_item': { params: { item_id: number; decision: "book" | "reverse" | "dismiss"; account_id?: number; reason?: string }; result: OpenItemView };
 };
 export type Channels = never;

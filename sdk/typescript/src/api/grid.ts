@@ -119,6 +119,8 @@ export type Note = { time_s: number; text: string };
 export type Offer = { model: string; grade: "a" | "b" | "c"; standard_units: Decimal; region: string; provider: string; interconnect: string; simulated: boolean; capacity: number; available: number; price: Decimal; spot_price?: Decimal; guaranteed_price?: Decimal; carbon?: number; green_price?: Decimal; cpus?: number; memory_gib?: Decimal; disk_gib?: Decimal; has_network?: boolean; has_own_kernel?: boolean; gpu_vendor?: string; gpu_architecture?: string; driver?: string; cuda?: string; processor?: string };
 export type OfferTerms = { node?: string; listed: boolean; end_s?: number };
 export type Offset = { emissions_g: number; retired_g: number; buying_g: number; cost: Decimal };
+export type OpenItemView = { item_id: number; kind: string; deal: string; accounts: Array<number>; description: string; book?: string; reverse?: string; needs_account: boolean; state: "open" | "booking" | "reversing" | "closed"; note?: string; decided_by?: string; step?: OperatorStep };
+export type OperatorStep = { command: string; fields: string };
 export type OrphansDecided = { count: number };
 export type Outcome = { accepted: number; rejected: Array<Rejection> };
 export type Outputs = { archive: string; bytes: number; ticket: string };
@@ -177,7 +179,6 @@ export type TenderTerms = { model: string; gpus: number; start_s: number; months
 export type TenderView = { tender_id: number; terms: TenderTerms; own: boolean; open: boolean; expires_s: number; answers: Array<TenderAnswer>; sale?: boolean; answers_end_s?: number };
 export type Ticket = { ticket: string };
 export type TopUpRule = { threshold: Decimal; amount: Decimal; monthly_cap: Decimal };
-export type UnclaimedView = { item_id: number; description: string; job_id?: number };
 export type Update = { revision: number; now_s: number; plan?: Plan };
 export type Uploaded = { offset: number };
 export type UsageKey = { public_key: string };
@@ -414,9 +415,8 @@ export type Methods = {
   /** Forgets the saved card, and ends automatic top-up. */ 'private/grid.remove_card': { params: Record<string, never>; result: CardCreditView };
   /** Returns free credit to the cards that paid it, and ends automatic top-up. */ 'private/grid.refund_card_credit': { params: { request_id: string; amount?: Decimal | number }; result: CardCreditView };
   /** Gives up an account's card debt, at the cost of the card account. */ 'private/grid.write_off_card_debt': { params: { account_id: number }; result: CardCreditView };
-  /** Lists the oldest 500 card payments, jobs, disks and files whose owner the venue has lost. */ 'private/grid.get_unclaimed': { params: Record<string, never>; result: Array<UnclaimedView> };
-  /** Gives an unclaimed payment to an account as card credit, or unclaimed results as an ended job. */ 'private/grid.assign_unclaimed': { params: { item_id: number; account_id: number }; result: UnclaimedView };
-  /** Deletes unclaimed results or an unclaimed disk. */ 'private/grid.discard_unclaimed': { params: { item_id: number }; result: UnclaimedView };
+  /** Lists up to 200 differences that a loss of data has left, oldest first. */ 'private/grid.get_open_items': { params: { after_id?: number; closed?: boolean }; result: Array<OpenItemView> };
+  /** Books, reverses or dismisses an open item. */ 'private/grid.decide_open_item': { params: { item_id: number; decision: "book" | "reverse" | "dismiss"; account_id?: number; reason?: string }; result: OpenItemView };
   /** Returns a signed statement of a lease's rent, for the finance service. */ 'private/grid.get_lease_statement': { params: { lease_id: number }; result: SignedLease };
 };
 export type Channels = never

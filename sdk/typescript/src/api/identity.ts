@@ -21,7 +21,9 @@ export type MadeThing = { kind: string; id: string; label: string; user_id?: num
 export type Membership = { account_id: number; name: string; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter">; current: boolean };
 export type NewCodes = { backup_codes: Array<string> };
 export type Obligation = { kind: "cash" | "withdrawal" | "position" | "collateral" | "held_cash" | "service" | "operator" | "unsettled" | "guarantee" | "delivery"; detail: string };
+export type OpenItemView = { item_id: number; kind: string; deal: string; accounts: Array<number>; description: string; book?: string; reverse?: string; needs_account: boolean; state: "open" | "booking" | "reversing" | "closed"; note?: string; decided_by?: string; step?: OperatorStep };
 export type OpenLogin = { address: string; is_same_network: boolean };
+export type OperatorStep = { command: string; fields: string };
 export type Options = { oidc: boolean; registered_bank_accounts: boolean };
 export type OrphansDecided = { count: number };
 export type OwnCredentials = { username: string; has_password: boolean; has_authenticator: boolean; uses_oidc: boolean; passkeys: Array<Passkey>; backup_codes: number; held_until?: number };
@@ -122,5 +124,7 @@ export type Methods = {
   /** Hands an API key to the program that shows this code. */ 'private/identity.approve_login': { params: { user_code: string; key_id: string; secret: string }; result: string };
   /** Rejects a program's login. */ 'private/identity.deny_login': { params: { user_code: string }; result: string };
   /** Invites a new venue's first operator, with the link that `calx up` has printed. */ 'public/identity.claim_venue': { params: { token: string; username: string }; result: Claimed };
+  /** Lists up to 200 differences that a loss of data has left, oldest first. */ 'private/identity.get_open_items': { params: { after_id?: number; closed?: boolean }; result: Array<OpenItemView> };
+  /** Books, reverses or dismisses an open item. */ 'private/identity.decide_open_item': { params: { item_id: number; decision: "book" | "reverse" | "dismiss"; account_id?: number; reason?: string }; result: OpenItemView };
 };
 export type Channels = never;

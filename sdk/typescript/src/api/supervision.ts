@@ -31,6 +31,8 @@ export type MessageProof = { content: string; receipt: string };
 export type Moment = { record: Record<string, string>; bids: Array<Level>; asks: Array<Level> };
 export type NewCredential = { credential_id: number; credential: string; expires_s: number };
 export type Note = { time_ms: number; author: string; step: string; text: string };
+export type OpenItemView = { item_id: number; kind: string; deal: string; accounts: Array<number>; description: string; book?: string; reverse?: string; needs_account: boolean; state: "open" | "booking" | "reversing" | "closed"; note?: string; decided_by?: string; step?: OperatorStep };
+export type OperatorStep = { command: string; fields: string };
 export type OrderEvent = { time_ms: number; account_id: number; order_id: number; kind: "new" | "amended" | "cancelled" | "rejected" | "fill" | "block"; instrument_name: string; side: string; price?: Decimal; lots: number };
 export type Owner = { name: string; percent: number; birth_date?: string; identifier?: string };
 export type PhraseList = { phrases: Array<string> };
@@ -103,5 +105,7 @@ export type Methods = {
   /** Lists the credentials that an account has got and presented; for its managers and for officers. */ 'private/supervision.get_credentials': { params: { account_id?: number }; result: AccountCredentials };
   /** Lists the grades that other venues have given a provider's machines. */ 'public/supervision.get_foreign_grades': { params: { provider_id: number }; result: Array<ForeignGrade> };
   /** Lists the restrictions of an account that only compliance can lift. */ 'private/supervision.get_restrictions': { params: { account_id: number }; result: Array<Restriction> };
+  /** Lists up to 200 differences that a loss of data has left, oldest first. */ 'private/supervision.get_open_items': { params: { after_id?: number; closed?: boolean }; result: Array<OpenItemView> };
+  /** Books, reverses or dismisses an open item. */ 'private/supervision.decide_open_item': { params: { item_id: number; decision: "book" | "reverse" | "dismiss"; account_id?: number; reason?: string }; result: OpenItemView };
 };
 export type Channels = never;

@@ -5,6 +5,7 @@ import { useVisitor } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
 import { WithdrawalsPanel } from '../access/WithdrawalsPanel';
 import { useConsoleTexts } from './consoleTexts';
+import { OpenItemActions, type OpenItem } from './OpenItemActions';
 import { OperatorControl } from './OperatorControl';
 import ProposalsPanel from './ProposalsPanel';
 import { CONSOLE_PAUSE_MS, useReadiness } from './useReadiness';
@@ -156,6 +157,26 @@ function useSweepSource(signs: boolean): Source {
   );
 }
 
+function useOpenItems(service: string): Source {
+  const asked = useVisitor().services?.[service] !== undefined && {};
+  return useSource<OpenItem[]>('openItem', `${service}.get_open_items`, asked, (all) =>
+    all.map((item) => ({
+      id: `${service}-${item.item_id}`,
+      detail: [item.deal, item.description, item.note].filter(Boolean).join(' · '),
+      action: <OpenItemActions service={service} item={item} />,
+    })),
+  );
+}
+
+const useRecoverySources = (): Source[] => [
+  useOpenItems('supervision'),
+  useOpenItems('identity'),
+  useOpenItems('finance'),
+  useOpenItems('grid'),
+  useOpenItems('bridge'),
+  useOpenItems('consortium'),
+];
+
 const isHeldPrice = (problem: string) => /the fixing of .* is held/.test(problem);
 const itemOf = (text: string) => ({ id: text, detail: text });
 
@@ -221,7 +242,13 @@ function useVenueSources(signs: boolean): Source[] {
 export default function InboxPage() {
   const texts = useConsoleTexts();
   const signs = useStore(useExchange().operator.store, (state) => state.operator !== null);
-  const sources = [...useRentalSources(), useCardSource(), useSweepSource(signs), ...useVenueSources(signs)];
+  const sources = [
+    ...useRecoverySources(),
+    ...useRentalSources(),
+    useCardSource(),
+    useSweepSource(signs),
+    ...useVenueSources(signs),
+  ];
   const items = sources.flatMap((source) => source.items ?? []);
   const isKnown = items.length > 0 || sources.every((source) => source.items);
   return (

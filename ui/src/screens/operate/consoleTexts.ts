@@ -25,6 +25,7 @@ const en = {
     paidHint: 'No card takes this back. First pay the customer from your business account.',
   },
   kinds: {
+    openItem: 'Open item',
     price: 'Held price',
     card: 'Card',
     problem: 'Problem',
@@ -48,6 +49,13 @@ const en = {
   approveHint: 'It needs the key of an operator who has not proposed it.',
   admit: 'Admit',
   admitHint: 'Its machines can then be rented.',
+  openItems: {
+    book: 'Book',
+    reverse: 'Reverse',
+    dismiss: 'Dismiss',
+    owner: 'Account of its owner',
+    reason: 'How it was settled',
+  },
   decide: 'Decide',
   decision: 'Decision',
   decisions: { buyer: 'Refund the buyer', provider: 'Pay the provider' },
@@ -110,6 +118,7 @@ const zh: typeof en = {
     paidHint: '该余额无法退回银行卡。请先从您的经营账户支付给客户。',
   },
   kinds: {
+    openItem: '未达账项',
     price: '待复核价格',
     card: '银行卡',
     problem: '问题',
@@ -132,6 +141,7 @@ const zh: typeof en = {
   approveHint: '须由提议人以外的运营人员用其密钥批准。',
   admit: '准入',
   admitHint: '准入后即可租用其机器。',
+  openItems: { book: '补记', reverse: '冲正', dismiss: '关闭', owner: '所有人的账户', reason: '处理方式' },
   decide: '裁定',
   decision: '裁定结果',
   decisions: { buyer: '向买方退款', provider: '向服务商付款' },

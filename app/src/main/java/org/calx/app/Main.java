@@ -23,6 +23,7 @@ import org.calx.app.index.IndexCommand;
 import org.calx.app.maker.MakerCommand;
 import org.calx.app.operate.DeviceKeyCommand;
 import org.calx.app.operate.OperateCommand;
+import org.calx.app.operate.RecoverCommand;
 import org.calx.app.operate.internal.OperateModel;
 import org.calx.app.parameters.ParametersCommand;
 import org.calx.app.pricing.AuctionCommand;
@@ -91,6 +92,7 @@ public final class Main implements Runnable {
             BackupCommand.class,
             RestoreCommand.class,
             GoLiveCommand.class,
+            RecoverCommand.class,
             MoveCommand.class,
             RotateCommand.class,
             DeviceKeyCommand.class,

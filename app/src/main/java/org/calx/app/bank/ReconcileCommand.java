@@ -91,6 +91,11 @@ public final class ReconcileCommand implements Callable<Integer> {
                     print(statement, matches, operator.venue());
                 }
                 int booked = book ? book(statement, matches, operator) : 0;
+                VenueOptions.orStandard(given)
+                        .service("supervision", operator)
+                        .filter(_ -> book)
+                        .ifPresent(service ->
+                                LostTransfers.report(matches, statement.currency(), operator.venue(), service));
                 if (json) {
                     told.add(fields(statement, matches, booked));
                 } else {

@@ -36,7 +36,6 @@ import picocli.CommandLine.Spec;
             BankAccountCommand.class,
             AdmitProviderCommand.class,
             CardDebtCommand.class,
-            UnclaimedCommand.class,
             DepositCommand.class,
             FixingCommand.class,
             OperatorsCommand.class,

@@ -73,7 +73,8 @@ public final class RestoreCommand implements Callable<Integer> {
         System.out.println("its log ends with event " + restored.lastEvent() + "; start it with: calx up "
                 + VenueFolder.quoted(folder));
         System.err.printf("""
-                calx: keys, users and bank accounts that were removed since the backup are back, and freezes since then are lifted.
+                calx: once it runs, settle what was lost: calx recover %1$s
+                calx: without an archive, keys, users and bank accounts that were removed since the backup are back, and freezes since then are lifted.
                   To repeat those commands before customers can connect: calx up --no-gateway %1$s
                   If you do not know which keys were revoked: calx operate key revoke-all --everyone --dir %1$s
                 calx: closings, explained items, sweeps and invoices since the backup are lost. Invoice numbers start a new series.

@@ -1,6 +1,7 @@
 package org.calx.app.venue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -15,6 +16,7 @@ import org.calx.service.store.StoreException;
 import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
+import org.calx.venue.internal.AbandonedTail;
 import org.calx.venue.internal.ArchiveSettings;
 import org.calx.venue.internal.BackupSource;
 import org.calx.venue.internal.RestorePoint;
@@ -111,6 +113,9 @@ final class SourceOptions implements AutoCloseable {
             archive.saveAbandoned(folder, point)
                     .ifPresent(count -> System.out.println("the archive has " + count
                             + " later commands; they and the later stores are in " + RestorePoint.abandoned(folder)));
+            if (Files.exists(RestorePoint.abandoned(folder))) {
+                AbandonedTail.handOver(folder, RestorePoint.abandoned(folder));
+            }
         } catch (IOException | UserError | DamagedFileException | StoreException e) {
             System.err.println("calx: what the archive has after this point cannot be listed: " + e.getMessage());
         }

@@ -109,4 +109,13 @@ public sealed interface CollateralOrder extends OperatorCommand.OfClearing {
             return Privilege.CALL_MARGIN;
         }
     }
+
+    /** Lets a service hold at least this much of an account's cash. Its owner is not asked, so it takes the authority of a debit. */
+    record RaiseAllowance(int accountId, int agentSenderId, Currency currency, long amountMicros)
+            implements CollateralOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.WITHDRAW;
+        }
+    }
 }

@@ -195,7 +195,7 @@ public final class GridProvider implements ServiceProvider {
         new ChartMethods(service, methods).declare();
         new CreditMethods(service, methods).declare();
         new CardMethods(service.cardDesk.cards(), methods).declare();
-        service.unclaimedDesk.declare(methods);
+        new GridRecovery(service).declare(api);
         new LeaseSync(service, methods).declare(api);
         new TitleSync(service.grid).declare(api);
         SealedSecrets.declare(api, service.grid, service.tasks.secrets());

@@ -362,7 +362,6 @@ final class GridService implements AccountFacts.DefersGains, MoneyFacts.HasMoney
                         grid.runtime.transact(escrow.payments()::problems).stream(),
                         grid.relations.problem().stream(),
                         cardDesk.problems().stream(),
-                        unclaimedDesk.problem().stream(),
                         endpoints.relay().problem().map(text -> new Problem(Problem.Kind.HALTED, text)).stream(),
                         jobFiles.files().problem().map(text -> new Problem(Problem.Kind.HALTED, text)).stream(),
                         grid.bars.problem().stream())

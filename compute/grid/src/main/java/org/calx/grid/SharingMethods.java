@@ -10,6 +10,7 @@ import static org.calx.service.method.Access.RENT;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.grid.api.internal.Sharing.SetSharing;
 import org.calx.grid.api.internal.Sharing.SharedKind;
 import org.calx.grid.api.internal.Sharing.SharedThing;
@@ -23,7 +24,15 @@ import org.calx.service.method.ApiException;
 
 /** Opens a person's job, lease, instance or service to their colleagues. */
 record SharingMethods(GridService service, ServiceMethods<Grid> methods) {
+    private static final String UNSHARED = "unshared";
+
     void declare() {
+        Grid grid = service.grid;
+        grid.runtime.recovery().onLostNote(UNSHARED, (_, note) -> Stream.of(
+                        grid.jobs, grid.leases, grid.instances, grid.deployments)
+                .<Document>flatMap(table -> table.find(note.number(2)).stream())
+                .filter(thing -> thing.getClass().getSimpleName().equals(note.word(1)))
+                .forEach(thing -> grid.changed(thing).isShared = false));
         SharingView example = new SharingView(Optional.of(8), true, true);
         methods.stored(
                 query(
@@ -79,6 +88,10 @@ record SharingMethods(GridService service, ServiceMethods<Grid> methods) {
         for (Document each : all) {
             if (each.isShared && !isShared) {
                 service.endpoints.replaceToken(each);
+                service.grid
+                        .runtime
+                        .recovery()
+                        .note(service.grid.sql(), UNSHARED, each.getClass().getSimpleName(), each.id);
             }
             service.grid.changed(each).isShared = isShared;
         }

@@ -1,35 +1,31 @@
 package org.calx.grid;
 
-import static org.calx.grid.api.GridErrors.NOT_FOUND;
-import static org.calx.grid.api.GridErrors.WRONG_STATE;
-
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.grid.internal.Owners;
-import org.calx.grid.internal.UnclaimedApi.AssignUnclaimed;
-import org.calx.grid.internal.UnclaimedApi.DiscardUnclaimed;
-import org.calx.grid.internal.UnclaimedApi.UnclaimedView;
 import org.calx.grid.internal.UnclaimedFiles;
 import org.calx.grid.internal.UnclaimedItem;
 import org.calx.grid.internal.UnclaimedItem.Kind;
 import org.calx.grid.internal.UnclaimedItem.State;
 import org.calx.grid.internal.card.Cards;
+import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.model.AccountStatus;
-import org.calx.service.Problem;
-import org.calx.service.ServiceMethods;
-import org.calx.service.method.Access;
+import org.calx.service.internal.recovery.Difference;
+import org.calx.service.internal.recovery.OpenItem;
+import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
+import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
 import org.calx.service.method.ApiException;
-import org.calx.service.method.NoParams;
+import org.calx.service.store.Transaction;
 
 /** Shows operators the money and results whose owner the store has lost, and carries out their decisions. */
 final class UnclaimedDesk {
-    private static final int MAX_LISTED = 500;
-    private static final int MAX_IN_STATUS = 10;
-    private static final UnclaimedView EXAMPLE =
-            new UnclaimedView(2, "the log and outputs of lost job 5, attempt 1, at cluster 3", Optional.empty());
+    private static final int MAX_LISTED = 5_000;
 
     private final Grid grid;
     private final Cards cards;
@@ -43,39 +39,15 @@ final class UnclaimedDesk {
         grid.onLoad(() -> files.load(grid));
     }
 
-    void declare(ServiceMethods<Grid> methods) {
-        methods.stored(
-                ServiceMethods.list(
-                        "get_unclaimed",
-                        Access.OPERATOR,
-                        "Lists the oldest " + MAX_LISTED
-                                + " card payments, jobs, disks and files whose owner the venue has lost.",
-                        new NoParams(),
-                        EXAMPLE),
-                (_, _) -> {
-                    scanFiles();
-                    return grid.unclaimed.open(MAX_LISTED).stream()
-                            .map(UnclaimedDesk::view)
-                            .toList();
-                });
-        methods.stored(
-                ServiceMethods.command(
-                                "assign_unclaimed",
-                                Access.OPERATOR,
-                                "Gives an unclaimed payment to an account as card credit, or unclaimed results as an ended job.",
-                                new AssignUnclaimed(2, 12),
-                                EXAMPLE)
-                        .errors(NOT_FOUND, WRONG_STATE),
-                (_, request) -> decide(request.itemId(), State.ASSIGNED, request.accountId()));
-        methods.stored(
-                ServiceMethods.command(
-                                "discard_unclaimed",
-                                Access.OPERATOR,
-                                "Deletes unclaimed results or an unclaimed disk.",
-                                new DiscardUnclaimed(2),
-                                EXAMPLE)
-                        .errors(NOT_FOUND, WRONG_STATE),
-                (_, request) -> decide(request.itemId(), State.DISCARDED, 0));
+    void declare(Recovery recovery) {
+        recovery.compareBy(this::compare);
+        Stream.of(Kind.values())
+                .forEach(kind ->
+                        recovery.onDecision(word(kind), (_, item, decision) -> Optional.of(decide(item, decision))));
+    }
+
+    private static String word(Kind kind) {
+        return kind == Kind.PAYMENT ? "card" : kind.name().toLowerCase(Locale.ROOT);
     }
 
     void onActive() {
@@ -98,52 +70,75 @@ final class UnclaimedDesk {
         return true;
     }
 
-    Optional<Problem> problem() {
-        List<UnclaimedItem> open = grid.transact(() -> {
-            // Waiting for a storage that fails would hold up the service's thread.
-            if (isScanDue && files.problem().isEmpty()) {
-                scanFiles();
-            }
-            return grid.unclaimed.open(MAX_IN_STATUS + 1);
-        });
-        if (open.isEmpty()) {
-            return Optional.empty();
+    private void compare(Transaction sql) {
+        // Waiting for a storage that fails would hold up the service's thread.
+        if (isScanDue && files.problem().isEmpty()) {
+            scanFiles();
         }
-        String named = open.stream()
-                .limit(MAX_IN_STATUS)
-                .map(item -> "item " + item.id + ", " + item.description)
-                .collect(Collectors.joining("; "));
-        return Optional.of(new Problem(
-                Problem.Kind.DECISION_NEEDED,
-                "no owner is known for " + named + (open.size() > MAX_IN_STATUS ? "; and more" : "")
-                        + ". Finish each with calx operate unclaimed"));
+        List<UnclaimedItem> open = grid.unclaimed.open(MAX_LISTED);
+        for (Kind kind : Kind.values()) {
+            new OpenItems(sql)
+                    .replace(
+                            word(kind),
+                            open.stream()
+                                    .filter(item -> item.kind == kind)
+                                    .map(UnclaimedDesk::difference)
+                                    .toList());
+        }
     }
 
-    /** A repeat changes nothing. */
-    private UnclaimedView decide(long itemId, State decision, int accountId) {
-        UnclaimedItem item = grid.unclaimed
-                .find(itemId)
-                .orElseThrow(() -> NOT_FOUND.because("there is no unclaimed item " + itemId));
-        if (item.state == decision && item.accountId == accountId) {
-            return view(item);
-        }
+    private static Difference difference(UnclaimedItem item) {
+        String kind = word(item.kind);
+        Difference difference =
+                switch (item.kind) {
+                    case PAYMENT ->
+                        Difference.of(
+                                        kind,
+                                        "payment " + item.reference,
+                                        item.description + "; to reverse it, refund " + item.reference
+                                                + " in Stripe's dashboard")
+                                .withRemedies("its owner gets it as card credit", null);
+                    case JOB ->
+                        Difference.of(
+                                        kind,
+                                        "job "
+                                                + Stamping.number(Long.parseLong(
+                                                        item.reference.split("\\.")[0])),
+                                        item.description)
+                                .withRemedies("its owner gets them in an ended job", "the agent deletes them");
+                    case FILES ->
+                        Difference.of(kind, "files of account " + item.placeId, item.description)
+                                .withRemedies("their owner gets them in an ended job", "they are deleted");
+                    case DISK ->
+                        Difference.of(
+                                        kind,
+                                        "disk " + item.reference,
+                                        item.description + "; its provider can copy it for its owner")
+                                .withRemedies(null, "the agent deletes it");
+                };
+        return difference.withKey(item.id).withUnknownOwner();
+    }
+
+    private String decide(OpenItem open, DecideItem decision) {
+        UnclaimedItem item =
+                grid.unclaimed.find(Long.parseLong(open.difference.key())).orElseThrow();
         if (item.state != State.OPEN) {
-            throw WRONG_STATE.because("item " + itemId
-                    + (item.state == State.ASSIGNED
-                            ? " is assigned to account " + item.accountId
-                            : " no longer exists"));
+            throw ApiException.invalid("item_id", "names something that no longer exists");
         }
-        if (decision == State.ASSIGNED) {
-            assign(item, accountId);
-        } else if (item.kind == Kind.PAYMENT) {
-            throw WRONG_STATE.because("a payment cannot be discarded; refund " + item.reference
-                    + " in Stripe's dashboard, and the item closes");
+        if (decision.decision() == ItemDecision.DISMISS) {
+            return "it stays where it is";
+        }
+        boolean isBooked = decision.decision() == ItemDecision.BOOK;
+        if (isBooked) {
+            assign(item, decision.accountId().orElseThrow());
         } else if (item.kind == Kind.FILES) {
             files.discard(item);
         }
-        grid.unclaimed.close(item, decision);
+        grid.unclaimed.close(item, isBooked ? State.ASSIGNED : State.DISCARDED);
         files.load(grid);
-        return view(item);
+        return isBooked
+                ? "it is assigned to account " + item.accountId + (item.jobId == 0 ? "" : " as job " + item.jobId)
+                : "it is deleted";
     }
 
     private void assign(UnclaimedItem item, int accountId) {
@@ -153,11 +148,7 @@ final class UnclaimedDesk {
                 .find(accountId)
                 .filter(account -> account.status() != AccountStatus.CLOSED)
                 .isEmpty()) {
-            throw NOT_FOUND.because("there is no open account " + accountId);
-        }
-        if (item.kind == Kind.DISK) {
-            throw WRONG_STATE.because(
-                    "a disk cannot be assigned; have its provider copy it for its owner, then discard it");
+            throw ApiException.invalid("account_id", "names no open account " + accountId);
         }
         item.accountId = accountId;
         if (item.kind == Kind.PAYMENT) {
@@ -176,10 +167,5 @@ final class UnclaimedDesk {
             job.isCutShort = true;
         }
         return job;
-    }
-
-    private static UnclaimedView view(UnclaimedItem item) {
-        return new UnclaimedView(
-                item.id, item.description, Optional.of(item.jobId).filter(id -> id != 0));
     }
 }

@@ -23,7 +23,6 @@ import org.calx.grid.api.Tasks;
 import org.calx.grid.api.internal.Storage.StorageView;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.DataLink;
-import org.calx.grid.internal.UnclaimedApi.UnclaimedView;
 import org.calx.grid.internal.card.CardApi.CardCreditView;
 import org.calx.grid.internal.card.CardApi.SetTopUp;
 import org.calx.grid.internal.card.CardApi.TopUpRule;
@@ -33,6 +32,7 @@ import org.calx.grid.state.Job;
 import org.calx.model.GapKind;
 import org.calx.service.Problem;
 import org.calx.service.internal.Losses;
+import org.calx.service.internal.recovery.RecoveryApi.OpenItemView;
 import org.calx.service.method.Caller;
 import org.calx.service.method.DataHandler;
 import org.calx.service.method.NoParams;
@@ -149,7 +149,10 @@ class LostOwnersTest {
         cards.market.grid.service.erase(REUSED);
         assertThat(unclaimed()).hasSize(3);
 
-        long jobId = assign(item("5/folders "), BOB).jobId().orElseThrow();
+        long jobId = assign(item("5/folders "), BOB)
+                .note()
+                .map(note -> Long.valueOf(note.replaceFirst(".* as job ", "")))
+                .orElseThrow();
         discard(item("1/job-1"));
         discard(item("5/folders_"));
         cards.market.restart();
@@ -287,13 +290,13 @@ class LostOwnersTest {
     }
 
     private List<String> problems() {
-        return cards.market.grid.service.problems().stream().map(Problem::text).toList();
+        return cards.market.grid.runtime.problems().stream().map(Problem::text).toList();
     }
 
-    private List<UnclaimedView> unclaimed() {
+    private List<OpenItemView> unclaimed() {
         return cards.market
                 .as(Caller.operator(1, "operator"))
-                .list("private/grid.get_unclaimed", new NoParams(), UnclaimedView.class);
+                .list("private/grid.get_open_items", new NoParams(), OpenItemView.class);
     }
 
     private long item(String text) {
@@ -304,17 +307,17 @@ class LostOwnersTest {
                 .itemId();
     }
 
-    private UnclaimedView assign(long itemId, int accountId) {
+    private OpenItemView assign(long itemId, int accountId) {
         return cards.market
                 .as(Caller.operator(1, "operator"))
                 .call(
-                        "private/grid.assign_unclaimed",
-                        Map.of("item_id", itemId, "account_id", accountId),
-                        UnclaimedView.class);
+                        "private/grid.decide_open_item",
+                        Map.of("item_id", itemId, "decision", "book", "account_id", accountId),
+                        OpenItemView.class);
     }
 
     private void discard(long itemId) {
-        cards.market.unlisted("discard_unclaimed", Map.of("item_id", itemId));
+        cards.market.unlisted("decide_open_item", Map.of("item_id", itemId, "decision", "reverse"));
     }
 
     private String ticket(int accountId) {

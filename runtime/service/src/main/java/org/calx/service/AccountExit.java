@@ -1,6 +1,7 @@
 package org.calx.service;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.calx.service.account.Makers;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiError;
@@ -23,20 +24,25 @@ public final class AccountExit {
     private AccountExit() {}
 
     /** @param store null for a service without one */
-    static void declare(ServiceApi api, String name, Service service, Store store, Makers makers) {
+    static void declare(ServiceApi api, String name, Service service, Store store, ServiceRuntime runtime) {
         String prefix = "private/" + name + ".";
         api.unlistedMethod(
                 MethodSpec.query(prefix + OBLIGATIONS, Access.OPERATOR, "Lists what keeps an account open.")
                         .params(OfAccount.class)
                         .returnsList(String.class)
                         .example(new OfAccount(1), List.of("lease 7")),
-                (_, account) -> service.obligations(account.accountId()));
+                (_, account) -> Stream.concat(
+                                service.obligations(account.accountId()).stream(),
+                                store == null
+                                        ? Stream.empty()
+                                        : runtime.recovery().obligations(account.accountId()).stream())
+                        .toList());
         api.unlistedMethod(
                 MethodSpec.command(prefix + ERASE, Access.OPERATOR, "Erases a closed account's personal data.")
                         .params(OfAccount.class)
                         .returns(Erasure.class)
                         .example(new OfAccount(1), Erasure.NOTHING),
-                (_, account) -> erase(service, store, makers, account.accountId()));
+                (_, account) -> erase(service, store, runtime.makers(), account.accountId()));
     }
 
     private static Erasure erase(Service service, Store store, Makers makers, int accountId) {

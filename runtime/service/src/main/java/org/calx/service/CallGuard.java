@@ -11,6 +11,7 @@ import org.calx.service.internal.shares.FairShares;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 import org.calx.service.method.MethodDeclaration;
+import org.calx.service.method.RateClass;
 import org.calx.service.method.ServiceApi;
 import tools.jackson.databind.JsonNode;
 
@@ -46,6 +47,9 @@ record CallGuard(ServiceRuntime runtime, ServiceApi api, CallOrder order) implem
 
     private JsonNode checked(MethodDeclaration method, Caller caller, JsonNode params, Supplier<JsonNode> handler) {
         runtime.makers().people().requireLive(caller);
+        if (runtime.hasStore() && runtime.isWorking() && method.rate() != RateClass.QUERY) {
+            runtime.recovery().requireUnfrozen(method.name(), params);
+        }
         if (!runtime.hasStore()
                 || !runtime.isWorking()
                 || !params.path(REQUEST_ID).isString()) {

@@ -1,54 +1,55 @@
 package org.calx.service;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntSupplier;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.calx.api.client.EncodedCommand;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.BlockTraded;
-import org.calx.api.event.ExchangeEvent.HoldChanged;
-import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.model.BlockKind;
-import org.calx.model.Decimals;
 import org.calx.model.GapKind;
-import org.calx.model.JournalKind;
-import org.calx.model.RejectReason;
 import org.calx.service.internal.Losses;
-import org.calx.service.internal.StoreMark;
+import org.calx.service.internal.recovery.CashCommand;
+import org.calx.service.internal.recovery.CashEvents;
+import org.calx.service.internal.recovery.LostMove;
+import org.calx.service.internal.recovery.LostNote;
+import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
 import org.calx.service.store.Transaction;
 
 /**
- * Notices a PostgreSQL store that has lost commits, as after a failover to a standby that lagged. Every payment is in the outbox before it
- * is sent, so one in the log that the outbox does not know proves the loss. The service then sends nothing until an operator consents, and
- * from then on sets those {@link LostPayments} off against its next ones. A lost exchange for physical is reported too, but not set off.
+ * Compares a store with the log. Every payment and note is in the outbox before it is sent, so one in the log that the outbox does not know
+ * proves that the store has lost commits, as after a failover to a standby that lagged. {@link Recovery} makes open items of them.
  */
 final class LostCommits {
     static final String MIGRATION = """
         CREATE TABLE calx_failover (id INTEGER PRIMARY KEY, first_event BIGINT NOT NULL, timeline TEXT);
         INSERT INTO calx_failover VALUES (1, 0, NULL);
-        """ + LostPayments.TABLE;
-
-    /** Begins the tag of the runtime's own releases, whose results no service sees. */
-    private static final String SURPLUS_TAG = "calx surplus ";
+        CREATE TABLE calx_lost_payment (tag TEXT NOT NULL, account INTEGER NOT NULL, to_account INTEGER NOT NULL,
+            currency TEXT NOT NULL, micros BIGINT NOT NULL, PRIMARY KEY (tag, account, to_account, currency));
+        """;
 
     private static final System.Logger LOG = System.getLogger("org.calx.service");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final int MICRO_DIGITS = 6;
 
-    private final int senderId;
+    private final ServiceRuntime runtime;
+    private final Recovery recovery;
     private final Outbox outbox;
-    private final IntSupplier protocolVersion;
-    private HoldChanged hold;
-    private Posted entry;
+    private final CashEvents cashEvents = new CashEvents();
+    private String note;
     private BlockTraded block;
 
-    LostCommits(int senderId, Outbox outbox, IntSupplier protocolVersion) {
+    LostCommits(ServiceRuntime runtime, Outbox outbox) {
+        this.runtime = runtime;
         this.outbox = outbox;
-        this.senderId = senderId;
-        this.protocolVersion = protocolVersion;
+        recovery = runtime.recovery();
+        LostExchanges.declare(runtime, outbox);
     }
 
     /**
@@ -88,103 +89,96 @@ final class LostCommits {
     }
 
     /**
-     * Takes each event in order.
+     * Takes each event in order, and removes the command that it answers from the outbox.
      *
-     * @param isKnown whether it is the result of a command in the outbox
+     * @param isOfEarlierProcess whether the event precedes this process's takeover
+     * @return the tag, if it is the result of one of the service's own commands
      */
-    void onEvent(Transaction sql, long sequence, ExchangeEvent event, boolean isKnown) {
-        if (event instanceof HoldChanged changed && changed.agentSenderId() == senderId) {
-            hold = changed;
-        } else if (event instanceof Posted posted
-                && (posted.kind() == JournalKind.HOLD || posted.kind() == JournalKind.HOLD_PAYMENT)) {
-            entry = posted;
+    Optional<String> onEvent(
+            Transaction sql, long sequence, long timestampNs, ExchangeEvent event, boolean isOfEarlierProcess) {
+        Optional<String> tag = Optional.empty();
+        if (event instanceof ExchangeEvent.NoteLogged logged) {
+            note = logged.note();
         } else if (event instanceof BlockTraded traded && traded.kind() == BlockKind.EXCHANGE_FOR_PHYSICAL) {
             block = traded;
         } else if (event instanceof ExchangeEvent.CommandResult result) {
-            boolean isPayment = hold != null && entry != null;
-            boolean isUnknown = !isKnown && result.senderId() == senderId && (isPayment || block != null);
-            if (isUnknown && !sql.isSqlite() && sequence > sql.number("SELECT first_event FROM calx_failover")) {
-                report(sql, isPayment ? addPayment(sql, sequence) : describeBlock(sequence));
+            tag = outbox.remove(sql, result);
+            if (tag.isEmpty()
+                    && isOfEarlierProcess
+                    && result.senderId() == runtime.client().senderId()) {
+                tag = onUnknown(sql, sequence, timestampNs);
             }
-            hold = null;
-            entry = null;
+            tag.ifPresent(known -> recovery.onResult(sql, known, result.reason(), cashEvents.place()));
+            note = null;
             block = null;
         }
+        cashEvents.onEvent(sequence, event);
+        return tag.filter(known -> !known.startsWith(Recovery.TAG));
     }
 
-    private String describeBlock(long sequence) {
-        return "the exchange for physical of event %d: account %d bought %d lots of instrument %d from account %d"
-                .formatted(
-                        sequence,
-                        block.buyerAccountId(),
-                        block.quantityLots(),
-                        block.instrumentId(),
-                        block.sellerAccountId());
-    }
-
-    /** @return its description */
-    private String addPayment(Transaction sql, long sequence) {
-        boolean isHold = entry.debitAccountId() == hold.accountId();
-        int toAccountId = isHold ? CashCommand.HELD : entry.creditAccountId();
-        LostPayments.add(
+    /** Returns the tag of the outbox's command, if the store has lost only its sending. */
+    private Optional<String> onUnknown(Transaction sql, long sequence, long timestampNs) {
+        Optional<CashCommand> cash = cashEvents.cash();
+        if (cash.isEmpty() && note == null && block == null
+                || sequence <= sql.number("SELECT first_event FROM calx_failover")) {
+            return Optional.empty();
+        }
+        runtime.gaps().onLostCommits(sql);
+        if (block != null) {
+            LostExchanges.report(sql, sequence, block);
+            return Optional.empty();
+        }
+        Optional<String> tag = Outbox.removeExecuted(
                 sql,
-                new CashCommand(
-                        hold.accountId(), toAccountId, entry.currency(), entry.amountMicros(), hold.reference()));
-        return "the payment of event %d: %s %s of account %d, %s, reference %d"
-                .formatted(
-                        sequence,
-                        Decimals.format(entry.amountMicros(), MICRO_DIGITS),
-                        entry.currency(),
-                        hold.accountId(),
-                        isHold ? "held" : "paid to account " + entry.creditAccountId(),
-                        hold.reference());
-    }
-
-    private static void report(Transaction sql, String lost) {
-        LOG.log(System.Logger.Level.ERROR, "the store has lost " + lost);
-        StoredProblems.raise(
-                sql,
-                StoreMark.LOST_COMMITS_SUBJECT,
-                new Problem(
-                        Problem.Kind.DECISION_NEEDED,
-                        "its database has lost commits, so it sends no payment; its log lists those that the store lacks."
-                                + " Reconcile them, then run calx operate apply with --rewind-store SERVICE"));
-    }
-
-    /** Whether commands must wait for an operator. */
-    static boolean isUndecided(Transaction sql) {
-        return !sql.isSqlite()
-                && sql.number("SELECT COUNT(*) FROM calx_problem WHERE subject = ?", StoreMark.LOST_COMMITS_SUBJECT)
-                        > 0;
-    }
-
-    /** Reduces each command by what the log has moved of it already. */
-    List<Outbox.Numbered> withoutRepeats(Transaction sql, List<Outbox.Numbered> due) {
-        if (sql.isSqlite() || due.isEmpty() || LostPayments.isEmpty(sql)) {
-            return due;
+                row -> cash.isPresent()
+                        ? cash.equals(CashCommand.decode(row.command()))
+                        : row.tag().equals(Recovery.NOTE_TAG + note));
+        if (tag.isEmpty()) {
+            cash.map(moved -> LostMove.note(timestampNs, LostMove.Witness.LOG, moved, cashEvents.place()))
+                    .orElseGet(() -> new LostNote(timestampNs, note))
+                    .store(sql, LostNote.ANY_SERVICE);
         }
-        List<Outbox.Numbered> commands = new ArrayList<>();
-        for (Outbox.Numbered row : due) {
-            commands.add(CashCommand.decode(row.command())
-                    .flatMap(command -> LostPayments.setOff(sql, row.tag(), command))
-                    .map(rest -> Outbox.replace(sql, row, rest.encode(protocolVersion.getAsInt())))
-                    .orElse(row));
-        }
-        return commands;
+        return tag;
     }
 
-    /**
-     * Takes the result of each command in the outbox.
-     *
-     * @param sequence the number of its event
-     * @return whether the command was the service's
-     */
-    boolean onResult(Transaction sql, long sequence, String tag, ExchangeEvent.CommandResult result) {
-        if (!sql.isSqlite()) {
-            LostPayments.onResult(sql, tag, result.reason() == RejectReason.NONE)
-                    .ifPresent(release ->
-                            outbox.add(sql, SURPLUS_TAG + sequence, release.encode(protocolVersion.getAsInt())));
+    /** The log has lost the events after this one. Call it while payments are still linked to them. */
+    void onLostEvents(Transaction sql, long survived) {
+        if (sql.hasTable("calx_payment")) {
+            sql.query(
+                            "SELECT p.* FROM calx_payment_link l JOIN calx_payment p ON p.id = l.payment WHERE l.posted_event > ? ORDER BY l.posted_event",
+                            this::unlogged,
+                            survived)
+                    .forEach(lost -> lost.store(sql, LostNote.ANY_SERVICE));
         }
-        return !tag.startsWith(SURPLUS_TAG);
+    }
+
+    private LostNote unlogged(ResultSet payment) throws SQLException {
+        CashCommand cash = new CashCommand(
+                payment.getInt("account"),
+                "PAY".equals(payment.getString("step")) ? payment.getInt("to_account") : CashCommand.HELD,
+                recovery.deals().currency(payment.getString("purpose"), payment.getLong("units")),
+                payment.getLong("micros"),
+                payment.getLong(recovery.deals().notesPayments() ? "id" : "document"));
+        return LostMove.note(0, LostMove.Witness.STORE, cash, CashEvents.Place.NONE);
+    }
+
+    /** Numbers the next commands but those of frozen deals, and reduces each by what the log has moved of it already. */
+    List<Outbox.Numbered> numberDue(Transaction sql) {
+        if (!recovery.isNeeded()) {
+            return outbox.numberDue(sql, Optional.empty());
+        }
+        Set<String> frozen = new OpenItems(sql).frozen();
+        Predicate<EncodedCommand> mustWait = command -> CashCommand.decode(command)
+                .map(cash -> recovery.mustWait(sql, frozen, cash))
+                .orElseGet(() ->
+                        LostExchanges.keyOf(command).filter(frozen::contains).isPresent());
+        return outbox.numberDue(sql, Optional.of(mustWait)).stream()
+                .map(row -> CashCommand.decode(row.command())
+                        .filter(_ -> !row.tag().startsWith(Recovery.TAG))
+                        .flatMap(cash -> recovery.setOff(sql, frozen, row.tag(), cash))
+                        .map(rest -> Outbox.replace(
+                                sql, row, rest.encode(runtime.venue().venue().protocolVersion())))
+                        .orElse(row))
+                .toList();
     }
 }

@@ -2,10 +2,12 @@ package org.calx.service;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.calx.api.client.EncodedCommand;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent.CommandResult;
 import org.calx.model.RejectReason;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.store.Transaction;
 
 /**
@@ -24,6 +26,9 @@ final class Outbox {
 
     /** Leaves most of the client's window to heartbeats and the service's direct commands. */
     private static final int MAX_IN_FLIGHT = 256;
+
+    /** In place of the number of a command that waits for an open item. */
+    private static final long WAITING = -1;
 
     /** A command whose number is recorded. */
     record Numbered(long id, String tag, EncodedCommand command, long sequence) {}
@@ -87,10 +92,14 @@ final class Outbox {
     }
 
     /** Records the numbers of the next batch. Call only when the stream is stored up to the takeover. */
-    List<Numbered> numberDue(Transaction transaction) {
+    List<Numbered> numberDue(Transaction transaction, Optional<Predicate<EncodedCommand>> mustWait) {
         if (renumbers) {
             forgetNumbers(transaction);
         }
+        mustWait.ifPresent(test -> select(transaction, "sequence IS NULL").stream()
+                .filter(row -> !row.tag().startsWith(Recovery.TAG) && test.test(row.command()))
+                .forEach(row ->
+                        transaction.update("UPDATE calx_outbox SET sequence = ? WHERE id = ?", WAITING, row.id())));
         long[] next = {client.nextSequence()};
         List<Numbered> due = transaction.query(
                 "SELECT id, tag, command FROM calx_outbox WHERE sequence IS NULL ORDER BY id LIMIT " + MAX_IN_FLIGHT,
@@ -101,6 +110,32 @@ final class Outbox {
                     "UPDATE calx_outbox SET epoch = ?, sequence = ? WHERE id = ?", epoch, each.sequence(), each.id());
         }
         return due;
+    }
+
+    /** Makes the commands that wait for open items due again. */
+    void releaseWaiting(Transaction transaction) {
+        transaction.update("UPDATE calx_outbox SET sequence = NULL WHERE sequence = ?", WAITING);
+        mayHaveUnsent = true;
+    }
+
+    /** The oldest such command that no process is known to have sent. */
+    static Optional<Numbered> findUnsent(Transaction transaction, Predicate<Numbered> test) {
+        return select(transaction, "epoch IS NULL").stream().filter(test).findFirst();
+    }
+
+    /** Deletes a command that the log shows although the store has lost its sending, and returns its tag. */
+    static Optional<String> removeExecuted(Transaction transaction, Predicate<Numbered> test) {
+        Optional<Numbered> found =
+                select(transaction, "id > 0").stream().filter(test).findFirst();
+        found.ifPresent(row -> transaction.update("DELETE FROM calx_outbox WHERE id = ?", row.id()));
+        return found.map(Numbered::tag);
+    }
+
+    private static List<Numbered> select(Transaction transaction, String condition) {
+        return transaction.query(
+                "SELECT id, tag, command, sequence FROM calx_outbox WHERE " + condition + " ORDER BY id",
+                row -> new Numbered(
+                        row.getLong(1), row.getString(2), EncodedCommand.fromBytes(row.getBytes(3)), row.getLong(4)));
     }
 
     /** Gives a row another command before it is sent. */

@@ -1,5 +1,6 @@
 package org.calx.service;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -45,5 +46,17 @@ final class ProblemStatus {
                     .collect(Collectors.joining("; "));
             status.merge("problem", text, (own, typed) -> own + "; " + typed);
         }
+    }
+
+    /** A working service's own problems, the stored ones, and one for its open items. */
+    static List<Problem> all(ServiceRuntime runtime, Service service) {
+        List<Problem> problems = new ArrayList<>(service.problems());
+        if (runtime.hasStore()) {
+            problems.addAll(runtime.transact(StoredProblems::all));
+            runtime.recovery()
+                    .problem()
+                    .ifPresent(text -> problems.addFirst(new Problem(Problem.Kind.DECISION_NEEDED, text)));
+        }
+        return problems;
     }
 }

@@ -100,11 +100,12 @@ public final class ServiceHost {
         String location = file.text(STORE, provider.name() + ".db");
         runtime.shares().configure(Limits.read(file), file.beside(Store.isUrl(location) ? "." : location));
         runtime.shares().levels().followCardPayers(CardPayers.of(file));
-        AccountExit.declare(api, provider.name(), service, store, runtime.makers());
+        AccountExit.declare(api, provider.name(), service, store, runtime);
         if (store == null) {
             runtime.start(service);
         } else {
             AccountQuestions.declare(api, runtime, service);
+            runtime.recovery().declare(api);
             prepare(provider, store, file);
             runtime.gaps().setProvider(provider);
             runtime.start(service, store);

@@ -25,6 +25,7 @@ import org.calx.model.RejectReason;
 import org.calx.service.account.Makers;
 import org.calx.service.internal.Gaps;
 import org.calx.service.internal.proof.Attestation;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.internal.shares.FairShares;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Store;
@@ -53,6 +54,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     private final Gaps gaps;
     private final CallOrder callOrder;
     private final Makers makers = new Makers(this);
+    private final Recovery recovery = new Recovery(new RuntimeRecovery(this, () -> this.stream.outbox()));
     private final FairShares shares = new FairShares();
     private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
 
@@ -199,7 +201,8 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
             if (stream != null) {
                 gaps.doWork(this, service);
             }
-            return DueWork.untilIdle((stream == null ? 0 : makers.doWork()) + service.doWork(nowNs));
+            return DueWork.untilIdle(
+                    (stream == null ? 0 : recovery.doWork(nowNs) + makers.doWork()) + service.doWork(nowNs));
         } catch (NotActiveException e) {
             // The store has a new owner; the next heartbeat confirms the takeover.
             return 0;
@@ -252,6 +255,11 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
     /** The gaps in the service's history. Internal: not a supported API. */
     public Gaps gaps() {
         return gaps;
+    }
+
+    /** Its open items, which need a store. Internal: not a supported API. */
+    public Recovery recovery() {
+        return recovery;
     }
 
     /** What each product is about. */
@@ -375,12 +383,7 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
 
     /** What needs an operator; nothing while this process is not the working one. On the service's thread. */
     public List<Problem> problems() {
-        List<Problem> problems = new ArrayList<>();
-        if (working) {
-            problems.addAll(service.problems());
-            problems.addAll(stream == null ? List.of() : transact(StoredProblems::all));
-        }
-        return problems;
+        return working ? ProblemStatus.all(this, service) : List.of();
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.calx.service.account.Notices;
 import org.calx.service.internal.Gaps;
 import org.calx.service.internal.PaymentLinks;
 import org.calx.service.internal.StoreMark;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
 import org.calx.support.internal.due.DueWork;
@@ -37,7 +38,6 @@ final class StoredStream implements AutoCloseable {
     private static final int BATCHES_PER_POLL = 64;
     private static final String OUTBOX = "the commands in its outbox";
 
-    private static final long CONSENT_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long OWNER_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETAIN_EVERY_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETAIN_FOR_NS = TimeUnit.DAYS.toNanos(7);
@@ -52,7 +52,8 @@ final class StoredStream implements AutoCloseable {
             PaymentLinks.MIGRATION,
             Makers.MIGRATION,
             LostCommits.MIGRATION,
-            Gaps.MIGRATION);
+            Gaps.MIGRATION,
+            Recovery.MIGRATION);
 
     private record Event(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {}
 
@@ -64,6 +65,7 @@ final class StoredStream implements AutoCloseable {
     private final Makers makers;
     private final Gaps gaps;
     private final Outbox outbox;
+    private final Recovery recovery;
     private final LostCommits lostCommits;
     private final List<Event> unstored = new ArrayList<>();
     private final PaymentLinks paymentLinks = new PaymentLinks();
@@ -80,7 +82,6 @@ final class StoredStream implements AutoCloseable {
     private Event placeholder;
 
     private long retainAtNs;
-    private long sendAtNs;
     private long ownerCheckAtNs;
     private CompletableFuture<CommandOutcome> probe;
     private volatile long cursor;
@@ -94,7 +95,8 @@ final class StoredStream implements AutoCloseable {
         this.standby = standby;
         this.service = service;
         outbox = new Outbox(client);
-        lostCommits = new LostCommits(client.senderId(), outbox, runtime.venue().venue()::protocolVersion);
+        recovery = runtime.recovery();
+        lostCommits = new LostCommits(runtime, outbox);
         store.migrate("runtime", MIGRATIONS);
     }
 
@@ -144,6 +146,7 @@ final class StoredStream implements AutoCloseable {
             if (stampCheck.release(sql)) {
                 sql.update("UPDATE calx_cursor SET last_event = ?", survived);
                 Outbox.forgetNumbers(sql);
+                lostCommits.onLostEvents(sql, survived);
                 PaymentLinks.unlinkAfter(sql, survived);
                 service.onLostEvents(sql, survived);
                 gaps.onLostEvents(sql, stampCheck.survivedNs());
@@ -154,7 +157,7 @@ final class StoredStream implements AutoCloseable {
                             new Problem(
                                     Problem.Kind.DECISION_NEEDED,
                                     finding
-                                            + "; reconcile its payments, then run calx operate apply with --rewind-store SERVICE"));
+                                            + "; finish its items in calx recover, then run calx operate apply with --rewind-store SERVICE"));
                 }
             }
             return null;
@@ -181,7 +184,7 @@ final class StoredStream implements AutoCloseable {
         makers.onActive();
         outbox.begin(standby.epoch());
         retainAtNs = nowNs;
-        sendAtNs = nowNs;
+        recovery.onTakeover();
         ownerCheckAtNs = nowNs;
     }
 
@@ -226,12 +229,8 @@ final class StoredStream implements AutoCloseable {
             client.retainEvents(service.neededAfter(cursor), RETAIN_FOR_NS);
             work++;
         }
-        if (isCaughtUp() && outbox.mayHaveDue() && nowNs - sendAtNs >= 0) {
-            Optional<List<Outbox.Numbered>> due = transact(sql -> LostCommits.isUndecided(sql)
-                    ? Optional.empty()
-                    : Optional.of(lostCommits.withoutRepeats(sql, outbox.numberDue(sql))));
-            sendAtNs = due.isPresent() ? sendAtNs : nowNs + CONSENT_CHECK_NS;
-            work += due.map(outbox::send).orElse(0);
+        if (isCaughtUp() && outbox.mayHaveDue() && recovery.hasRead()) {
+            work += outbox.send(transact(lostCommits::numberDue));
         }
         if (outbox.mayHaveDue() || outbox.isWaiting()) {
             DueWork.waitFor(OUTBOX);
@@ -290,15 +289,12 @@ final class StoredStream implements AutoCloseable {
             gaps.onEvent(transaction, each.sequence(), each.event());
             makers.onEvent(transaction, each.event());
             service.onEvent(transaction, each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event());
-            Optional<String> tag = Optional.empty();
-            if (each.event() instanceof ExchangeEvent.CommandResult result) {
-                tag = outbox.remove(transaction, result);
-                if (tag.isPresent() && lostCommits.onResult(transaction, each.sequence(), tag.get(), result)) {
-                    paymentLinks.onResult(transaction, tag.get());
-                    service.onResult(transaction, tag.get(), result);
-                }
+            Optional<String> tag = lostCommits.onEvent(
+                    transaction, each.sequence(), each.timestampNs(), each.event(), each.sequence() < owner);
+            if (tag.isPresent() && each.event() instanceof ExchangeEvent.CommandResult result) {
+                paymentLinks.onResult(transaction, tag.get());
+                service.onResult(transaction, tag.get(), result);
             }
-            lostCommits.onEvent(transaction, each.sequence(), each.event(), tag.isPresent());
             paymentLinks.onEvent(each.sequence(), each.event());
             if (count >= CommitSize.MIN_EVENTS && each.lastOfCommand() && Environment.nanoTime() - deadlineNs > 0) {
                 return count;

@@ -8,6 +8,12 @@ import static org.calx.service.RentingService.SELLER;
 import java.nio.file.Path;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
+import org.calx.service.internal.recovery.CashCommand;
+import org.calx.service.internal.recovery.CashEvents;
+import org.calx.service.internal.recovery.LostMove;
+import org.calx.service.internal.recovery.LostNote;
+import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
+import org.calx.service.money.Payment;
 import org.calx.service.store.Engine;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
@@ -40,22 +46,106 @@ class LostCommitsTest {
     }
 
     @Test
-    void paymentsThatTheStoreHasLostAreReportedAndNotRepeated() {
+    void onlyTheDealWithLostPaymentsWaits() {
+        service.hold(100);
+        copy(store, lagging);
+        service.pay(30);
+        failOver();
+        service.pay(45);
+        Payment.Subject other = new Payment.Subject("LEASE", 8, 0);
+        service.send((sql, payments) -> payments.hold(sql, other, BUYER, new Money(9)));
+        service.send((sql, payments) -> payments.pay(sql, other, BUYER, SELLER, new Money(9)));
+
+        assertThat(service.reported())
+                .singleElement()
+                .asString()
+                .contains("deal 7", "paid by account 1 to account 2", "calx recover");
+        assertThat(service.moved).containsExactly(100L, 30L, 9L, 9L);
+
+        service.decide(ItemDecision.BOOK);
+
+        assertThat(service.moved).containsExactly(100L, 30L, 9L, 9L, 15L);
+        assertThat(service.reported()).isEmpty();
+    }
+
+    @Test
+    void bookingALostDealLeavesItsPaymentsAndReturnsItsHold() {
         copy(store, lagging);
         rent();
         failOver();
-        rent();
+        service.decide(ItemDecision.BOOK);
+
+        assertThat(service.moved).containsExactly(100L, 30L, 20L, 50L);
+        assertThat(service.heldMicros).isZero();
+        assertThat(service.reported()).isEmpty();
+    }
+
+    @Test
+    void aReversalTakesAPaymentBackOnceAnOperatorAllowsIt() {
+        service.hold(100);
+        copy(store, lagging);
         service.pay(30);
-        assertThat(service.reported()).singleElement().asString().contains("has lost commits");
-        assertThat(service.results).isEmpty();
-        assertThat(service.moved).containsExactly(100L, 30L, 20L);
+        service.release(20);
+        failOver();
+        service.decide(ItemDecision.REVERSE);
+        assertThat(service.paidMicros).isEqualTo(30);
+        assertThat(service.reported()).singleElement().asString().contains("held of account 2", "has not allowed");
 
-        service.consent();
+        service.raiseAllowance();
+        service.start(store);
+        service.decide(ItemDecision.REVERSE);
 
-        assertThat(service.paidMicros).isEqualTo(30 + 30);
-        assertThat(service.heldMicros).isEqualTo(100 - 30 - 20 - 30);
-        assertThat(service.results).hasSize(4).containsOnly(RejectReason.NONE);
-        assertThat(store.transact(LostPayments::isEmpty)).isTrue();
+        assertThat(service.paidMicros).isZero();
+        assertThat(service.heldMicros).isEqualTo(100);
+        assertThat(service.reported()).isEmpty();
+    }
+
+    @Test
+    void aPaymentThatOnlyTheArchiveHasIsMadeOnce() {
+        service.hold(100);
+        service.enqueue((sql, _) -> LostMove.note(
+                        1,
+                        LostMove.Witness.ARCHIVE,
+                        new CashCommand(BUYER, SELLER, Currency.USD, 30, 7),
+                        CashEvents.Place.NONE)
+                .store(sql, LostNote.ANY_SERVICE));
+        service.start(store);
+        service.pay(45);
+        service.decide(ItemDecision.BOOK);
+
+        assertThat(service.moved).containsExactly(100L, 30L, 15L);
+        assertThat(service.reported()).isEmpty();
+    }
+
+    @Test
+    void aDismissedPaymentIsNotSetOffAndReducesTheRelease() {
+        service.hold(100);
+        copy(store, lagging);
+        service.pay(30);
+        failOver();
+        service.decide(ItemDecision.DISMISS);
+        service.pay(10);
+        service.release(90);
+
+        assertThat(service.moved).containsExactly(100L, 30L, 10L, 60L);
+        assertThat(service.reported()).isEmpty();
+    }
+
+    /** Release 0.5.0 had seven migrations of the runtime, and an operator had consented to its sums. */
+    @Test
+    void theSumsOfAnEarlierReleaseAreStillSetOff(@TempDir Path folder) {
+        try (Store old = Engine.SQLITE.open(folder)) {
+            old.migrate("runtime", StoredStream.MIGRATIONS.subList(0, 7));
+            old.transact(sql -> sql.update("INSERT INTO calx_lost_payment VALUES ('', 1, 2, 'USD', 30)"));
+            service.start(old);
+            service.hold(100);
+            service.pay(45);
+            service.run();
+
+            assertThat(service.paidMicros).isEqualTo(15);
+            assertThat(service.heldMicros).isEqualTo(55);
+            assertThat(service.reported()).isEmpty();
+        }
     }
 
     /** The store knows the hold of 100, and has lost the payment of 30. */
@@ -76,7 +166,7 @@ class LostCommitsTest {
 
         assertThat(service.paidMicros).isEqualTo(firstMicros + secondMicros);
         assertThat(service.heldMicros).isZero();
-        assertThat(store.transact(LostPayments::isEmpty)).isTrue();
+        assertThat(service.reported()).isEmpty();
     }
 
     @Test
@@ -93,18 +183,18 @@ class LostCommitsTest {
     }
 
     @Test
-    void aRejectedRepeatAndAnotherCurrencyUseNothingUp() {
-        copy(store, lagging);
+    void aRejectedRepeatUsesNothingUp() {
         service.hold(100);
+        copy(store, lagging);
+        service.pay(30);
         failOver();
         service.consent();
 
-        service.hold(5_000);
-        assertThat(service.results).containsExactly(RejectReason.ALLOWANCE_EXCEEDED);
-        service.send((sql, payments) -> payments.in(Currency.EUR).hold(sql, LEASE, BUYER, new Money(70)));
-        service.hold(120);
+        service.pay(5_000);
+        assertThat(service.results).containsExactly(RejectReason.HOLD_EXCEEDED);
+        service.pay(45);
 
-        assertThat(service.moved).containsExactly(100L, 70L, 20L);
+        assertThat(service.moved).containsExactly(100L, 30L, 15L);
     }
 
     @Test
@@ -131,8 +221,7 @@ class LostCommitsTest {
         service.run();
 
         failOver();
-        assertThat(store.transact(LostCommits::isUndecided)).isTrue();
-        service.consent();
+        assertThat(service.reported()).isEmpty();
         assertThat(service.results).containsExactly(RejectReason.NONE);
         assertThat(service.moved).containsExactly(100L);
     }
@@ -146,7 +235,7 @@ class LostCommitsTest {
 
         failOver();
 
-        assertThat(service.reported()).singleElement().asString().contains("has lost commits");
+        assertThat(service.reported()).singleElement().asString().contains("exchange for physical");
     }
 
     @Test

@@ -104,7 +104,7 @@ class PromotedReplicaTest {
         // The store knows no payment for the first hour, so the service bills it again with the next half.
         service.pay(45);
         service.release(55);
-        assertThat(service.reported()).singleElement().asString().contains("has lost commits");
+        assertThat(service.reported()).singleElement().asString().contains("open items: deal 7");
         assertThat(service.moved).containsExactly(100L, 30L);
 
         service.consent();

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -12,6 +14,7 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.config.ConfigFile;
+import org.calx.model.CollateralOrder.RaiseAllowance;
 import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.JournalKind;
@@ -20,7 +23,13 @@ import org.calx.model.Privilege;
 import org.calx.model.PrivilegeSet;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
-import org.calx.service.internal.StoreMark;
+import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.internal.recovery.RecoveryApi;
+import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
+import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
+import org.calx.service.internal.recovery.RecoveryApi.OpenItemView;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.Caller;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.money.Payment;
 import org.calx.service.money.Payments;
@@ -30,6 +39,8 @@ import org.calx.support.Money;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.ClockedVenue;
 import org.calx.view.Detail;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A service that holds a buyer's cash and pays a seller, on the real core in virtual time. The buyer has 1,000 micros of USD and EUR. */
 final class RentingService implements Service, ServiceProvider {
@@ -77,7 +88,8 @@ final class RentingService implements Service, ServiceProvider {
                     && List.of(JournalKind.HOLD, JournalKind.HOLD_PAYMENT).contains(entry.kind())) {
                 moved.add(entry.amountMicros());
                 paidMicros += entry.creditAccountId() == SELLER ? entry.amountMicros() : 0;
-                heldMicros += entry.debitAccountId() == BUYER ? entry.amountMicros() : -entry.amountMicros();
+                paidMicros -= entry.debitAccountId() == SELLER ? entry.amountMicros() : 0;
+                heldMicros += entry.debitAccountId() > 0 ? entry.amountMicros() : -entry.amountMicros();
             }
         });
     }
@@ -172,7 +184,33 @@ final class RentingService implements Service, ServiceProvider {
 
     /** What {@code calx operate apply --rewind-store} does. */
     void consent() {
-        send((sql, _) -> StoredProblems.resolve(sql, StoreMark.LOST_COMMITS_SUBJECT));
+        send((sql, _) -> Recovery.bookPayments(sql));
+        run();
+    }
+
+    /** The open items. */
+    List<OpenItemView> items() {
+        return List.of(ApiJson.MAPPER.treeToValue(call(RecoveryApi.LIST, Map.of()), OpenItemView[].class));
+    }
+
+    /** Decides the first of them. */
+    void decide(ItemDecision decision) {
+        call(
+                RecoveryApi.DECIDE,
+                new DecideItem(items().getFirst().itemId(), decision, Optional.empty(), Optional.of("test")));
+        run();
+    }
+
+    private JsonNode call(String method, Object params) {
+        ServiceApi api = new ServiceApi(name());
+        runtime.recovery().declare(api);
+        return api.call("private/test." + method, Caller.operator(1, "operator"), ApiJson.MAPPER.valueToTree(params));
+    }
+
+    /** Signs what the first item waits for. */
+    void raiseAllowance() {
+        venue.done(venue.operator.order(JsonMapper.shared()
+                .readValue(items().getFirst().step().orElseThrow().fields(), RaiseAllowance.class)));
     }
 
     List<Problem> reported() {

@@ -22,6 +22,9 @@ import org.calx.service.store.Transaction;
 record Book(Transaction sql, long nowS, long chainId) {
     static final long ALL_CHAINS = 0;
 
+    /** The fact of a halt that no operator can simply end. */
+    static final String UNUSABLE = "unusable";
+
     /** A regular expression for a chain's id. */
     static final String CHAIN_ID = "[1-9]\\d{0,15}";
 
@@ -182,7 +185,7 @@ record Book(Transaction sql, long nowS, long chainId) {
     /** Why this chain or the whole bridge is halted, if it is. */
     Optional<String> halted() {
         Book all = on(ALL_CHAINS);
-        return all.fact("unusable", String.class).or(this::ownHalt).or(all::ownHalt);
+        return all.fact(UNUSABLE, String.class).or(this::ownHalt).or(all::ownHalt);
     }
 
     /** The same without the halts of the whole bridge, for the book of one chain. */
@@ -208,7 +211,7 @@ record Book(Transaction sql, long nowS, long chainId) {
     /** A halt of all chains that {@link #resume} does not end, because no round could find its cause again. */
     void haltForGood(String reason) {
         on(ALL_CHAINS).halt(reason);
-        on(ALL_CHAINS).setFact("unusable", reason);
+        on(ALL_CHAINS).setFact(UNUSABLE, reason);
     }
 
     /** Ends this book's own halt, and accepts its chain as it is now. The booked messages must still be on it, or it halts again. */

@@ -76,6 +76,7 @@ final class Bridge implements Service {
         ServiceMethods<Book> methods = new ServiceMethods<>(runtime, api, this::transact);
         new CustomerMethods(this, methods).declare();
         new SignerMethods(this, methods).declare();
+        new BridgeRecovery(this).declare(api);
         api.rejectRestrictedWith(BridgeErrors.NOT_ALLOWED).allowWhileRestricted("remove_destination", "claim");
     }
 

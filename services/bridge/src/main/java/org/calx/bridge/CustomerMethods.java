@@ -85,6 +85,9 @@ record CustomerMethods(Bridge bridge, ServiceMethods<Book> methods) {
                                     "DELETE FROM destination WHERE account = ? AND destination = ?",
                                     caller.accountId(),
                                     name(book, request));
+                    bridge.runtime
+                            .makers()
+                            .revoke(book.sql(), DESTINATION, caller.accountId() + " " + name(book, request));
                     return "ok";
                 });
         methods.stored(

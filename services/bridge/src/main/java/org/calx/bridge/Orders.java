@@ -114,6 +114,7 @@ record Orders(Settings settings, Cash cash) {
             } else if (message.kind() == Message.Kind.REDEEMED && subject != null) {
                 redeemed(book, subject, message);
             } else {
+                Optional.ofNullable(lostOrder).ifPresent(order -> BridgeRecovery.report(book, order));
                 book.haltAllChains("message " + message.number() + " is about order " + message.subject()
                         + ", which this bridge has not issued");
                 break;

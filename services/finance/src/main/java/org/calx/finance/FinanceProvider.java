@@ -144,6 +144,7 @@ public final class FinanceProvider implements ServiceProvider {
         new ClaimMethods(methods).declare();
         new LeaseMethods(service, methods).declare();
         service.ledgerLink.declare(api, methods);
+        new FinanceRecovery(service, Settings.of(config).currency()).declare(runtime.recovery(), api);
         SharedFacts.FINANCED_STAKE.serve(api, _ -> service.transact(books -> new FinancedStake(books).total()));
         api.rejectRestrictedWith(FinanceErrors.WRONG_STATE)
                 .allowWhileRestricted(

@@ -106,8 +106,21 @@ final class FinanceService implements Service {
         return runtime.transact(sql -> within(sql, work));
     }
 
-    private <T> T within(Transaction sql, Function<Books, T> work) {
-        Books books = new Books(runtime, settings, sql, venueS(), ledgerLink.verdicts);
+    <T> T within(Transaction sql, Function<Books, T> work) {
+        return within(sql, venueS(), work);
+    }
+
+    /** Runs work as at an earlier log time. */
+    void at(Transaction sql, long logNs, Consumer<Books> work) {
+        long timeS = TimeUnit.NANOSECONDS.toSeconds(runtime.venue().venue().venueTimeNs(logNs));
+        within(sql, Math.min(timeS, venueS()), books -> {
+            work.accept(books);
+            return null;
+        });
+    }
+
+    private <T> T within(Transaction sql, long nowS, Function<Books, T> work) {
+        Books books = new Books(runtime, settings, sql, nowS, ledgerLink.verdicts);
         T result = work.apply(books);
         books.save();
         if (books.hasChanged(Title.class)) {
@@ -116,7 +129,7 @@ final class FinanceService implements Service {
         return result;
     }
 
-    private void run(Transaction sql, Consumer<Books> work) {
+    void run(Transaction sql, Consumer<Books> work) {
         within(sql, books -> {
             work.accept(books);
             return null;
@@ -217,7 +230,7 @@ final class FinanceService implements Service {
         });
     }
 
-    private void onHeld(Books books, Cash.Held held) {
+    void onHeld(Books books, Cash.Held held) {
         switch (held.purpose()) {
             case FUNDING -> new Loans(books).onFunding(held);
             case CURE -> new Loans(books).onCure(held);

@@ -57,6 +57,11 @@ record Methods(ServiceMethods<Books> declared) {
     }
 
     private <P extends Record, R> void add(MethodSpec<P, R> spec, Handler<P, R> handler) {
-        declared.stored(spec, (books, caller, params) -> handler.handle(books, caller.accountId(), params));
+        declared.stored(spec, (books, caller, params) -> {
+            if (spec.access() != Access.READ && spec.access() != Access.PUBLIC) {
+                books.beginCommand();
+            }
+            return handler.handle(books, caller.accountId(), params);
+        });
     }
 }

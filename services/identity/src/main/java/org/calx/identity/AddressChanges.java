@@ -91,6 +91,7 @@ record AddressChanges(OwnAccess access, Proofs proofs, Confirmations confirmatio
                 access.context.vault().seal("username " + user.id(), link.email()),
                 user.id());
         access.links.end(transaction, user.id(), Purpose.values());
+        new Revocations(access.context).credentialsReplaced(transaction, user.holderId());
         Content changed = new Content(SecurityLetter.ADDRESS_CHANGED, link.email());
         access.mail.send(transaction, user.username(), changed);
         access.mail.send(transaction, link.email(), changed);

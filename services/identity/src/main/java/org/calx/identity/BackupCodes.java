@@ -18,7 +18,9 @@ record BackupCodes(Context context) {
 
     /** New codes, in place of the user's others. */
     List<String> create(Transaction transaction, int userId) {
-        transaction.update("DELETE FROM backup_code WHERE person = ? AND replaced = 0", userId);
+        if (transaction.update("DELETE FROM backup_code WHERE person = ? AND replaced = 0", userId) > 0) {
+            new Revocations(context).backupCodesEnded(transaction, userId);
+        }
         List<String> codes = Stream.generate(BackupCodes::random).limit(COUNT).toList();
         codes.forEach(
                 code -> transaction.update("INSERT INTO backup_code VALUES (?, ?, 0)", userId, digest(userId, code)));
@@ -41,6 +43,7 @@ record BackupCodes(Context context) {
         if (isValid) {
             // Undoing a recovery must not bring it back.
             transaction.update(delete, userId, digest(userId, code));
+            new Revocations(context).backupCodesEnded(transaction, userId);
         }
         return isValid;
     }

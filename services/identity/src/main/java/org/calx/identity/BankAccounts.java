@@ -273,6 +273,7 @@ final class BankAccounts {
                 .orElseThrow(() -> Errors.NOT_FOUND.because("the account has no such bank account"));
         transaction.update("UPDATE bank_account SET registered = ? WHERE id = ?", false, known.id());
         new Payouts(context, this).endFor(transaction, known.id());
+        new Revocations(context).bankAccountRemoved(transaction, known.id());
         if (known.registered()) {
             Notice notice = Notice.of(Notice.Topic.ACCESS).about(known.id()).inState("bank_account_removed");
             Notices.add(

@@ -34,5 +34,6 @@ record BankOrphans(Context context, BankAccounts bankAccounts) implements Orphan
     @Override
     public void end(Transaction sql, Made thing) {
         sql.update("UPDATE bank_account SET registered = FALSE WHERE id = ?", thing.id());
+        new Revocations(context).bankAccountRemoved(sql, thing.id());
     }
 }

@@ -212,6 +212,7 @@ record CredentialChanges(OwnAccess access, Proofs proofs) {
         return change(
                 caller, CHANGE_PASSWORD, request.proof(), SecurityLetter.PASSWORD_CHANGED, (transaction, user) -> {
                     transaction.update("UPDATE person SET password = ? WHERE id = ?", hash, user.id());
+                    new Revocations(access.context).credentialsReplaced(transaction, user.holderId());
                     access.sessions.endOthers(transaction, caller);
                     return "ok";
                 });
@@ -225,6 +226,7 @@ record CredentialChanges(OwnAccess access, Proofs proofs) {
                 SecurityLetter.AUTHENTICATOR_CHANGED,
                 (transaction, user) -> {
                     access.setAuthenticator(transaction, user.id(), request.totpSecret(), request.totpCode());
+                    new Revocations(access.context).credentialsReplaced(transaction, user.holderId());
                     access.sessions.endOthers(transaction, caller);
                     return "ok";
                 });
@@ -240,6 +242,7 @@ record CredentialChanges(OwnAccess access, Proofs proofs) {
                 throw Errors.CONFLICT.because("this is your only way to sign in; add a passkey or a password first");
             }
             transaction.update("DELETE FROM passkey WHERE id = ?", request.id());
+            new Revocations(access.context).passkeyRemoved(transaction, user.holderId(), request.id());
             access.sessions.endOthers(transaction, caller);
             return "ok";
         });

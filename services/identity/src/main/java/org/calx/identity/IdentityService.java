@@ -79,6 +79,7 @@ final class IdentityService implements Service {
         deviceLogins = new DeviceLogins(context);
         deviceLogins.declare(api);
         new Claims(context, users).declare(api);
+        new Revocations(context).declare(api, users, sessions);
         Reencryption.declare(api, runtime, context::vault, Reencryption.parts(runtime, SealedColumns.ALL));
         SharedFacts.CUSTOMER_NAMES.serveFromStore(
                 api, runtime, (sql, ids) -> ids.resolve(id -> customers.name(sql, id)));

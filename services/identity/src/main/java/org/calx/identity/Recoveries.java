@@ -308,6 +308,7 @@ record Recoveries(OwnAccess access, Confirmations confirmations) {
         boolean isProven = request.code().isPresent();
         long holdEndMs = access.holds.begin(transaction, user, isProven);
         transaction.update("UPDATE person SET password = ? WHERE id = ?", hash, user.id());
+        new Revocations(access.context).credentialsReplaced(transaction, user.holderId());
         if (request.passkey().isPresent()) {
             access.passkeys.add(transaction, user, request.passkey().get(), PasskeySignIns.FIRST_NAME);
             transaction.update("UPDATE person SET totp = NULL WHERE id = ?", user.id());

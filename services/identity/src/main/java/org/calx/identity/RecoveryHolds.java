@@ -107,6 +107,7 @@ record RecoveryHolds(Context context, Users users, Sessions sessions, MailedLink
                 id);
         transaction.update(
                 "UPDATE recovery SET undoable = ?, password = NULL, totp = NULL WHERE person = ?", false, id);
+        new Revocations(context).credentialsReplaced(transaction, id);
         for (String table : List.of("passkey", "backup_code")) {
             transaction.update("DELETE FROM " + table + " WHERE person = ? AND replaced = 0", id);
             transaction.update("UPDATE " + table + " SET replaced = 0 WHERE person = ?", id);

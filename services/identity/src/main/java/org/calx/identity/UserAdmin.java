@@ -181,6 +181,7 @@ final class UserAdmin {
                 .onInvited(transaction, Optional.of(each), each.id(), each.accountId()));
         sessions.endEverywhere(transaction, user.holderId());
         users.reinvite(transaction, user.holderId(), caller.name(), token);
+        new Revocations(context).credentialsReplaced(transaction, user.holderId());
         standings.change(transaction, accountId, () -> users.setRoles(transaction, user.id(), roles));
         return new Invitation(
                 user.id(),

@@ -268,7 +268,10 @@ final class Users {
     void setRoles(Transaction transaction, int id, List<Role> roles) {
         byId(transaction, id)
                 .filter(user -> !stored(user.roles()).equals(stored(roles)))
-                .ifPresent(user -> new UserNotices(context).onRolesChanged(transaction, user));
+                .ifPresent(user -> {
+                    new UserNotices(context).onRolesChanged(transaction, user);
+                    new Revocations(context).rolesSet(transaction, id, roles);
+                });
         transaction.update("UPDATE person SET role = ? WHERE id = ?", stored(roles), id);
     }
 
@@ -337,6 +340,7 @@ final class Users {
         byId(transaction, id).ifPresent(user -> {
             new UserNotices(context).onRemoved(transaction, user);
             new Leavers(context, this).remember(transaction, user);
+            new Revocations(context).userRemoved(transaction, id);
         });
         delete(transaction, id);
     }

@@ -3,9 +3,14 @@ package org.calx.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.calx.testkit.service.ServiceVenue.CUSTOMER;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import org.calx.service.ServiceProvider;
 import org.calx.testkit.service.ServiceConformance;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** An operator invites a user of the customer, and registers a bank account. */
 class IdentityConformanceTest extends ServiceConformance {
@@ -45,5 +50,26 @@ class IdentityConformanceTest extends ServiceConformance {
                         .toString())
                 .containsOnlyOnce("new_bank_account")
                 .doesNotContain(PERSONAL);
+    }
+
+    @Test
+    void aUserAndABankAccountStayRemovedAfterTheStoreHasLostThat() throws IOException {
+        begin();
+        finish();
+        Path backup = backUp();
+        venue.call(OPERATOR, "private/identity.remove_user", "{'user_id': 1}");
+        venue.call(
+                OPERATOR,
+                "private/identity.set_bank_account",
+                "{'account_id': %d, 'address': '%s 4401', 'action': 'remove'}",
+                CUSTOMER,
+                PERSONAL);
+        JsonNode banks = venue.call(CUSTOMER, "private/identity.get_bank_accounts", "{}");
+        Files.move(backup, loseStore());
+        venue.hosted().restart();
+
+        assertThat(venue.call(OPERATOR, "private/identity.get_users", "{}")).isEmpty();
+        assertThat(venue.call(CUSTOMER, "private/identity.get_bank_accounts", "{}"))
+                .isEqualTo(banks);
     }
 }

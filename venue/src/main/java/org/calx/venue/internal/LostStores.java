@@ -10,6 +10,7 @@ import org.calx.service.ServiceHost;
 import org.calx.service.ServiceProvider;
 import org.calx.service.StoredProblems;
 import org.calx.service.internal.StoreMark;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.store.Store;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.VenueFolder;
@@ -125,6 +126,7 @@ public final class LostStores {
                 store.transact(sql -> {
                     StoredProblems.resolve(sql, StoreMark.REWIND_SUBJECT);
                     StoredProblems.resolve(sql, StoreMark.LOST_COMMITS_SUBJECT);
+                    Recovery.bookPayments(sql);
                     return sql.update("UPDATE calx_cursor SET rewind_event = last_event");
                 });
             }

@@ -388,4 +388,9 @@ public final class Instances {
     public long allowanceMicros(int accountId) {
         return costs.allowanceMicros(accountId);
     }
+
+    /** Ends an instance whose provider no longer has its disk. A saved copy stays. */
+    public void giveUpDisk(Instance instance) {
+        discard(instance, InstanceState.EXPIRED, "its provider no longer has its disk");
+    }
 }

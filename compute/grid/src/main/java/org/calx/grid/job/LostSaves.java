@@ -8,6 +8,8 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Volume;
+import org.calx.service.internal.recovery.Difference;
+import org.calx.service.internal.recovery.OpenItems;
 
 /**
  * Points a store that has lost commits at the archives that were saved in the lost time. Tidying has usually deleted the ones that it names,
@@ -42,6 +44,14 @@ record LostSaves(Grid grid, KeptArchives archives) {
             grid.changed(grid.account(space.accountId()))
                     .volumes
                     .put(name, new Volume(newest.archive(), newest.bytes(), jobId));
+            OpenItems items = new OpenItems(grid.sql());
+            items.close(
+                    items.report(Difference.of(
+                            "volume",
+                            "the volume of job " + jobId,
+                            "the storage has newer contents than the store names",
+                            space.accountId())),
+                    "the volume has the newer contents");
         });
     }
 

@@ -186,4 +186,27 @@ public record Volumes(Grid grid, FileStore files) {
         grid.account(accountId).volumeFirstJobs.remove(name);
         grid.sql().afterCommit(() -> files.retain(accountId, FileStore.VOLUME + name, Set.of()));
     }
+
+    /** An account's volumes whose contents the storage lacks. */
+    public List<Volume> missing(int accountId) {
+        return of(accountId).entrySet().stream()
+                .filter(entry -> isMissing(accountId, entry.getKey(), entry.getValue()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** Empties those of them that name this archive. */
+    public void empty(int accountId, String archive) {
+        grid.changed(grid.account(accountId))
+                .volumes
+                .replaceAll((name, volume) -> archive.equals(volume.archive()) && isMissing(accountId, name, volume)
+                        ? new Volume(null, 0, volume.jobId())
+                        : volume);
+    }
+
+    private boolean isMissing(int accountId, String name, Volume volume) {
+        return volume.archive() != null
+                && files.pieces(accountId, FileStore.VOLUME + name, volume.archive())
+                        .isEmpty();
+    }
 }

@@ -25,7 +25,6 @@ import org.calx.grid.client.Archives;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
-import org.calx.grid.internal.UnclaimedApi.UnclaimedView;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.model.ApiKey;
@@ -33,6 +32,7 @@ import org.calx.model.GapKind;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.service.internal.Losses;
+import org.calx.service.internal.recovery.RecoveryApi.OpenItemView;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 import org.calx.service.method.NoParams;
@@ -102,20 +102,21 @@ class TurnedBackStoreTest extends AgentTestBase {
     }
 
     private void finishBoth(JobView wanted) throws IOException {
-        UnclaimedView item = unclaimed().stream()
+        OpenItemView item = unclaimed().stream()
                 .filter(each -> each.description().contains("job " + wanted.jobId() + ", attempt 1"))
                 .findFirst()
                 .orElseThrow();
         long jobId = operator.call(
-                        "private/grid.assign_unclaimed",
-                        Map.of("item_id", item.itemId(), "account_id", BUYER),
-                        UnclaimedView.class)
-                .jobId()
+                        "private/grid.decide_open_item",
+                        Map.of("item_id", item.itemId(), "decision", "book", "account_id", BUYER),
+                        OpenItemView.class)
+                .note()
+                .map(note -> Long.valueOf(note.replaceFirst(".* as job ", "")))
                 .orElseThrow();
         operator.call(
-                "private/grid.discard_unclaimed",
-                Map.of("item_id", unclaimed().getFirst().itemId()),
-                UnclaimedView.class);
+                "private/grid.decide_open_item",
+                Map.of("item_id", unclaimed().getFirst().itemId(), "decision", "reverse"),
+                OpenItemView.class);
         assertThat(outputs(jobId)).contains("lost-result");
         if (!usesStamps) {
             agent.close();
@@ -167,6 +168,10 @@ class TurnedBackStoreTest extends AgentTestBase {
         synchronized (serviceLock) {
             store.close();
             Files.copy(folder.resolve("grid.db"), folder.resolve("backup.db"));
+            try (Store backup = Store.sqlite(folder.resolve("backup.db"))) {
+                // A restore turns the log back too, so this one must not reveal the loss.
+                backup.transact(sql -> sql.update("UPDATE calx_failover SET first_event = ?", Long.MAX_VALUE));
+            }
             startGrid();
         }
     }
@@ -228,7 +233,7 @@ class TurnedBackStoreTest extends AgentTestBase {
         return Files.readString(tar, ISO_8859_1);
     }
 
-    private List<UnclaimedView> unclaimed() {
-        return operator.list("private/grid.get_unclaimed", new NoParams(), UnclaimedView.class);
+    private List<OpenItemView> unclaimed() {
+        return operator.list("private/grid.get_open_items", new NoParams(), OpenItemView.class);
     }
 }

@@ -47,6 +47,14 @@ public final class Holds {
         return reason;
     }
 
+    /** The same, but a higher allowance stays. */
+    public RejectReason raiseAllowance(Key key, long amountMicros) {
+        RejectReason reason = check(key, amountMicros, 1);
+        return reason == RejectReason.NONE
+                ? setAllowance(key, Math.max(amountMicros, find(key).allowanceMicros))
+                : reason;
+    }
+
     /** Moves cash that the account could withdraw into the hold, and uses up as much of the allowance. */
     public RejectReason hold(Key key, long amountMicros, long reference) {
         return hold(key, amountMicros, amountMicros, reference);

@@ -364,6 +364,14 @@ public final class AccountDesk {
         }
     }
 
+    /** Repeats a service's note in the event stream. */
+    public void logNote(CommandHeader header, String note) {
+        if (envelope.beginAgent(header)) {
+            envelope.logNote(note);
+            end.finish(RejectReason.NONE, 0);
+        }
+    }
+
     private Holds.Key ownHold(int accountId, Currency currency) {
         return new Holds.Key(accountId, envelope.sender().senderId(), currency);
     }

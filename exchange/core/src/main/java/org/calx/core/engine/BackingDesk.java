@@ -3,6 +3,7 @@ package org.calx.core.engine;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.calx.core.clearing.Holds;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.margin.Margins;
 import org.calx.core.reference.CollateralRows;
@@ -10,11 +11,13 @@ import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.margin.internal.Backing;
 import org.calx.model.CollateralOrder;
+import org.calx.model.CollateralOrder.RaiseAllowance;
 import org.calx.model.CollateralOrder.SetContractHedge;
 import org.calx.model.CollateralOrder.SetGuarantee;
 import org.calx.model.CollateralOrder.SetStressCall;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
+import org.calx.model.SenderRole;
 
 /** Sets, emits and saves what counts in a requirement besides positions: firm contracts, stress calls and guarantees. */
 final class BackingDesk {
@@ -36,11 +39,21 @@ final class BackingDesk {
     /** Executes the command, or says why not and changes nothing. */
     RejectReason carryOut(CollateralOrder order, long nowNs) {
         return switch (order) {
+            case RaiseAllowance c -> raise(c);
             case SetGuarantee c -> guarantees.set(c);
             case SetContractHedge c -> set(c);
             case SetStressCall c -> set(c, nowNs);
             default -> venue.clearing.collateral().carryOut(order, venue.clock.venueTimeNs(nowNs));
         };
+    }
+
+    private RejectReason raise(RaiseAllowance order) {
+        var agent = venue.senders.find(order.agentSenderId());
+        return agent == null || agent.role() != SenderRole.SERVICE
+                ? RejectReason.INVALID_PARAMETER
+                : venue.house.holds.raiseAllowance(
+                        new Holds.Key(order.accountId(), order.agentSenderId(), order.currency()),
+                        order.amountMicros());
     }
 
     private RejectReason set(SetContractHedge contract) {

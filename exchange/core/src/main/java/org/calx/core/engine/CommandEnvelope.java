@@ -185,6 +185,10 @@ final class CommandEnvelope {
         }
     }
 
+    void logNote(String note) {
+        events.noteLogged(senderId, note);
+    }
+
     /** Takes in the command that opens the venue, from a sender that cannot be known yet. */
     void beginOpening(CommandHeader header) {
         take(header);

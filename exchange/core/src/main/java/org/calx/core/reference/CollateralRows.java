@@ -4,6 +4,7 @@ import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.CollateralOrder;
 import org.calx.model.CollateralOrder.DepositCollateral;
+import org.calx.model.CollateralOrder.RaiseAllowance;
 import org.calx.model.CollateralOrder.SetCollateralExclusion;
 import org.calx.model.CollateralOrder.SetCollateralKind;
 import org.calx.model.CollateralOrder.SetCollateralPrice;
@@ -23,6 +24,7 @@ public final class CollateralRows {
     private static final int GUARANTEE = 6;
     private static final int CONTRACT_HEDGE = 7;
     private static final int STRESS_CALL = 8;
+    private static final int ALLOWANCE = 9;
 
     private CollateralRows() {}
 
@@ -60,6 +62,13 @@ public final class CollateralRows {
                 writer.writeLong(c.securityMicros());
                 writer.writeLong(c.fixingMicros());
             }
+            case RaiseAllowance c -> {
+                writer.writeInt(ALLOWANCE);
+                writer.writeInt(c.accountId());
+                writer.writeInt(c.agentSenderId());
+                writer.writeInt(c.currency().ordinal());
+                writer.writeLong(c.amountMicros());
+            }
             case SetStressCall c ->
                 write(writer, STRESS_CALL, c.accountId(), c.currency().ordinal(), c.called() ? 1 : 0);
             case DepositCollateral c -> write(writer, DEPOSIT, c.accountId(), c.kindId(), c.faceMicros());
@@ -92,6 +101,9 @@ public final class CollateralRows {
                         reader.readLong(),
                         reader.readLong(),
                         reader.readLong());
+            case ALLOWANCE ->
+                new RaiseAllowance(
+                        reader.readInt(), reader.readInt(), Currency.of(reader.readInt()), reader.readLong());
             case STRESS_CALL ->
                 new SetStressCall(reader.readInt(), Currency.of(reader.readInt()), reader.readLong() != 0);
             case EXCLUSION -> new SetCollateralExclusion(reader.readInt(), reader.readInt(), reader.readInt() != 0);

@@ -166,7 +166,7 @@ public final class AccountQuestions {
     private static Link link(Service service, Transaction sql, Movement movement) {
         Optional<Long> paymentId = PaymentLinks.paymentOf(sql, movement.event());
         return new Link(
-                paymentId,
+                paymentId.filter(id -> id > 0),
                 paymentId
                         .flatMap(id -> PaymentLinks.purposeOf(sql, id))
                         .orElseGet(() -> service.purpose(sql, movement.accountId(), movement.move())));

@@ -13,6 +13,7 @@ import org.calx.model.ApiKey;
 import org.calx.model.KeyTerms;
 import org.calx.service.ServiceMethods.Transactions;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.method.Caller;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
@@ -33,6 +34,7 @@ public final class Makers {
             CREATE TABLE calx_person (account INTEGER, person INTEGER, standing TEXT NOT NULL, PRIMARY KEY (account, person));
             """;
 
+    private static final String REVOKED = "_revoked";
     private static final int MAX_PER_TRANSACTION = 200;
     private static final long NEVER_MS = Long.MAX_VALUE;
     private static final long NOTICE_EVERY_MS = TimeUnit.MINUTES.toMillis(1);
@@ -70,6 +72,15 @@ public final class Makers {
      */
     public void endWithMaker(String kind, BiConsumer<Transaction, Made> end) {
         endings.put(kind, end);
+        runtime.recovery()
+                .onLostNote(
+                        kind + REVOKED,
+                        (sql, note) ->
+                                sql
+                                        .query("SELECT id FROM calx_made WHERE kind = ?", row -> row.getString(1), kind)
+                                        .stream()
+                                        .filter(id -> LostNote.digest(id).equals(note.word(1)))
+                                        .forEach(id -> markDue(sql, "kind = ? AND id = ?", kind, id)));
     }
 
     /**
@@ -118,6 +129,12 @@ public final class Makers {
     /** Drops the record of a thing that is over, if there is one. */
     public void forget(Transaction sql, String kind, Object id) {
         sql.update("DELETE FROM calx_made WHERE kind = ? AND id = ?", kind, id.toString());
+    }
+
+    /** The same for access that its owner has ended. If the store loses this, the thing ends again as if its maker had gone. */
+    public void revoke(Transaction sql, String kind, Object id) {
+        forget(sql, kind, id);
+        runtime.recovery().note(sql, kind + REVOKED, LostNote.digest(id.toString()));
     }
 
     /** Whether the caller is an admin, or the person who made a thing of their account. One without a maker is the account's. */

@@ -57,7 +57,15 @@ public final class LedgerFacts {
             @Field("The other venue concerned.") Optional<String> venue,
 
             @Field("How many of a title's GPUs are refused; 0 for a lien.")
-            int refusedGpus) {
+            int refusedGpus,
+
+            @Field("The owner whom the ledger has and the venue has forgotten; 0 if it is none of its accounts.")
+            Optional<Integer> ledgerOwner) {
+        /** One without such an owner. */
+        public Verdict(String subject, Status status, Optional<String> venue, int refusedGpus) {
+            this(subject, status, venue, refusedGpus, Optional.empty());
+        }
+
         /** The verdict on a subject for which the ledger has no answer yet. */
         public static Verdict waiting(String subject) {
             return new Verdict(subject, Status.WAITING, Optional.empty(), 0);
@@ -82,9 +90,12 @@ public final class LedgerFacts {
             @Field("Oldest first.") List<TitleRow> titles,
             @Field("The open liens.") List<LienRow> liens,
             @Field("The ids of liens that have ended.") List<String> releases,
-            @Field("GPUs that have lost their title.") List<Retirement> retirements) {
+            @Field("GPUs that have lost their title.") List<Retirement> retirements,
+
+            @Field("The venue's accounts; present once its store may have forgotten a transfer.")
+            Optional<List<Integer>> accounts) {
         /** That of a venue without titles. */
-        public static final Register EMPTY = new Register(List.of(), List.of(), List.of(), List.of());
+        public static final Register EMPTY = new Register(List.of(), List.of(), List.of(), List.of(), Optional.empty());
     }
 
     /** A title. */
@@ -93,7 +104,17 @@ public final class LedgerFacts {
             @Field("Its owner.") int accountId,
             @Field("Its GPUs.") List<String> uuids,
             @Field("The id of its lien.") Optional<String> lien,
+
+            @Field("Present until the ledger has its owner.")
+            Optional<OwnerChange> change,
+
             @Field("The last one reported.") Verdict verdict) {}
+
+    /** A change of a title's owner. */
+    public record OwnerChange(
+            @Field("To report as done.") String id,
+            @Field("The owners that it replaces.") List<Integer> from,
+            @Field("Whether it replaces any other too.") boolean overrules) {}
 
     /** A lien on the titles that name it. */
     public record LienRow(

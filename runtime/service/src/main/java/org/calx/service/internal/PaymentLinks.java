@@ -50,6 +50,22 @@ public final class PaymentLinks {
                 purpose.hours().map(BigDecimal::toPlainString).orElse(null));
     }
 
+    /** Stores the purpose of a movement that has no stored payment, under a negative number. */
+    public static void addRecovered(Transaction sql, long holdEvent, long postedEvent, PaymentPurpose purpose) {
+        sql.update("DELETE FROM calx_payment_link WHERE payment = ?", -postedEvent);
+        add(sql, -postedEvent, purpose);
+        sql.update(
+                "UPDATE calx_payment_link SET hold_event = ?, posted_event = ? WHERE payment = ?",
+                holdEvent,
+                postedEvent,
+                -postedEvent);
+    }
+
+    /** The kind and number of a purpose's deal, such as {@code loan 3}. */
+    public static Optional<String> dealOf(PaymentPurpose purpose) {
+        return purpose.subject().flatMap(kind -> purpose.subjectId().map(id -> kind + " " + id));
+    }
+
     /** Forgets the movements that the log has lost, since other payments' events reuse their numbers. */
     public static void unlinkAfter(Transaction sql, long survived) {
         sql.update(

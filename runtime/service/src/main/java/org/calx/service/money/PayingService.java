@@ -7,6 +7,7 @@ import org.calx.model.Currency;
 import org.calx.service.Problem;
 import org.calx.service.Service;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.store.Transaction;
 
 /** A service whose only commands are {@link Payments}. It stores their answers, repeats what is owed, and reports what is stuck. */
@@ -19,6 +20,7 @@ public abstract class PayingService implements Service {
     protected PayingService(ServiceRuntime runtime, Currency currency, InstantSource clock) {
         this.runtime = runtime;
         payments = new Payments(runtime, currency, () -> clock.instant().getEpochSecond(), Payments.Reference.SUBJECT);
+        runtime.recovery().useDeals(new Recovery.StoredDeals(currency));
     }
 
     /** Takes each answer of the exchange exactly once. A rejected payment that is owed gets another answer after each repeat. */

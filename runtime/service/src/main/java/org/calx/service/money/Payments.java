@@ -12,6 +12,7 @@ import org.calx.service.Problem;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.account.PaymentPurpose;
 import org.calx.service.internal.PaymentLinks;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.money.Payment.State;
 import org.calx.service.money.Payment.Step;
 import org.calx.service.money.Payment.Subject;
@@ -118,6 +119,10 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
                 new Payment(id, step, subject, accountId, toAccountId, amount, clockS.getAsLong(), State.SENT, null, 0);
         adopt(sql, payment);
         PaymentLinks.add(sql, id, purpose);
+        if (reference == Reference.PAYMENT && amount.micros() > 0) {
+            PaymentLinks.dealOf(purpose).ifPresent(deal -> runtime.recovery()
+                    .note(sql, Recovery.PAYMENT_NOTE, id, subject.purpose(), subject.units(), deal));
+        }
         send(sql, payment);
     }
 

@@ -78,6 +78,7 @@ public final class ConsortiumProvider implements ServiceProvider {
         if (!config.has(KEY_FILE)) {
             // The reference pages and SDKs are generated from services that have no configuration and never start.
             new ReceiptMethods(runtime, null, null).declare(api);
+            runtime.recovery().offer(api);
             return new Service() {
                 @Override
                 public void onActive() {
@@ -93,7 +94,11 @@ public final class ConsortiumProvider implements ServiceProvider {
                 key,
                 client(config, LedgerFacts.AUDIT_HEAD),
                 givenLedger == null ? Thread::startVirtualThread : Runnable::run);
-        return new Recorder(runtime, sources, client(config, LedgerFacts.TITLE_REGISTER), interval(config), clock);
+        Recorder recorder =
+                new Recorder(runtime, sources, client(config, LedgerFacts.TITLE_REGISTER), interval(config), clock);
+        runtime.recovery().offer(api);
+        runtime.recovery().compareBy(recorder::compare);
+        return recorder;
     }
 
     @Override

@@ -25,6 +25,8 @@ import org.calx.service.internal.FactClient;
 import org.calx.service.internal.LedgerFacts.Changes;
 import org.calx.service.internal.LedgerFacts.Register;
 import org.calx.service.internal.LedgerFacts.Report;
+import org.calx.service.internal.recovery.Difference;
+import org.calx.service.internal.recovery.OpenItems;
 import org.calx.service.store.Transaction;
 
 /** Takes turns: it reports the last {@link Pass} to the service finance, gets the register of titles, and starts the next pass if one is due. */
@@ -41,7 +43,8 @@ final class Recorder implements Service, AutoCloseable {
     /** Keeps a report within the size of a call. */
     private static final int MAX_REPORTED = 2_000;
 
-    private static final int MAX_NAMED = 20;
+    private static final String LIEN = "lien";
+    private static final String FIXING = "fixing";
     private static final String MEANWHILE = "new titles and pledges wait, and trading goes on";
     private static final Report NO_REPORT = new Report("", List.of(), List.of());
 
@@ -209,17 +212,33 @@ final class Recorder implements Service, AutoCloseable {
                         + MEANWHILE
                         + ". To go on, more than two thirds of the members run: calx consortium vote fork NODE "
                         + motion.venue() + " --to " + motion.continued())));
-        compared.ifPresent(pass -> pass.forgotten.stream()
-                .limit(MAX_NAMED)
-                .forEach(lien -> problems.add(decision(
-                        "the consortium's ledger has a lien of this venue that its store has forgotten, and keeps its GPUs"
-                                + " pledged. Once its lender is paid, the members run: calx consortium vote discharge NODE "
-                                + pass.member + " " + lien))));
-        runtime.transact(sql -> new Records(sql).fixings(State.CONFLICT, MAX_NAMED))
-                .forEach(fixing -> problems.add(decision("the consortium's ledger has another final fixing than "
-                        + fixing.statement() + ". Inform those who settle on it, then call"
-                        + " private/consortium.acknowledge_fixings")));
         return problems;
+    }
+
+    /** Reports the liens and fixings that the ledger remembers. The service finance has the items about titles. */
+    void compare(Transaction sql) {
+        OpenItems items = new OpenItems(sql);
+        compared.filter(_ -> register.isPresent())
+                .ifPresent(pass -> items.replace(
+                        LIEN,
+                        pass.forgotten.stream()
+                                .map(lien -> Difference.of(
+                                        LIEN,
+                                        "lien " + lien,
+                                        "the consortium's ledger has a lien of this venue that its store has forgotten, and keeps its GPUs"
+                                                + " pledged. Once its lender is paid, the members run: calx consortium vote discharge NODE "
+                                                + pass.member + " " + lien))
+                                .toList()));
+        items.replace(
+                FIXING,
+                new Records(sql)
+                        .fixings(State.CONFLICT, MAX_REPORTED).stream()
+                                .map(fixing -> Difference.of(
+                                        FIXING,
+                                        "fixing " + fixing.product() + " " + fixing.date(),
+                                        "the consortium's ledger has another final fixing than " + fixing.statement()
+                                                + ", and keeps it. Inform those who settle on it"))
+                                .toList());
     }
 
     private static Problem decision(String text) {

@@ -44,6 +44,9 @@ final class TitlePlan {
     private final Recorded.Council council;
     private final String venue;
     private final MemberKey key;
+    private final Optional<List<Integer>> accounts;
+    private final Set<Hash> retiredGpus = new HashSet<>();
+    private final Set<Hash> moving = new HashSet<>();
     private final Map<Hash, Recorded.Title> titles = new HashMap<>();
     private final Set<Hash> releases = new HashSet<>();
 
@@ -84,6 +87,8 @@ final class TitlePlan {
         this.council = council;
         this.venue = venue;
         this.key = key;
+        accounts = register.accounts();
+        register.retirements().forEach(each -> retiredGpus.add(Hash.ofGpu(each.uuid())));
         read(register);
         for (String id : register.releases()) {
             releases.add(new Hash(id));
@@ -99,7 +104,11 @@ final class TitlePlan {
             Hash id = new Hash(lien.id());
             Optional<Recorded.Lien> recorded = forgotten.remove(id) ? ledger.lien(venue, id) : Optional.empty();
             Pledged pledged = pledges.get(lien.id());
-            judge(lien.verdict(), recorded.isPresent() ? replace(recorded.get(), pledged) : pledge(id, pledged), 0);
+            judge(
+                    lien.verdict(),
+                    recorded.isPresent() ? replace(recorded.get(), pledged) : pledge(id, pledged),
+                    0,
+                    Optional.empty());
         }
         retire(register.retirements());
     }
@@ -125,7 +134,45 @@ final class TitlePlan {
     }
 
     private Hash owner(TitleRow row) {
-        return key.opaque("title " + row.id() + " of account " + row.accountId());
+        return owner(row, row.accountId());
+    }
+
+    private Hash owner(TitleRow row, int accountId) {
+        return key.opaque("title " + row.id() + " of account " + accountId);
+    }
+
+    /** An owner on the ledger from whom the store knows no transfer; 0 if it is none of the accounts. */
+    private Optional<Integer> forgottenOwner(TitleRow row, Map<Hash, List<Hash>> byOldOwner) {
+        if (accounts.isEmpty()
+                || row.change().filter(change -> change.overrules()).isPresent()) {
+            return Optional.empty();
+        }
+        List<Hash> known = row.change().stream()
+                .flatMap(change -> change.from().stream())
+                .map(id -> owner(row, id))
+                .toList();
+        return byOldOwner.keySet().stream()
+                .filter(old -> !known.contains(old) && !retiredGpus.containsAll(byOldOwner.get(old)))
+                .findFirst()
+                .map(old -> accounts.get().stream()
+                        .filter(id -> owner(row, id).equals(old))
+                        .findFirst()
+                        .orElse(0));
+    }
+
+    /** Transfers GPUs to the store's owner, unless the ledger remembers more. Returns the owner whom it then has. */
+    private Optional<Integer> transfer(TitleRow row, Map<Hash, List<Hash>> byOldOwner) {
+        Optional<Integer> forgottenOwner = forgottenOwner(row, byOldOwner);
+        if (forgottenOwner.isEmpty()) {
+            byOldOwner.forEach((old, moved) -> entries.add(new Entry.Transfer(old, moved, venue, owner(row))));
+            byOldOwner.values().forEach(moving::addAll);
+        }
+        row.change()
+                .filter(_ -> row.uuids().stream()
+                        .map(uuid -> titles.get(Hash.ofGpu(uuid)))
+                        .allMatch(title -> title != null && title.owner().equals(owner(row))))
+                .ifPresent(change -> done.add(change.id()));
+        return forgottenOwner;
     }
 
     /** The title that the ledger knows keeps a GPU, even if an older title takes it on as a replacement. */
@@ -165,11 +212,12 @@ final class TitlePlan {
         if (!untitled.isEmpty()) {
             entries.add(new Entry.Register(owner, untitled));
         }
-        byOldOwner.forEach((old, moved) -> entries.add(new Entry.Transfer(old, moved, venue, owner)));
+        Optional<Integer> ledgerOwner = transfer(row, byOldOwner);
+        ledgerOwner.ifPresent(_ -> findings.add(Finding.of(Status.WAITING)));
         Finding finding = findings.stream().reduce(Finding.of(Status.RECORDED), Finding::and);
         long refusedGpus =
                 findings.stream().filter(each -> each.status.isRefusal()).count();
-        judge(row.verdict(), finding, (int) refusedGpus);
+        judge(row.verdict(), finding, (int) refusedGpus, ledgerOwner);
         if (row.lien().isPresent()) {
             Pledged pledged = pledges.computeIfAbsent(row.lien().get(), _ -> new Pledged());
             pledged.gpus.addAll(gpus);
@@ -238,6 +286,10 @@ final class TitlePlan {
         for (Retirement retired : retirements) {
             Hash gpu = Hash.ofGpu(retired.uuid());
             Recorded.Title title = titles.get(gpu);
+            if (moving.contains(gpu)) {
+                // Until its transfer is in a block, the retirement explains the ledger's old owner.
+                continue;
+            }
             if (title == null || !title.venue().equals(venue) || claimants.containsKey(gpu)) {
                 done.add(retired.id());
             } else if (title.lien().isEmpty()) {
@@ -248,8 +300,8 @@ final class TitlePlan {
         byOwner.forEach((owner, gpus) -> entries.add(new Entry.Retire(owner, List.copyOf(gpus))));
     }
 
-    private void judge(Verdict known, Finding finding, int refusedGpus) {
-        Verdict verdict = new Verdict(known.subject(), finding.status, finding.venue, refusedGpus);
+    private void judge(Verdict known, Finding finding, int refusedGpus, Optional<Integer> ledgerOwner) {
+        Verdict verdict = new Verdict(known.subject(), finding.status, finding.venue, refusedGpus, ledgerOwner);
         if (!verdict.equals(known)) {
             verdicts.add(verdict);
         }

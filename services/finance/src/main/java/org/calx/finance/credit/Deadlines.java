@@ -70,7 +70,7 @@ public record Deadlines(Books books) {
     }
 
     private void postpone(Facility loan, Blocks blocks, boolean wasDown, long elapsedS) {
-        boolean isBlocked = wasDown || blocks.stoppedAccounts.contains(loan.accountId);
+        boolean isBlocked = wasDown || books.isFrozen(loan) || blocks.stoppedAccounts.contains(loan.accountId);
         if (loan.undrawn.micros() > 0
                 && (isBlocked
                         || blocks.stoppedAccounts.contains(loan.counterparty)

@@ -44,6 +44,9 @@ public final class Facility extends Document {
     /** The id of its lien on the consortium's ledger; null until the ledger is asked for one. */
     public String lienId;
 
+    /** Its titles when a lender last offered to fund it, by which a store that has lost it pledges them again. */
+    public List<Long> titleIds = List.of();
+
     /** The leases that are pledged for it. */
     public List<Long> leaseIds = new ArrayList<>();
 

@@ -21,17 +21,21 @@ import org.calx.finance.internal.ledger.LedgerApi.LoanLien;
 import org.calx.finance.internal.ledger.Verdicts;
 import org.calx.finance.state.Books;
 import org.calx.service.internal.LedgerFacts.LienRow;
+import org.calx.service.internal.LedgerFacts.OwnerChange;
 import org.calx.service.internal.LedgerFacts.Register;
 import org.calx.service.internal.LedgerFacts.Retirement;
 import org.calx.service.internal.LedgerFacts.Status;
 import org.calx.service.internal.LedgerFacts.TitleRow;
 import org.calx.service.internal.LedgerFacts.Verdict;
+import org.calx.service.internal.Losses;
+import org.calx.service.internal.recovery.OpenItems;
 
 /**
  * Titles and pledges as the consortium's ledger should have them. The end of a lien or a title is stored as a task, in the transaction of its
  * cause. The ledger ends nothing without such a task, so it keeps what a restored store has forgotten.
  */
 public record Liens(Books books) {
+    private static final String OWNER_TASK = "owner ";
     private static final int ID_BYTES = 32;
     private static final SecureRandom RANDOM = Environment.secureRandom();
 
@@ -49,7 +53,8 @@ public record Liens(Books books) {
             }
             lienOf(title).ifPresent(id -> liens.computeIfAbsent(id, _ -> new ArrayList<>())
                     .add(title));
-            titleRows.add(new TitleRow(title.id, title.accountId, title.uuids, lienOf(title), verdict(title)));
+            titleRows.add(new TitleRow(
+                    title.id, title.accountId, title.uuids, lienOf(title), ownerChange(title), verdict(title)));
         }
         List<LienRow> lienRows = new ArrayList<>();
         liens.forEach((id, pledged) -> lienRows.add(new LienRow(id, verdict(id, pledged))));
@@ -63,17 +68,46 @@ public record Liens(Books books) {
                 books.sql.query("SELECT id FROM ledger_task WHERE uuid IS NULL ORDER BY id", row -> row.getString(1)),
                 books.sql.query(
                         "SELECT id, uuid FROM ledger_task WHERE uuid IS NOT NULL ORDER BY id",
-                        row -> new Retirement(row.getString(1), row.getString(2))));
+                        row -> new Retirement(row.getString(1), row.getString(2))),
+                mayHaveForgotten()
+                        ? Optional.of(books.venue.accounts().all().stream()
+                                .map(account -> account.accountId)
+                                .toList())
+                        : Optional.empty());
+    }
+
+    private boolean mayHaveForgotten() {
+        return Losses.last(books.sql).isPresent() || new OpenItems(books.sql).hasHad(LostCredit.TITLE);
+    }
+
+    private static Optional<OwnerChange> ownerChange(Title title) {
+        return Optional.of(new OwnerChange(
+                        OWNER_TASK + title.id + " " + title.accountId,
+                        List.copyOf(title.unrecordedOwners),
+                        title.overrulesLedger))
+                .filter(change -> change.overrules() || !change.from().isEmpty());
     }
 
     /** Drops a task that the ledger has carried out. */
     public void finish(String taskId) {
         books.sql.update("DELETE FROM ledger_task WHERE id = ?", taskId);
+        if (taskId.startsWith(OWNER_TASK)) {
+            books.find(Title.class, Long.parseLong(taskId.split(" ")[1]))
+                    .filter(title -> ownerChange(title).map(OwnerChange::id).equals(Optional.of(taskId)))
+                    .ifPresent(title -> {
+                        title.unrecordedOwners.clear();
+                        title.overrulesLedger = false;
+                    });
+        }
     }
 
     /** Keeps what speaks against a title until the ledger says otherwise. */
     private void storeDoubts(Title title) {
         Verdict verdict = verdict(title);
+        verdict.ledgerOwner()
+                .filter(_ -> !title.overrulesLedger && !books.isFrozen(title))
+                .ifPresent(owner -> new LostCredit(books)
+                        .reportOwner(title, "the consortium's ledger", owner == 0 ? LostCredit.UNKNOWN_OWNER : owner));
         if (verdict.status() != Status.WAITING) {
             title.refusedGpus = verdict.refusedGpus();
             title.awaitsLedger &= verdict.status() != Status.RECORDED;

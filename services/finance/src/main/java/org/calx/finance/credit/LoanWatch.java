@@ -27,7 +27,7 @@ public record LoanWatch(Books books) {
     /** Records the first state of each day, and gives borrowers notice of payments. */
     public void advance() {
         long day = books.nowS / Books.DAY_S;
-        for (Facility loan : books.open(Facility.class)) {
+        for (Facility loan : books.unfrozen(Facility.class)) {
             if (loan.draws.isEmpty()) {
                 continue;
             }

@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.calx.finance.api.Common.ActWith;
@@ -23,7 +25,9 @@ import org.calx.finance.state.Cash;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.method.ApiException;
+import org.calx.service.store.Transaction;
 
 /** What borrowers and lenders ask for. Each method throws {@link ApiException} if the loan is not the caller's or not in the right state. */
 public record Loans(Books books) {
@@ -103,6 +107,9 @@ public record Loans(Books books) {
                 "the borrower is in default");
         new Titles(books).requirePresent(loan);
         new PriorClaims(books, loan).requireCover(loan.securedMicros());
+        loan.titleIds = new Titles(books)
+                .pledgedTo(loan).stream().map(title -> title.id).toList();
+        new LostCredit(books).note(loan);
         books.cash.hold(
                 Purpose.FUNDING,
                 id,
@@ -140,15 +147,19 @@ public record Loans(Books books) {
         Books.require(loan.draws.size() < MAX_DRAWS, "a loan has at most " + MAX_DRAWS + " draws");
         new Titles(books).requirePresent(loan);
         new PriorClaims(books, loan).requireCover(loan.owedMicros() - loan.keptMicros() + micros);
+        payOut(loan, micros);
+        new Covenants(books, loan).testAtDraw();
+        return loan.id;
+    }
+
+    private void payOut(Facility loan, long micros) {
         if (loan.draws.isEmpty()) {
-            new Servicing(books).openFirstMonth(loan, Deliveries.revenueMicros(books, borrower));
+            new Servicing(books).openFirstMonth(loan, Deliveries.revenueMicros(books, loan.accountId));
         }
         loan.draw(micros, books.nowS);
         Pot cash = loan.undrawn.take(micros);
         loan.reserve.add(cash.take(loan.reserveShortfallMicros()));
-        books.cash.pay(Purpose.DRAW, loan.id, cash, borrower);
-        new Covenants(books, loan).testAtDraw();
-        return loan.id;
+        books.cash.payDraw(loan.id, micros, cash, loan.accountId);
     }
 
     /** Adds the borrower's cash to the reserve, where it counts for the breached ratio. */
@@ -273,5 +284,17 @@ public record Loans(Books books) {
                 Money.decimal(loan.swept.micros()),
                 covenants,
                 Optional.of(auction).filter(_ -> loan.isAtAuction()));
+    }
+
+    /** Repeats a lost draw without its checks, which it has passed once. Internal: not a supported API. */
+    public void repeatDraw(Facility loan, long micros) {
+        if (loan.state == LoanState.ACTIVE && micros > 0 && micros <= loan.undrawn.micros()) {
+            payOut(loan, micros);
+        }
+    }
+
+    /** Has lost loans and titles rebuilt from the log. Internal: not a supported API. */
+    public static void recoverWith(Recovery recovery, BiConsumer<Transaction, Consumer<Books>> within) {
+        LostCredit.declare(recovery, within);
     }
 }

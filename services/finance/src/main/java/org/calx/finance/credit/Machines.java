@@ -108,6 +108,7 @@ public final class Machines {
             titlesIn(node).stream()
                     .filter(title -> nodeOf.keySet().containsAll(title.uuids))
                     .forEach(title -> update(title, issuedS));
+            untitled.stream().findFirst().map(titleOf::get).ifPresent(new LostCredit(books)::note);
         }
         return nodeOf.keySet().stream()
                 .map(titleOf::get)

@@ -18,7 +18,7 @@ public record Servicing(Books books) {
 
     /** Does what is due for every loan. */
     public void advance() {
-        for (Facility loan : books.open(Facility.class)) {
+        for (Facility loan : books.unfrozen(Facility.class)) {
             new Titles(books).limitCertification(loan.accountId, loan.model());
             if (loan.state != LoanState.REQUESTED && !loan.collecting) {
                 advance(loan);
@@ -132,7 +132,7 @@ public record Servicing(Books books) {
     }
 
     /** Brings an active loan's debt up to now. */
-    void bill(Facility loan) {
+    public void bill(Facility loan) {
         if (loan.state != LoanState.ACTIVE) {
             return;
         }

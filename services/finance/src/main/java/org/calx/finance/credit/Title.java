@@ -63,6 +63,12 @@ public final class Title extends Document {
     /** How many of its GPUs have proved their identity within the last hour. */
     public int attestedGpus;
 
+    /** The owners since the consortium's ledger last agreed, from whom the venue may transfer it there. */
+    public TreeSet<Integer> unrecordedOwners = new TreeSet<>();
+
+    /** Whether an operator has decided that its owner here replaces any on that ledger. */
+    public boolean overrulesLedger;
+
     /** A retired title has no owner. */
     @Override
     public boolean isOpen() {
@@ -104,6 +110,7 @@ public final class Title extends Document {
         } else {
             earlierOwners.add(fromAccount);
         }
+        unrecordedOwners.add(accountId);
         fromAccount = accountId;
         accountId = toAccount;
         reference = text;

@@ -149,6 +149,7 @@ public record Titles(Books books) {
         requireFree(accountId, title.model, List.of(title));
         new Liens(books).releaseBond(title);
         title.transfer(request.toAccount(), request.reference());
+        new LostCredit(books).noteOwner(title);
         request.requestId().ifPresent(id -> title.transferRequests.put(accountId, id));
         return title;
     }
@@ -161,12 +162,17 @@ public record Titles(Books books) {
             Standing.requireMayGive(books, accountId);
             Books.require(title.loanId == 0, "it is pledged to loan " + title.loanId);
             requireFree(accountId, title.model, List.of(title));
-            Liens liens = new Liens(books);
-            liens.releaseBond(title);
-            title.uuids.forEach(liens::retire);
-            books.sql.update("DELETE FROM gpu WHERE title = ?", title.id);
-            title.transfer(0, "retired");
+            end(title);
         }
+    }
+
+    void end(Title title) {
+        Liens liens = new Liens(books);
+        liens.releaseBond(title);
+        title.uuids.forEach(liens::retire);
+        books.sql.update("DELETE FROM gpu WHERE title = ?", title.id);
+        title.transfer(0, "retired");
+        new LostCredit(books).noteOwner(title);
     }
 
     private String explain(Title title) {

@@ -161,7 +161,7 @@ public record Policies(Books books) {
 
     /** Pays claims, and ends the policies whose time is over. */
     public void advance() {
-        for (Policy policy : books.open(Policy.class)) {
+        for (Policy policy : books.unfrozen(Policy.class)) {
             if (policy.state == DealState.OFFERED && !isWanted(policy)) {
                 end(policy, DealState.CANCELLED, policy.accountId);
             } else if (policy.state == DealState.ACTIVE) {

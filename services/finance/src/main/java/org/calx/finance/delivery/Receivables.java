@@ -230,7 +230,7 @@ public record Receivables(Books books) {
 
     /** Collects from sellers' cash what escrow has not paid. */
     public void advance() {
-        for (Receivable receivable : books.open(Receivable.class)) {
+        for (Receivable receivable : books.unfrozen(Receivable.class)) {
             if (receivable.state == DealState.OFFERED) {
                 receivable.state = isForSale(receivable) ? DealState.OFFERED : DealState.CANCELLED;
             } else if (!receivable.collecting) {

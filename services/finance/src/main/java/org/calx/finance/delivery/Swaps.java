@@ -95,7 +95,7 @@ public record Swaps(Books books) {
 
     /** Ends lapsed offers, and settles the swaps whose hours and index are known. */
     public void advance() {
-        for (Swap swap : books.open(Swap.class)) {
+        for (Swap swap : books.unfrozen(Swap.class)) {
             if (swap.state == DealState.OFFERED && !isOffered(swap)) {
                 end(swap, DealState.CANCELLED);
             } else if (swap.meteredGpuS != null) {

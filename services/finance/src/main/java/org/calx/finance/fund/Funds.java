@@ -58,7 +58,7 @@ public record Funds(Books books) {
     /** Deals the orders and pays the debts of each fund. @return the orders that would bring the funds to their targets */
     public List<OrderRequest> advance() {
         List<OrderRequest> orders = new ArrayList<>();
-        for (Fund fund : books.open(Fund.class)) {
+        for (Fund fund : books.unfrozen(Fund.class)) {
             dealing(fund)
                     .filter(_ -> !books.cash.isMoving(fund.accountId))
                     .ifPresent(dealing -> orders.addAll(dealing.advance()));

@@ -84,7 +84,7 @@ public record Pools(Books books) {
 
     /** Pays the pools whose month has ended, once the month's instalments have been billed and collected. */
     public void advance() {
-        for (Pool pool : books.open(Pool.class)) {
+        for (Pool pool : books.unfrozen(Pool.class)) {
             if (books.nowS >= Books.plusMonths(pool.createdS, pool.reports.size())
                     && loans(pool).noneMatch(loan -> isAwaited(pool, loan))) {
                 pay(pool);

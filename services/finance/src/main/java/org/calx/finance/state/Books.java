@@ -17,6 +17,8 @@ import org.calx.finance.api.FinanceErrors;
 import org.calx.finance.internal.ledger.Verdicts;
 import org.calx.service.Requests;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.method.ApiException;
 import org.calx.service.money.Payments;
 import org.calx.service.store.EntityTable;
@@ -85,6 +87,9 @@ public final class Books {
 
     private final Map<Key, Loaded> loaded = new LinkedHashMap<>();
     private final Set<Class<?>> changed = new HashSet<>();
+
+    private Set<String> frozen;
+    private boolean isCustomers;
 
     private record Key(Class<?> type, long id) {}
 
@@ -169,6 +174,47 @@ public final class Books {
                 .toList();
     }
 
+    /** The open documents that no open item freezes, for timed work. */
+    public <T extends Document> List<T> unfrozen(Class<T> type) {
+        return open(type).stream().filter(document -> !isFrozen(document)).toList();
+    }
+
+    /** Whether it waits for an operator's decision after a loss of data. */
+    public boolean isFrozen(Document document) {
+        return isFrozen(dealOf(document));
+    }
+
+    private boolean isFrozen(String deal) {
+        frozen = frozen == null ? new OpenItems(sql).frozen() : frozen;
+        return frozen.contains(deal);
+    }
+
+    /** Marks the transaction as a customer's command, which must change no frozen deal. */
+    public void beginCommand() {
+        isCustomers = true;
+    }
+
+    void requireUnfrozen(String deal) {
+        require(!isCustomers || !isFrozen(deal), Recovery.frozenText(deal));
+    }
+
+    /** A document's kind and number, as payments' purposes name them. */
+    public static String dealOf(Document document) {
+        return kindOf(document.getClass()) + " " + document.id;
+    }
+
+    /** That kind. */
+    public static String kindOf(Class<? extends Document> type) {
+        return switch (type.getSimpleName()) {
+            case "Facility" -> "loan";
+            case "DefaultCase" -> "default";
+            case "UnitBid" -> "unit_bid";
+            case "FxQuote" -> "currency_quote";
+            case "FxDeal" -> "currency_deal";
+            default -> type.getSimpleName().toLowerCase(Locale.ROOT);
+        };
+    }
+
     /** All documents that an account owned when the transaction began, and still owns; oldest first. */
     public <T extends Document> List<T> owned(Class<T> type, int accountId) {
         return select(type, "account = ? ORDER BY id", accountId).stream()
@@ -217,6 +263,7 @@ public final class Books {
     public void save() {
         loaded.values().forEach(was -> {
             if (!DOCUMENTS.body(was.document).equals(was.json)) {
+                requireUnfrozen(dealOf(was.document));
                 DOCUMENTS.ofKind(was.document.getClass()).save(sql, was.document);
                 changed.add(was.document.getClass());
             }

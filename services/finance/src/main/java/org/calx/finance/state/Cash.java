@@ -109,6 +109,7 @@ public final class Cash {
 
     /** Holds cash for a customer's request. @param units passed on to the answer @throws ApiException if it cannot succeed */
     public void hold(Purpose purpose, long documentId, int accountId, long micros, long units) {
+        books.requireUnfrozen(Purposes.subject(purpose) + " " + documentId);
         Books.require(
                 !Standing.isDeclared(books, accountId),
                 "the account's default is declared, so its cash goes to all creditors by rank");
@@ -156,15 +157,35 @@ public final class Cash {
      * @param subject that kind, such as {@code loan}
      */
     public long pay(Purpose purpose, String subject, long documentId, Pot pot, int toAccountId) {
+        return pay(Subject.of(purpose, documentId), Purposes.of(purpose, subject, documentId), pot, toAccountId);
+    }
+
+    /** Pays out what a draw leaves after the reserve. The log gets the whole draw as the payment's units. */
+    public void payDraw(long loanId, long drawnMicros, Pot pot, int toAccountId) {
+        pay(new Subject(Purpose.DRAW.name(), loanId, drawnMicros), Purposes.of(Purpose.DRAW, loanId), pot, toAccountId);
+    }
+
+    /** Stores a hold that the exchange has made and the store had lost, and returns its answer. */
+    public Held adoptHold(Purpose purpose, long documentId, int accountId, long micros, long units) {
+        Payment hold = new Payment(
+                books.sql.nextId("calx_payment"),
+                Payment.Step.HOLD,
+                new Subject(purpose.name(), documentId, units),
+                accountId,
+                0,
+                new org.calx.support.Money(micros),
+                books.nowS,
+                Payment.State.DONE,
+                null,
+                0);
+        payments().adopt(books.sql, hold);
+        return held(hold).orElseThrow();
+    }
+
+    private long pay(Subject subject, PaymentPurpose purpose, Pot pot, int toAccountId) {
         long micros = pot.micros();
-        pot.holds.forEach((account, part) -> payments()
-                .pay(
-                        books.sql,
-                        Subject.of(purpose, documentId),
-                        account,
-                        toAccountId,
-                        new org.calx.support.Money(part),
-                        Purposes.of(purpose, subject, documentId)));
+        pot.holds.forEach((account, part) ->
+                payments().pay(books.sql, subject, account, toAccountId, new org.calx.support.Money(part), purpose));
         pot.holds.clear();
         return micros;
     }

@@ -61,7 +61,7 @@ public record UnitBids(Books books) {
 
     /** Returns the cash of buyers who are stopped or lack margin, so that no bid puts it out of their creditors' reach. */
     public void advance() {
-        books.open(UnitBid.class).stream()
+        books.unfrozen(UnitBid.class).stream()
                 .filter(bid -> !Standing.mayGive(books, bid.accountId))
                 .forEach(this::end);
     }

@@ -239,7 +239,7 @@ record TargetMethods(Context context, Router router) {
             throw NOT_ALLOWED.because("this is a user's sign-in address; set its kinds to none instead");
         }
         Targets.remove(sql, target.id());
-        context.runtime().makers().forget(sql, KIND, target.id());
+        context.runtime().makers().revoke(sql, KIND, target.id());
         if (target.state() == TargetState.ACTIVE) {
             router.sendTo(sql, target, changed(target, "removed"));
         }

@@ -21,7 +21,7 @@ import org.calx.service.store.Transaction;
  * only a source lifts its own demand: closing a case leaves an operator's freeze, and an operator's unfreeze leaves a suspension.
  */
 final class Enforcement {
-    private static final String OTHERS = "operator";
+    static final String OTHERS = "operator";
     private static final System.Logger LOG = System.getLogger(Enforcement.class.getName());
 
     record OfAccount(@Field("The account.") int accountId) {}

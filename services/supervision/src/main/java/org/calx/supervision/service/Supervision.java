@@ -40,6 +40,7 @@ final class Supervision implements Service {
     private final Payments payments;
     private final PayeeCheck payees;
     private final Disputes disputes;
+    private final ExchangeItems lostItems;
     private final Witnesses witnesses;
     private final ListWatcher lists;
     private final Screening screening;
@@ -98,6 +99,7 @@ final class Supervision implements Service {
         credentials = credentialSettings.map(on -> new Credentials(desk, customers, on));
         new CredentialMethods(desk, credentials).declare();
         Enforcement.declare(desk);
+        lostItems = new ExchangeItems(runtime, api, enforcement);
         api.allowWhileRestricted("open_dispute", "report_client_order");
     }
 
@@ -157,6 +159,7 @@ final class Supervision implements Service {
             enforcement.onEvent(transaction, event);
             payments.onEvent(transaction, sequence, timestampNs, event);
             disputes.onEvent(transaction, event);
+            lostItems.onEvent(transaction, event);
             if (credentials.isPresent()) {
                 credentials.get().onEvent(transaction, event);
             }

@@ -74,7 +74,7 @@ class ArchitectureTest {
                         // The scenario language and the simulator send every command of the core, without a service.
                         .filter(sender -> !sender.matches("org\\.calx\\.(api|lab\\.scenario|acceptance)\\..*")))
                 // After lost commits, the second sets a payment off against what the ledger has already moved.
-                .containsOnly(Payments.class.getName(), "org.calx.service.CashCommand");
+                .containsOnly(Payments.class.getName(), "org.calx.service.internal.recovery.CashCommand");
     }
 
     /** A rename without both syncs can leave an empty file, or the old one, after a power cut. */

@@ -3,6 +3,9 @@ package org.calx.testkit.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.calx.testkit.service.ServiceVenue.CUSTOMER;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +22,11 @@ import org.calx.service.internal.AccountFacts;
 import org.calx.service.internal.AccountFacts.Movement;
 import org.calx.service.internal.AccountFacts.Movements;
 import org.calx.service.internal.PaymentLinks.Link;
+import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.internal.recovery.RecoveryApi;
 import org.calx.service.method.ApiJson;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** For a service that takes money: the first half of its story holds the customer's cash, and the second pays it. */
 public abstract class PayingServiceConformance extends ServiceConformance {
@@ -68,6 +74,39 @@ public abstract class PayingServiceConformance extends ServiceConformance {
 
         long futureEvent = venue.mirror.lastSequence() + 1_000;
         assertThat(links(Map.of(futureEvent, new Entry(CUSTOMER, 0, 1)))).isEmpty();
+    }
+
+    @Test
+    protected void cashThatOnlyTheLogRemembersIsAnOpenItemUntilItIsReversed() throws IOException {
+        Path backup = backUp();
+        begin();
+        assertThat(venue.heldMicros(payerId())).isPositive();
+        Files.move(backup, loseStore());
+        venue.hosted.restart();
+        venue.work();
+
+        List<JsonNode> items = lostPayments();
+        assertThat(items).isNotEmpty();
+        assertThat(venue.hosted.runtime.problems().toString())
+                .contains(items.getFirst().get("deal").asString(), "calx recover");
+        venue.crashesAtEveryStep = true;
+        items.forEach(item -> venue.call(
+                OPERATOR, method(RecoveryApi.DECIDE), "{'item_id': %s, 'decision': 'reverse'}", item.get("item_id")));
+
+        assertThat(lostPayments()).isEmpty();
+        assertThat(venue.heldMicros(payerId())).isZero();
+        assertThat(venue.gain(ServiceVenue.COUNTERPARTY)).isZero();
+    }
+
+    private List<JsonNode> lostPayments() {
+        return venue.call(OPERATOR, method(RecoveryApi.LIST), "{}")
+                .valueStream()
+                .filter(item -> Recovery.PAYMENTS.equals(item.get("kind").asString()))
+                .toList();
+    }
+
+    private String method(String name) {
+        return "private/" + venue.hosted.api.name() + "." + name;
     }
 
     /** The log's movements of held cash, by the event of their journal entry. */

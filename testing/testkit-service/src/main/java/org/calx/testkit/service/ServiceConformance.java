@@ -218,11 +218,7 @@ public abstract class ServiceConformance {
     protected void aRestoredBackupGoesOn() throws IOException {
         begin();
         if (venue.hosted.store != null) {
-            Path backup = folder.resolve("backup.db");
-            try (Snapshot snapshot = venue.hosted.store.snapshot()) {
-                snapshot.writeTo(backup, store -> ServiceHost.migrate(provider, store));
-            }
-            Files.move(backup, loseStore());
+            Files.move(backUp(), loseStore());
         }
         venue.hosted.restart();
         finish();
@@ -277,7 +273,17 @@ public abstract class ServiceConformance {
         venue.hosted.restart();
     }
 
-    private Path loseStore() throws IOException {
+    /** Copies the store as it is now. */
+    protected final Path backUp() throws IOException {
+        Path backup = folder.resolve("backup.db");
+        try (Snapshot snapshot = venue.hosted.store.snapshot()) {
+            snapshot.writeTo(backup, store -> ServiceHost.migrate(provider, store));
+        }
+        return backup;
+    }
+
+    /** Stops the service, deletes its store, and returns where that was. */
+    protected final Path loseStore() throws IOException {
         venue.hosted.close();
         for (Path file : storeFiles()) {
             Files.delete(file);

@@ -39,7 +39,7 @@ record TopUps(CardHost host, Cards cards) {
             saving.detachesCard = true;
             cards.schedule(saving);
             host.sql().update("DELETE FROM saved_card WHERE id = ?", accountId);
-            host.runtime().makers().forget(host.sql(), Cards.SAVED_CARD, saving.id);
+            host.runtime().makers().revoke(host.sql(), Cards.SAVED_CARD, saving.id);
             host.runtime().makers().forget(host.sql(), Cards.TOP_UP, accountId);
         });
     }

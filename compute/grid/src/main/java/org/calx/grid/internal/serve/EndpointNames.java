@@ -10,6 +10,7 @@ import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.JobSecrets;
 import org.calx.service.Secrets;
+import org.calx.service.internal.recovery.LostNote;
 
 /**
  * Derives an endpoint's id and token from its name, {@code KIND/NAME}, and from two random values of its account. So nothing is stored
@@ -20,6 +21,7 @@ record EndpointNames(Grid grid, JobSecrets secrets) {
     private static final int MAX_SLUG_CHARS = 30;
     private static final int TOKEN_DIGITS = 48;
     private static final int RANDOM_BYTES = 32;
+    private static final String REVOKED = "token_replaced";
     private static final String KEY = "key";
 
     static String kind(String endpoint) {
@@ -51,7 +53,8 @@ record EndpointNames(Grid grid, JobSecrets secrets) {
 
     /** It depends on the owner, so that nobody knows the token of a colleague who takes over a name. */
     static String token(Account account, String key, Endpoint endpoint) {
-        int rotations = account.tokenRotations.getOrDefault(endpoint.name(), 0);
+        int rotations = account.tokenRotations.getOrDefault(endpoint.name(), 0)
+                + account.tokenRotations.getOrDefault(LostNote.digest(endpoint.name()), 0);
         return "calx-"
                 + Passes.mac(key, rotations + " " + endpoint.root().ownerId + " " + endpoint.name())
                         .substring(0, TOKEN_DIGITS);
@@ -76,6 +79,16 @@ record EndpointNames(Grid grid, JobSecrets secrets) {
                     "an account rotates the tokens of at most " + MAX_ROTATED + " names; run it under another name");
         }
         revoke(accountId, endpoint);
+        note(accountId, endpoint);
+    }
+
+    /** Logs the end of a token. The log gets no name, so a store that has lost this counts it under the name's digest. */
+    void note(int accountId, String endpoint) {
+        grid.runtime.recovery().note(grid.sql(), REVOKED, accountId, LostNote.digest(endpoint));
+    }
+
+    void repeatLostRevocations() {
+        grid.runtime.recovery().onLostNote(REVOKED, (_, note) -> revoke(note.id(1), note.word(2)));
     }
 
     /** Ends a token whatever the limit, because someone must lose access. */

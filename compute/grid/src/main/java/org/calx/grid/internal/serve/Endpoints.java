@@ -233,6 +233,7 @@ public final class Endpoints {
             new UrlGrants(grid).end(grant.id());
             grid.sql().afterCommit(this::doWork);
         });
+        names.repeatLostRevocations();
         makers.endWithMaker(
                 TOKEN,
                 (_, shown) -> revoke(
@@ -257,6 +258,7 @@ public final class Endpoints {
         if (endpoint != null) {
             new UrlGrants(grid).remove(thing, grant -> grant.userId() != thing.ownerId && grant.userId() != 0);
             revoke(thing.accountId, endpoint);
+            names.note(thing.accountId, endpoint);
         }
     }
 

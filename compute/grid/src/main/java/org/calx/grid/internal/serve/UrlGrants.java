@@ -109,7 +109,7 @@ record UrlGrants(Grid grid) {
     void remove(Document root, Predicate<UrlGrant> isEnded) {
         List<UrlGrant> ended = UrlGrant.of(root).stream().filter(isEnded).toList();
         if (!ended.isEmpty()) {
-            ended.forEach(grant -> grid.runtime.makers().forget(grid.sql(), UrlGrant.KIND, grant.digest()));
+            ended.forEach(grant -> grid.runtime.makers().revoke(grid.sql(), UrlGrant.KIND, grant.digest()));
             store(root, UrlGrant.of(root).stream().filter(isEnded.negate()).toList());
         }
     }

@@ -1,6 +1,8 @@
 package org.calx.sdk.api.consortium;
 
+import java.util.List;
 import org.calx.sdk.Request;
+import tools.jackson.core.type.TypeReference;
 
 /** Generated requests: consortium. */
 public final class ConsortiumApi {
@@ -27,5 +29,17 @@ public final class ConsortiumApi {
     /** Stops reporting the final fixings that differ from the ledger's. */
     public static Request<String> acknowledgeFixings() {
         return Request.of("private/consortium.acknowledge_fixings", String.class);
+    }
+
+    /** Lists up to 200 differences that a loss of data has left, oldest first. Optional: after_id, closed. */
+    public static Request<List<OpenItemView>> getOpenItems() {
+        return Request.of("private/consortium.get_open_items", new TypeReference<List<OpenItemView>>() {});
+    }
+
+    /** Books, reverses or dismisses an open item. Optional: account_id, reason. */
+    public static Request<OpenItemView> decideOpenItem(long itemId, String decision) {
+        return Request.of("private/consortium.decide_open_item", OpenItemView.class)
+                .with("item_id", itemId)
+                .with("decision", decision);
     }
 }

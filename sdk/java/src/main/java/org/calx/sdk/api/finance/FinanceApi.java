@@ -473,4 +473,16 @@ public final class FinanceApi {
     public static Request<String> retireTitle(long titleId) {
         return Request.of("private/finance.retire_title", String.class).with("title_id", titleId);
     }
+
+    /** Lists up to 200 differences that a loss of data has left, oldest first. Optional: after_id, closed. */
+    public static Request<List<OpenItemView>> getOpenItems() {
+        return Request.of("private/finance.get_open_items", new TypeReference<List<OpenItemView>>() {});
+    }
+
+    /** Books, reverses or dismisses an open item. Optional: account_id, reason. */
+    public static Request<OpenItemView> decideOpenItem(long itemId, String decision) {
+        return Request.of("private/finance.decide_open_item", OpenItemView.class)
+                .with("item_id", itemId)
+                .with("decision", decision);
+    }
 }

@@ -1274,21 +1274,16 @@ public final class GridApi {
                 .with("account_id", accountId);
     }
 
-    /** Lists the oldest 500 card payments, jobs, disks and files whose owner the venue has lost. */
-    public static Request<List<UnclaimedView>> getUnclaimed() {
-        return Request.of("private/grid.get_unclaimed", new TypeReference<List<UnclaimedView>>() {});
+    /** Lists up to 200 differences that a loss of data has left, oldest first. Optional: after_id, closed. */
+    public static Request<List<OpenItemView>> getOpenItems() {
+        return Request.of("private/grid.get_open_items", new TypeReference<List<OpenItemView>>() {});
     }
 
-    /** Gives an unclaimed payment to an account as card credit, or unclaimed results as an ended job. */
-    public static Request<UnclaimedView> assignUnclaimed(long itemId, long accountId) {
-        return Request.of("private/grid.assign_unclaimed", UnclaimedView.class)
+    /** Books, reverses or dismisses an open item. Optional: account_id, reason. */
+    public static Request<OpenItemView> decideOpenItem(long itemId, String decision) {
+        return Request.of("private/grid.decide_open_item", OpenItemView.class)
                 .with("item_id", itemId)
-                .with("account_id", accountId);
-    }
-
-    /** Deletes unclaimed results or an unclaimed disk. */
-    public static Request<UnclaimedView> discardUnclaimed(long itemId) {
-        return Request.of("private/grid.discard_unclaimed", UnclaimedView.class).with("item_id", itemId);
+                .with("decision", decision);
     }
 
     /** Returns a signed statement of a lease's rent, for the finance service. */

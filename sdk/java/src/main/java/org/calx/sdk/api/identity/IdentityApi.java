@@ -433,4 +433,16 @@ public final class IdentityApi {
                 .with("token", token)
                 .with("username", username);
     }
+
+    /** Lists up to 200 differences that a loss of data has left, oldest first. Optional: after_id, closed. */
+    public static Request<List<OpenItemView>> getOpenItems() {
+        return Request.of("private/identity.get_open_items", new TypeReference<List<OpenItemView>>() {});
+    }
+
+    /** Books, reverses or dismisses an open item. Optional: account_id, reason. */
+    public static Request<OpenItemView> decideOpenItem(long itemId, String decision) {
+        return Request.of("private/identity.decide_open_item", OpenItemView.class)
+                .with("item_id", itemId)
+                .with("decision", decision);
+    }
 }

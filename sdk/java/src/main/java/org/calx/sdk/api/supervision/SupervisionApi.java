@@ -349,4 +349,16 @@ public final class SupervisionApi {
         return Request.of("private/supervision.get_restrictions", new TypeReference<List<Restriction>>() {})
                 .with("account_id", accountId);
     }
+
+    /** Lists up to 200 differences that a loss of data has left, oldest first. Optional: after_id, closed. */
+    public static Request<List<OpenItemView>> getOpenItems() {
+        return Request.of("private/supervision.get_open_items", new TypeReference<List<OpenItemView>>() {});
+    }
+
+    /** Books, reverses or dismisses an open item. Optional: account_id, reason. */
+    public static Request<OpenItemView> decideOpenItem(long itemId, String decision) {
+        return Request.of("private/supervision.decide_open_item", OpenItemView.class)
+                .with("item_id", itemId)
+                .with("decision", decision);
+    }
 }

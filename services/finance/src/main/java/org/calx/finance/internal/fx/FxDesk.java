@@ -129,7 +129,7 @@ public record FxDesk(Books books) {
 
     /** Ends quotes that have expired. A dealer who is stopped or lacks margin gets its cash back, where its creditors can reach it. */
     public void advance() {
-        books.open(FxQuote.class).stream()
+        books.unfrozen(FxQuote.class).stream()
                 .filter(quote -> quote.state == FxState.OPEN && !isFirm(quote))
                 .forEach(this::end);
     }

@@ -19,6 +19,7 @@ import org.calx.service.internal.Losses;
 import org.calx.service.store.Store;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
+import org.calx.venue.internal.AbandonedTail;
 
 /** Copies a venue's state as a snapshot of its disk would, and puts it back. Copies are kept in memory. */
 public final class Copies {
@@ -58,11 +59,12 @@ public final class Copies {
     }
 
     /** Tells the stopped services that they have lost data, as {@code calx restore} does. Call it on a simulated thread. */
-    public void markRestored() {
+    public void markRestored(AbandonedTail tail) {
         for (String part : parts.ofVenue()) {
             String service = part.replaceFirst("^service-", "");
             if (!service.equals(part) && Files.exists(store(service))) {
                 try (Store store = Store.sqlite(store(service))) {
+                    tail.writeTo(ServiceProvider.named(service).orElseThrow(), store);
                     store.transact(sql -> {
                         Losses.note(ServiceProvider.named(service).orElseThrow(), sql, GapKind.RESTORE);
                         return null;

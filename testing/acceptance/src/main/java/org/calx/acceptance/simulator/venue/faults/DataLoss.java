@@ -9,6 +9,7 @@ import org.calx.acceptance.simulator.venue.Copies;
 import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.venue.internal.AbandonedTail;
 
 /** Takes a copy, and puts it back some hours later. Banks, cards, agents and customers remember those hours. */
 final class DataLoss {
@@ -18,9 +19,12 @@ final class DataLoss {
 
     private final World world;
     private final Repairs repairs;
+    private final ItemOperator operator;
+    private AbandonedTail tail;
     private boolean hasCopy;
 
-    DataLoss(World world, Repairs repairs) {
+    DataLoss(World world, Repairs repairs, ItemOperator operator) {
+        this.operator = operator;
         this.world = world;
         this.repairs = repairs;
     }
@@ -29,10 +33,7 @@ final class DataLoss {
         String service = turn.pick(SERVICES);
         lose(turn, Incident.Kind.STORE_TURNED_BACK, "service-" + service, copies -> copies.ofStore(service), _ -> {
             repairs.restart();
-            if (world.venue().status().out().contains("--rewind-store")) {
-                world.operate("apply", "--rewind-store", service);
-                repairs.restart();
-            }
+            operator.settle(turn);
         });
     }
 
@@ -42,11 +43,11 @@ final class DataLoss {
                     .filter(customer -> incident.erased(Incident.VENUE, customer.joined()))
                     .forEach(customer -> customer.setLeft(true));
             world.venue().run(() -> {
-                world.venue().copies().markRestored();
+                world.venue().copies().markRestored(tail);
                 return null;
             });
             repairs.restart();
-            world.bank().reconcile(incident);
+            operator.settle(turn);
         });
     }
 
@@ -62,10 +63,15 @@ final class DataLoss {
         hasCopy = true;
         whenHealthy(Duration.ZERO, () -> {
             Instant taken = world.now();
+            int keptEvents = world.venue().events().size();
             Copies.Copy copy = take.apply(world.venue().copies());
             whenHealthy(Duration.ofHours(turn.random().nextInt(1, MAX_LOST_HOURS)), () -> {
                 hasCopy = false;
                 Incident incident = world.incidents().begin(kind, target, taken);
+                tail = new AbandonedTail();
+                world.venue().events().stream()
+                        .skip(keptEvents)
+                        .forEach(lost -> tail.onEvent(lost.timestampNs(), lost.event()));
                 copy.putBack();
                 world.guard("repair", () -> repair.accept(incident));
                 world.incidents().end(incident);

@@ -1,6 +1,7 @@
 package org.calx.acceptance.simulator.venue.faults;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
@@ -41,20 +42,34 @@ public final class FaultsArea implements Area {
         StatusCheck status = new StatusCheck(world);
         repairs = new Repairs(world, status);
         disruptions = new Disruptions(world, repairs);
-        losses = new DataLoss(world, repairs);
+        ItemOperator operator = new ItemOperator(world);
+        losses = new DataLoss(world, repairs, operator);
         answers = new FinalAnswers(world);
-        return List.of(answers, status);
+        return List.of(answers, operator, status);
+    }
+
+    @Override
+    public List<String> otherMethods() {
+        return Stream.of("finance", "identity", "supervision")
+                .map(service -> "private/" + service + ".decide_open_item")
+                .toList();
+    }
+
+    @Override
+    public Map<String, String> uncalledMethods() {
+        return Map.of(
+                "private/bridge.decide_open_item",
+                "the venue has no bridge",
+                "private/consortium.decide_open_item",
+                "the venue is in no consortium");
     }
 
     @Override
     public List<KnownFailure> knownFailures() {
-        return Stream.concat(
-                        LostCommits.failures(),
-                        Stream.of(KnownFailure.of(
-                                "A gateway that cannot reach the log keeps a command, and executes it long after the call has timed out",
-                                "executed-late",
-                                "timed_out",
-                                "log-unreachable")))
-                .toList();
+        return List.of(KnownFailure.of(
+                "A gateway that cannot reach the log keeps a command, and executes it long after the call has timed out",
+                "executed-late",
+                "timed_out",
+                "log-unreachable"));
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Caller;
 import org.calx.acceptance.simulator.venue.story.Customer;
+import org.calx.acceptance.simulator.venue.story.Rows;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import tools.jackson.databind.JsonNode;
 
@@ -30,12 +31,7 @@ final class Leftovers {
                         "submit_job",
                         "private/remove_api_key",
                         "decide_orphans"),
-                actions.of(
-                                "unclaimed",
-                                0.3,
-                                (scene, _) -> clearUnclaimed(scene),
-                                "assign_unclaimed",
-                                "discard_unclaimed")
+                actions.of("unclaimed", 0.3, (scene, _) -> clearUnclaimed(scene), "decide_open_item")
                         .basic());
     }
 
@@ -63,15 +59,20 @@ final class Leftovers {
     static void clearUnclaimed(Scene scene) {
         Caller staff = scene.world.staff();
         if (scene.history.faults(0, scene.nowS()).anyMatch(History::isLoss)) {
-            staff.read(GRID + "get_unclaimed", "").forEach(item -> owner(
-                            scene, item.get("description").asString())
-                    .ifPresentOrElse(
-                            owner -> staff.attempt(
-                                    GRID + "assign_unclaimed",
-                                    "'item_id': %s, 'account_id': %s",
-                                    item.get("item_id"),
-                                    owner.accountId()),
-                            () -> staff.attempt(GRID + "discard_unclaimed", "'item_id': %s", item.get("item_id"))));
+            staff.read(GRID + "get_open_items", "")
+                    .valueStream()
+                    .filter(Rows.where("kind", "job", "files", "disk"))
+                    .forEach(item -> owner(scene, item.get("description").asString())
+                            .ifPresentOrElse(
+                                    owner -> staff.attempt(
+                                            GRID + "decide_open_item",
+                                            "'item_id': %s, 'decision': 'book', 'account_id': %s",
+                                            item.get("item_id"),
+                                            owner.accountId()),
+                                    () -> staff.attempt(
+                                            GRID + "decide_open_item",
+                                            "'item_id': %s, 'decision': 'reverse'",
+                                            item.get("item_id"))));
         }
     }
 

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
-import org.calx.acceptance.simulator.venue.story.Bank;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.KnownFailure;
 import org.calx.acceptance.simulator.venue.story.Setup;
@@ -161,14 +160,9 @@ public final class MoneyArea implements Area {
 
     @Override
     public List<KnownFailure> knownFailures() {
-        return List.of(
-                KnownFailure.of(
-                        "A contract's damages stay on its parties' bills, even if a guarantor pays them or an investor gets them",
-                        DealCheck.INDIRECT_DAMAGES),
-                KnownFailure.of(
-                        "A restore gives back cash that the bank has paid out, and it can be spent before the operator takes it off",
-                        Bank.PAID_TWICE,
-                        "restored"));
+        return List.of(KnownFailure.of(
+                "A contract's damages stay on its parties' bills, even if a guarantor pays them or an investor gets them",
+                DealCheck.INDIRECT_DAMAGES));
     }
 
     @Override

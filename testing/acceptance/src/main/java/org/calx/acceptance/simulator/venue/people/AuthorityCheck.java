@@ -31,8 +31,8 @@ final class AuthorityCheck implements Check {
     /** The gateway allows few failed sign-ins at once, so each day tries only the latest revocations. */
     private static final int DAILY_PROBES = 5;
 
-    /** {@code use} throws unless the access works, and {@code repeat} is what the operator does after a restore. */
-    private record Revocation(String what, String kind, Runnable use, Runnable repeat) {}
+    /** {@code use} throws unless the access works. */
+    private record Revocation(String what, String kind, Runnable use) {}
 
     private final World world;
     private final Caller outsider;
@@ -47,8 +47,8 @@ final class AuthorityCheck implements Check {
         outsider = customer.api();
     }
 
-    void revoked(String what, Caller key, Runnable repeat) {
-        revocations.put(new Revocation(what, "key", () -> key.read("private/get_positions", ""), repeat), world.now());
+    void revoked(String what, Caller key) {
+        revocations.put(new Revocation(what, "key", () -> key.read("private/get_positions", "")), world.now());
     }
 
     void removed(Person person) {
@@ -63,13 +63,7 @@ final class AuthorityCheck implements Check {
             }
             person.signIn();
         };
-        revocations.put(
-                new Revocation("the sign-in of " + person.email, "sign-in", signIn, () -> {
-                    if (isListed.getAsBoolean()) {
-                        world.staff().call("private/identity.remove_user", "'user_id': %d", person.userId);
-                    }
-                }),
-                world.now());
+        revocations.put(new Revocation("the sign-in of " + person.email, "sign-in", signIn), world.now());
     }
 
     void mustReject(String what, Caller caller, String method, String fields, Object... values) {
@@ -123,9 +117,6 @@ final class AuthorityCheck implements Check {
     public void afterRepair(Incident incident) {
         if (incident.kind() == Incident.Kind.RESTORE) {
             readOnlyKeys.clear();
-            revocations.entrySet().stream()
-                    .filter(entry -> incident.erased(Incident.VENUE, entry.getValue()))
-                    .forEach(entry -> world.guard("revoking again", entry.getKey().repeat));
         }
     }
 

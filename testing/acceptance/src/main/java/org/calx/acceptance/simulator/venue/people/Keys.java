@@ -102,8 +102,7 @@ final class Keys implements Check {
         List<Key> ended =
                 keys.stream().filter(key -> key.makers.contains(maker)).toList();
         keys.removeAll(ended);
-        ended.forEach(key -> authority.revoked(
-                "the key " + key.id, key.api, () -> world.operate("key", "revoke", "--client-id", key.id)));
+        ended.forEach(key -> authority.revoked("the key " + key.id, key.api));
     }
 
     @Override

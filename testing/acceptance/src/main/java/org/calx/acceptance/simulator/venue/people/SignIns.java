@@ -87,7 +87,7 @@ record SignIns(World world, People people, AuthorityCheck authority) {
 
     private void onEnded(Person person, Caller session) {
         String id = person.sessionId();
-        authority.revoked("the session " + id, session, () -> world.operate("key", "revoke", "--client-id", id));
+        authority.revoked("the session " + id, session);
     }
 
     /** Money reaches a bank account neither during its waiting period nor after its removal. */

@@ -113,8 +113,7 @@ record Teams(World world, People people, Keys keys, AuthorityCheck authority) {
                 default -> person.session().call("private/identity.leave_team", "");
             }
             authority.removed(person);
-            person.dropSession()
-                    .ifPresent(session -> authority.revoked("the session of " + person.email, session, () -> {}));
+            person.dropSession().ifPresent(session -> authority.revoked("the session of " + person.email, session));
             keys.onEnded(world, person);
             if (leavesBankAccount) {
                 world.venue().runFor(Duration.ofSeconds(2));
@@ -144,7 +143,7 @@ record Teams(World world, People people, Keys keys, AuthorityCheck authority) {
                         world.setup().currency(),
                         host.bankAccount());
                 there.call("private/identity.leave_team", "");
-                authority.revoked("the visit of " + guest.email, there, () -> {});
+                authority.revoked("the visit of " + guest.email, there);
             });
         });
     }

@@ -11,16 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.calx.model.Currency;
 import org.calx.model.PaymentReference;
 import org.calx.service.method.ApiJson;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The venue's bank account, and the operator's work with it. The bank remembers, whatever happens to the venue. */
 public final class Bank {
-    /** The check that a restored account still has what the bank has paid it. */
-    public static final String PAID_TWICE = "payout-forgotten";
 
     /** A payout has a negative amount and the id of its withdrawal. */
     private record Transfer(int number, Instant time, Customer customer, BigDecimal amount, long withdrawalId) {}
@@ -90,56 +86,16 @@ public final class Bank {
                 .ifPresent(this::book);
     }
 
-    /** Has the operator compare a restored venue with the bank. What a customer was paid is taken off their cash again. */
-    public void reconcile(Incident restore) {
-        for (Transfer transfer : transfers) {
-            if (!transfer.customer.hasLeft()
-                    && restore.erased(Incident.VENUE, booked.getOrDefault(transfer, Instant.MAX))) {
-                booked.put(transfer, world.now());
-                if (transfer.withdrawalId == 0 || isPending(transfer)) {
-                    book(transfer);
-                } else {
-                    recover(transfer);
-                }
+    /** Has a customer return a payout that their restored account cannot spare, as its open item has shown. */
+    public void sendBack(long withdrawalId) {
+        transfers.replaceAll(each -> {
+            if (each.withdrawalId != withdrawalId || each.customer.hasLeft()) {
+                return each;
             }
-        }
-    }
-
-    private boolean isPending(Transfer payout) {
-        return payout.customer
-                .api()
-                .read(
-                        "private/get_withdrawals",
-                        "'currency': '%s', 'count': 1000",
-                        world.setup().currency())
-                .get("data")
-                .valueStream()
-                .anyMatch(each -> each.get("id").asLong() == payout.withdrawalId
-                        && "unconfirmed".equals(each.get("state").asString()));
-    }
-
-    private void recover(Transfer payout) {
-        ObjectNode fields = ApiJson.MAPPER
-                .createObjectNode()
-                .put("accountId", payout.customer.accountId())
-                .put("currency", world.setup().currency())
-                .put(
-                        "amountMicros",
-                        payout.amount
-                                .negate()
-                                .multiply(BigDecimal.valueOf(Currency.MICROS))
-                                .longValueExact());
-        if (world.operate("submit", "Withdraw", fields).exitCode() != 0) {
-            world.violate(
-                    Promise.MONEY_IS_EXPLAINED,
-                    PAID_TWICE,
-                    payout.customer + " must send back " + payout.amount.negate()
-                            + ", which the restored account cannot spare");
-            transfers.set(
-                    payout.number,
-                    new Transfer(payout.number, payout.time, payout.customer, BigDecimal.ZERO, payout.withdrawalId));
-            booked.put(transfers.get(payout.number), Instant.MAX);
-        }
+            Transfer returned = new Transfer(each.number, each.time, each.customer, BigDecimal.ZERO, withdrawalId);
+            booked.put(returned, world.now());
+            return returned;
+        });
     }
 
     /** Every second receipt is typed in, and all else comes from a statement. */

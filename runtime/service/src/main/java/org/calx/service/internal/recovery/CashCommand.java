@@ -1,5 +1,6 @@
-package org.calx.service;
+package org.calx.service.internal.recovery;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.calx.api.client.EncodedCommand;
@@ -9,18 +10,20 @@ import org.calx.api.codec.MessageHeaderDecoder;
 import org.calx.api.codec.PayFundsDecoder;
 import org.calx.api.codec.ReleaseFundsDecoder;
 import org.calx.model.Currency;
+import org.calx.support.Money;
 
 /**
  * A command that holds an account's cash, releases it, or pays it to another account.
  *
  * @param toAccountId {@link #HELD} for a hold, and the account itself for a release
  */
-record CashCommand(int accountId, int toAccountId, Currency currency, long micros, long reference) {
+@JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE)
+public record CashCommand(int accountId, int toAccountId, Currency currency, long micros, long reference) {
     /** The payee of a hold. */
-    static final int HELD = 0;
+    public static final int HELD = 0;
 
     /** Empty for a command of another kind. */
-    static Optional<CashCommand> decode(EncodedCommand command) {
+    public static Optional<CashCommand> decode(EncodedCommand command) {
         UnsafeBuffer buffer = new UnsafeBuffer(command.bytes());
         MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, 0);
         return Optional.ofNullable(
@@ -57,11 +60,13 @@ record CashCommand(int accountId, int toAccountId, Currency currency, long micro
                 pay.reference());
     }
 
-    boolean isHold() {
+    /** Whether it holds cash. */
+    public boolean isHold() {
         return toAccountId == HELD;
     }
 
-    boolean isRelease() {
+    /** Whether it returns held cash to its account. */
+    public boolean isRelease() {
         return toAccountId == accountId;
     }
 
@@ -70,11 +75,25 @@ record CashCommand(int accountId, int toAccountId, Currency currency, long micro
     }
 
     /** The exchange would reject an amount of nothing, so that becomes a heartbeat, whose result stands for the payment's. */
-    EncodedCommand encode(int protocolVersion) {
+    public EncodedCommand encode(int protocolVersion) {
         return EncodedCommand.of(protocolVersion, this::sendTo);
     }
 
-    private void sendTo(ExchangeCommands commands) {
+    /** The hold from which it pays, or to which it adds. */
+    CashCommand held() {
+        return new CashCommand(accountId, HELD, currency, micros, reference);
+    }
+
+    String describe() {
+        String amount = new Money(micros) + " " + currency;
+        if (isHold() || isRelease()) {
+            return amount + (isHold() ? " held of account " : " returned to account ") + accountId;
+        }
+        return amount + " paid by account " + accountId
+                + (toAccountId < 0 ? " to the venue" : " to account " + toAccountId);
+    }
+
+    void sendTo(ExchangeCommands commands) {
         if (micros == 0) {
             commands.heartbeat();
         } else if (isHold()) {

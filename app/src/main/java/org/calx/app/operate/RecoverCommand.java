@@ -1,0 +1,159 @@
+package org.calx.app.operate;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.operate.RecoveryDesk.Item;
+import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
+import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
+import org.calx.service.internal.recovery.RecoveryApi.ItemState;
+import org.calx.service.internal.recovery.RecoveryApi.OpenItemView;
+import org.calx.service.method.ApiJson;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
+import org.calx.view.Detail;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code calx recover}. */
+@Command(
+        name = "recover",
+        description = "List and settle what a venue has lost in a restore or a failover.",
+        footer = "The venue must run. The exit code is 1 while a listed or decided item is open.")
+public final class RecoverCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "FOLDER", description = "The venue's folder.")
+    private Path folder;
+
+    @ArgGroup
+    private Action action = new Action();
+
+    @Option(
+            names = "--account",
+            paramLabel = "N",
+            description = "The owner's present account, to book an item that needs one.")
+    private Integer accountId;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Why; needed to dismiss.")
+    private String reason;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Sign as the operator of this file, such as the second of two.")
+    private Path config;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    private static final class Action {
+        @Option(
+                names = "--book",
+                paramLabel = "ITEM",
+                split = ",",
+                description = "Let what the witness remembers stand. `all` books every item that needs no account.")
+        private List<String> book;
+
+        @Option(
+                names = "--reverse",
+                paramLabel = "ITEM",
+                split = ",",
+                description = "Undo it. `all` reverses every item that cannot be booked and has a known owner.")
+        private List<String> reverse;
+
+        @Option(
+                names = "--dismiss",
+                paramLabel = "ITEM",
+                split = ",",
+                description = "Close an item that was settled in another way.")
+        private List<String> dismiss;
+
+        @Option(names = "--closed", description = "List the closed items, with their decisions.")
+        private boolean closed;
+    }
+
+    @Override
+    public Integer call() {
+        List<String> names = Stream.of(action.book, action.reverse, action.dismiss)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(List.of());
+        if (names.isEmpty() && (accountId != null || reason != null)) {
+            throw new UserError(ExitCode.USAGE, "--account and --reason belong to --book, --reverse or --dismiss");
+        }
+        VenueFolder venue = VenueFolder.of(folder);
+        VenueAccess access =
+                config == null ? VenueAccess.ofVenue(venue, VenueSender.OPERATOR) : VenueAccess.ofFile(config);
+        try (VenueConnection connection = VenueConnection.open(access, Detail.LISTINGS)) {
+            RecoveryDesk desk = new RecoveryDesk(venue, connection.operator());
+            List<Item> items = names.isEmpty() ? desk.list(action.closed) : decide(desk, names);
+            String none = desk.failures().isEmpty() ? "there are no such items" : "no items so far";
+            String text = items.isEmpty()
+                    ? (names.isEmpty() && !action.closed && desk.failures().isEmpty() ? "nothing is open" : none)
+                    : items.stream().map(this::describe).collect(Collectors.joining("\n"));
+            System.out.println(
+                    json
+                            ? ApiJson.MAPPER.writeValueAsString(
+                                    items.stream().map(Item::json).toList())
+                            : text);
+            desk.failures().forEach(failure -> System.err.println("calx: " + failure));
+            return desk.failures().isEmpty()
+                            && items.stream().allMatch(item -> item.view().state() == ItemState.CLOSED)
+                    ? ExitCode.OK
+                    : ExitCode.FAILED;
+        }
+    }
+
+    private List<Item> decide(RecoveryDesk desk, List<String> names) {
+        ItemDecision decision = action.book != null
+                ? ItemDecision.BOOK
+                : action.reverse != null ? ItemDecision.REVERSE : ItemDecision.DISMISS;
+        List<String> chosen = names.equals(List.of("all")) && decision != ItemDecision.DISMISS
+                ? desk.list(false).stream()
+                        .filter(item -> isAmongAll(item.view(), decision))
+                        .map(Item::name)
+                        .toList()
+                : names;
+        return desk.decide(
+                chosen,
+                id -> new DecideItem(id, decision, Optional.ofNullable(accountId), Optional.ofNullable(reason)));
+    }
+
+    /** What has no owner is deleted by a reversal, so that takes its name. */
+    private static boolean isAmongAll(OpenItemView item, ItemDecision decision) {
+        boolean isToBook = item.book().isPresent() && item.state() != ItemState.REVERSING;
+        return !item.needsAccount()
+                && (decision == ItemDecision.BOOK
+                        ? isToBook
+                        : !isToBook && item.reverse().isPresent());
+    }
+
+    private String describe(Item item) {
+        OpenItemView view = item.view();
+        List<String> lines = new ArrayList<>(List.of(item.name() + "  " + view.deal() + ": " + view.description()));
+        if (view.state() == ItemState.OPEN) {
+            String command = "calx recover " + VenueFolder.quoted(folder);
+            view.book()
+                    .ifPresent(effect -> lines.add(command + " --book " + item.name()
+                            + (view.needsAccount() ? " --account N" : "") + "  # " + effect));
+            view.reverse().ifPresent(effect -> lines.add(command + " --reverse " + item.name() + "  # " + effect));
+            if (lines.size() == 1) {
+                lines.add(command + " --dismiss " + item.name() + " --reason TEXT  # once it is settled");
+            }
+        } else {
+            lines.add(view.state().name().toLowerCase(Locale.ROOT)
+                    + view.note().map(note -> ": " + note).orElse("")
+                    + view.decidedBy().map(who -> " (" + who + ")").orElse(""));
+        }
+        return String.join("\n    ", lines);
+    }
+}

@@ -1,0 +1,166 @@
+package org.calx.app.operate;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.calx.api.internal.env.Waits;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.operations.manual.OperatorClient;
+import org.calx.service.ServiceProvider;
+import org.calx.service.internal.recovery.RecoveryApi;
+import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
+import org.calx.service.internal.recovery.RecoveryApi.ItemState;
+import org.calx.service.internal.recovery.RecoveryApi.OpenItemView;
+import org.calx.service.internal.recovery.RecoveryApi.OperatorStep;
+import org.calx.service.method.ApiJson;
+import org.calx.venue.CommandJson;
+import org.calx.venue.ServiceClient;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.LiveMark;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The open items of all services of a venue. A failure of one service or item does not keep the others from their turn. */
+final class RecoveryDesk {
+    /** What an item may ask an operator to sign. */
+    private static final Set<String> STEPS =
+            Set.of("RaiseAllowance", "Deposit", "BookDeposit", "Withdraw", "SettleWithdrawal");
+
+    private static final Pattern NAME = Pattern.compile("([a-z]+)-([1-9][0-9]{0,17})");
+    private static final int MAX_ROUNDS = 50;
+
+    /** An item that stays the same for so many rounds waits for something else. */
+    private static final int MAX_IDLE_ROUNDS = 3;
+
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final VenueFolder folder;
+    private final OperatorClient operator;
+    private final Map<String, ServiceClient> services = new LinkedHashMap<>();
+    private final List<String> failures = new ArrayList<>();
+
+    record Item(String name, OpenItemView view) {
+        JsonNode json() {
+            return ApiJson.MAPPER.<ObjectNode>valueToTree(view).put("item", name);
+        }
+    }
+
+    RecoveryDesk(VenueFolder folder, OperatorClient operator) {
+        this.folder = folder;
+        this.operator = operator;
+        // Deposits come first, since other items may need their cash.
+        ServiceProvider.all().stream()
+                .filter(provider -> !provider.migrations().isEmpty())
+                .map(ServiceProvider::name)
+                .sorted(Comparator.comparing((String name) -> !"supervision".equals(name))
+                        .thenComparing(name -> name))
+                .forEach(
+                        name -> ServiceClient.of(folder, name, operator.client().senderId())
+                                .ifPresent(client -> services.put(name, client)));
+    }
+
+    List<String> failures() {
+        return failures;
+    }
+
+    List<Item> list(boolean isClosed) {
+        List<Item> items = new ArrayList<>();
+        services.forEach((name, service) -> attempt(name + " is not compared", () -> {
+            JsonNode page = service.call(RecoveryApi.LIST, Map.of("closed", isClosed));
+            while (!page.isEmpty()) {
+                page.forEach(each -> items.add(item(service, each)));
+                page = service.call(
+                        RecoveryApi.LIST,
+                        Map.of(
+                                "closed",
+                                isClosed,
+                                "after_id",
+                                items.getLast().view.itemId()));
+            }
+        }));
+        if (LiveMark.isCopy(folder)) {
+            failures.add(
+                    "this venue is a copy, so agents, cards, chains and the ledger are compared only after calx go-live");
+        }
+        return items;
+    }
+
+    /** Repeats each decision, and signs its steps, while that moves its item on. Returns the items as they then are. */
+    List<Item> decide(List<String> names, LongFunction<DecideItem> decision) {
+        names.forEach(this::parse);
+        Map<String, Item> items = new LinkedHashMap<>();
+        List<String> pending = new ArrayList<>(names);
+        int idleRounds = 0;
+        for (int round = 0; round < MAX_ROUNDS && idleRounds < MAX_IDLE_ROUNDS && !pending.isEmpty(); round++) {
+            Waits.parkNanos(round == 0 ? 0 : PAUSE_NS);
+            Map<String, Item> before = Map.copyOf(items);
+            pending.removeIf(name -> !attempt(name, () -> advance(name, decision, items))
+                    || items.get(name).view.state() == ItemState.CLOSED);
+            idleRounds = before.equals(items) ? idleRounds + 1 : 0;
+        }
+        return List.copyOf(items.values());
+    }
+
+    private void advance(String name, LongFunction<DecideItem> decision, Map<String, Item> items) {
+        ServiceClient service = services.get(parse(name).group(1));
+        Map<String, Object> params = ApiJson.MAPPER.convertValue(
+                decision.apply(Long.parseLong(parse(name).group(2))), new TypeReference<>() {});
+        Optional<OperatorStep> signed = Optional.ofNullable(items.get(name)).flatMap(known -> known.view.step());
+        items.put(name, item(service, service.call(RecoveryApi.DECIDE, params)));
+        // The service may not have seen the command yet, and a second debit would be a real one.
+        items.get(name)
+                .view
+                .step()
+                .filter(step -> !signed.equals(Optional.of(step)))
+                .ifPresent(this::sign);
+    }
+
+    private void sign(OperatorStep step) {
+        if (!STEPS.contains(step.command())) {
+            throw new UserError(
+                    ExitCode.FAILED, "it asks for " + step.command() + ", which calx recover does not sign");
+        }
+        OperatorOptions.Reply done = new OperatorOptions.Reply("", "");
+        OperatorOptions.Reply reply =
+                OperatorOptions.submit(operator, CommandJson.read(step.command(), step.fields()), done);
+        if (!reply.equals(done)) {
+            throw new UserError(ExitCode.FAILED, reply.text());
+        }
+    }
+
+    private Matcher parse(String name) {
+        Matcher parts = NAME.matcher(name);
+        if (!parts.matches() || !services.containsKey(parts.group(1))) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    name + " is no item of a running service; calx recover lists names such as finance-3");
+        }
+        return parts;
+    }
+
+    private boolean attempt(String subject, Runnable work) {
+        try {
+            work.run();
+            return true;
+        } catch (UserError e) {
+            failures.add(subject + ": "
+                    + e.getMessage().replaceFirst("^account_id", "--account").replaceFirst("^reason", "--reason"));
+            return false;
+        }
+    }
+
+    private static Item item(ServiceClient service, JsonNode json) {
+        OpenItemView view = ApiJson.MAPPER.treeToValue(json, OpenItemView.class);
+        return new Item(service.name() + "-" + view.itemId(), view);
+    }
+}

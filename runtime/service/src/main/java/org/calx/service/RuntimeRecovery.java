@@ -1,0 +1,68 @@
+package org.calx.service;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.calx.api.client.ExchangeCommands;
+import org.calx.model.ProtocolVersion;
+import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.PaymentLinks;
+import org.calx.service.internal.recovery.CashEvents;
+import org.calx.service.internal.recovery.DealHooks;
+import org.calx.service.internal.recovery.RecoveryHost;
+import org.calx.service.store.Transaction;
+
+/** Gives {@link Recovery} a runtime's store and outbox. */
+record RuntimeRecovery(ServiceRuntime runtime, Supplier<Outbox> outbox) implements RecoveryHost {
+    @Override
+    public int senderId() {
+        return runtime.client().senderId();
+    }
+
+    @Override
+    public long logNs() {
+        return runtime.venue().estimatedLogNs();
+    }
+
+    @Override
+    public boolean hasNotes() {
+        return runtime.venue().venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number();
+    }
+
+    @Override
+    public void transact(Consumer<Transaction> work) {
+        runtime.transact(sql -> {
+            work.accept(sql);
+            return null;
+        });
+    }
+
+    @Override
+    public void enqueue(Transaction sql, String tag, Consumer<ExchangeCommands> command) {
+        runtime.enqueue(sql, tag, command);
+    }
+
+    @Override
+    public boolean isDrained() {
+        return outbox.get().isDrained();
+    }
+
+    @Override
+    public void releaseWaiting(Transaction sql) {
+        outbox.get().releaseWaiting(sql);
+    }
+
+    @Override
+    public Optional<String> dealOf(Transaction sql, long paymentId) {
+        return PaymentLinks.purposeOf(sql, paymentId).flatMap(PaymentLinks::dealOf);
+    }
+
+    @Override
+    public void link(Transaction sql, CashEvents.Place events, String purpose, String deal) {
+        PaymentLinks.addRecovered(
+                sql,
+                events.holdEvent(),
+                events.postedEvent(),
+                PaymentPurpose.of(purpose, DealHooks.kind(deal), DealHooks.number(deal)));
+    }
+}

@@ -1,0 +1,229 @@
+package org.calx.service.internal.recovery;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.calx.model.CollateralOrder.RaiseAllowance;
+import org.calx.model.RejectReason;
+import org.calx.service.internal.recovery.LostMove.Witness;
+import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
+import org.calx.service.internal.recovery.RecoveryApi.ItemState;
+import org.calx.service.internal.recovery.RecoveryApi.OperatorStep;
+import org.calx.service.method.ApiJson;
+import org.calx.service.store.Transaction;
+
+/**
+ * Moves cash until ledger and store agree on each decided deal. Every step follows from the {@link DealBalances}, and counts in them once the
+ * exchange has accepted it, so a crash repeats nothing.
+ */
+record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
+    static final String TAG = Recovery.TAG + "correction ";
+
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** Long enough for a round of every service's timed work. */
+    private static final long GRACE_NS = TimeUnit.MINUTES.toNanos(2);
+
+    private static final String PURPOSE = "REVERSAL";
+
+    /** A correction, as its tag has it. */
+    private record Sent(CashCommand cash, boolean repeats) {}
+
+    static boolean isUnderWay(Transaction sql, OpenItem item) {
+        return sql.number("SELECT COUNT(*) FROM calx_outbox WHERE tag LIKE ?", TAG + item.id + " %") > 0;
+    }
+
+    /** Takes the next step of each decided item. The outbox must be drained, so that no set-off is half done. */
+    void advance() {
+        List<OpenItem> open = new OpenItems(sql).open(Recovery.PAYMENTS);
+        List<OpenItem> due = open.stream()
+                .filter(item -> item.state != ItemState.OPEN && item.retryNs <= host.logNs())
+                .toList();
+        List<OpenItem> unbooked = due.stream()
+                .filter(item -> item.state == ItemState.BOOKING && !item.moves.isEmpty())
+                .toList();
+        if (!unbooked.isEmpty()) {
+            unbooked.forEach(this::book);
+            return;
+        }
+        due.stream()
+                .filter(item -> item.state == ItemState.BOOKING && !mayRepeat(item))
+                .forEach(item -> balances(item).letPaymentsStand());
+        due.forEach(item -> net(item, open));
+        due.forEach(this::settle);
+    }
+
+    private boolean mayRepeat(OpenItem item) {
+        return "account".equals(DealHooks.kind(item.key())) || hooks.isOpen(sql, item.key());
+    }
+
+    /** First the log gets what it lacks, and then the store. */
+    private void book(OpenItem item) {
+        Optional<LostMove> unlogged = unlogged(item);
+        if (unlogged.isPresent()) {
+            send(
+                    item,
+                    new Sent(unlogged.get().cash(), true),
+                    unlogged.get().purpose(),
+                    unlogged.get().units());
+            return;
+        }
+        List<LostMove> moves = List.copyOf(item.moves);
+        item.moves.clear();
+        item.graceNs = host.logNs() + GRACE_NS;
+        new OpenItems(sql).save(item);
+        hooks.book(sql, item.key(), moves).forEach(hold -> balances(item)
+                .add(hold.cash().withMicros(-hold.cash().micros())));
+        host.releaseWaiting(sql);
+    }
+
+    private static Optional<LostMove> unlogged(OpenItem item) {
+        return item.moves.stream().filter(move -> move.witness() != Witness.LOG).findFirst();
+    }
+
+    /** Cash may be held for one deal and spent by another, as when a bid becomes a lease. It must not be released as well. */
+    private void net(OpenItem item, List<OpenItem> open) {
+        for (CashCommand surplus : balances(item).all()) {
+            long leftMicros = surplus.isHold() && paymentBack(item).isEmpty() ? surplus.micros() : 0;
+            for (OpenItem other : open) {
+                if (leftMicros > 0
+                        && other != item
+                        && other.difference.accounts().contains(surplus.accountId())) {
+                    long lackMicros = other.freezes()
+                            ? -balances(other).micros(surplus)
+                            : balances(other).missingMicros(surplus);
+                    long micros = Math.clamp(lackMicros, 0, leftMicros);
+                    balances(other).add(surplus.withMicros(micros));
+                    balances(item).add(surplus.withMicros(-micros));
+                    leftMicros -= micros;
+                }
+            }
+        }
+    }
+
+    private void settle(OpenItem item) {
+        Optional<CashCommand> back = paymentBack(item);
+        if (back.isPresent()) {
+            long lackMicros =
+                    back.get().micros() - balances(item).micros(back.get().held());
+            correct(item, lackMicros > 0 ? back.get().held().withMicros(lackMicros) : back.get());
+            return;
+        }
+        if (item.state == ItemState.REVERSING) {
+            // Only payments that cancel out are left, and fees, which no service can take back.
+            balances(item).letPaymentsStand();
+        }
+        List<CashCommand> left = balances(item).all();
+        left.stream()
+                .filter(CashCommand::isHold)
+                .flatMap(hold -> alignment(item, hold).stream())
+                .findFirst()
+                .ifPresentOrElse(cash -> correct(item, cash), () -> finish(item, left));
+    }
+
+    /** The next payment that undoes lost ones. */
+    private Optional<CashCommand> paymentBack(OpenItem item) {
+        return balances(item).all().stream()
+                .filter(paid -> item.state == ItemState.REVERSING && paid.toAccountId() > 0)
+                .map(paid -> new CashCommand(paid.toAccountId(), paid.accountId(), paid.currency(), paid.micros(), 0))
+                .map(back -> back.withMicros(back.micros() - balances(item).micros(back)))
+                .filter(back -> back.micros() > 0)
+                .findFirst();
+    }
+
+    /** What makes the ledger hold as much as the store relies on. */
+    private Optional<CashCommand> alignment(OpenItem item, CashCommand hold) {
+        if (hold.micros() > 0) {
+            return Optional.of(new CashCommand(hold.accountId(), hold.accountId(), hold.currency(), hold.micros(), 0));
+        }
+        boolean waits = item.state == ItemState.BOOKING && host.logNs() < item.graceNs && mayRepeat(item);
+        return Optional.of(hold.withMicros(balances(item).missingMicros(hold)))
+                .filter(lack -> lack.micros() > 0 && !waits && !isDismissed(item));
+    }
+
+    private static boolean isDismissed(OpenItem item) {
+        return item.decision.decision() == ItemDecision.DISMISS;
+    }
+
+    /** What a dismissed deal's hold lacks stays in its balances, and reduces its release. */
+    private void finish(OpenItem item, List<CashCommand> left) {
+        if (left.isEmpty() || isDismissed(item)) {
+            new OpenItems(sql).close(item, Recovery.outcomeOf(item.decision));
+            host.releaseWaiting(sql);
+            return;
+        }
+        String note = "the deal runs again, and the service has yet to repeat "
+                + left.stream()
+                        .filter(row -> !row.isHold())
+                        .map(CashCommand::describe)
+                        .reduce((a, b) -> a + ", " + b)
+                        .orElse("a release");
+        if (!note.equals(item.note)) {
+            item.note = note;
+            item.step = null;
+            new OpenItems(sql).save(item);
+        }
+    }
+
+    private void correct(OpenItem item, CashCommand cash) {
+        long reference = hooks.notesPayments() ? 0 : DealHooks.number(item.key());
+        send(
+                item,
+                new Sent(
+                        new CashCommand(
+                                cash.accountId(), cash.toAccountId(), cash.currency(), cash.micros(), reference),
+                        false),
+                PURPOSE,
+                0);
+    }
+
+    private void send(OpenItem item, Sent sent, String purpose, long units) {
+        if (hooks.notesPayments()) {
+            Recovery.note(host, sql, Recovery.PAYMENT_NOTE, sent.cash.reference(), purpose, units, item.key());
+        }
+        host.enqueue(sql, TAG + item.id + " " + ApiJson.MAPPER.writeValueAsString(sent), sent.cash::sendTo);
+    }
+
+    void onResult(String tag, RejectReason reason, CashEvents.Place events) {
+        String[] parts = tag.substring(TAG.length()).split(" ", 2);
+        OpenItem item = OpenItems.TABLE.find(sql, Long.parseLong(parts[0])).orElseThrow();
+        Sent sent = ApiJson.MAPPER.readValue(parts[1], Sent.class);
+        CashCommand cash = sent.cash;
+        item.note = null;
+        item.step = null;
+        if (reason == RejectReason.NONE) {
+            balances(item).add(cash);
+            host.link(
+                    sql,
+                    events,
+                    sent.repeats ? onRepeated(item) : PURPOSE.toLowerCase(Locale.ROOT),
+                    item.difference.deal());
+        } else {
+            item.retryNs = host.logNs() + RETRY_NS;
+            item.note = "it needs " + cash.describe() + ", which the exchange rejects: " + reason.text();
+            if (reason == RejectReason.ALLOWANCE_EXCEEDED && host.hasNotes()) {
+                item.step = OperatorStep.of(
+                        new RaiseAllowance(cash.accountId(), host.senderId(), cash.currency(), cash.micros()));
+            }
+        }
+        new OpenItems(sql).save(item);
+    }
+
+    /** Returns the purpose of the movement that the log now has. */
+    private String onRepeated(OpenItem item) {
+        LostMove move = unlogged(item).orElseThrow();
+        if (move.witness() == Witness.STORE) {
+            item.moves.remove(move);
+        } else {
+            item.moves.set(
+                    item.moves.indexOf(move),
+                    new LostMove(move.cash(), Witness.LOG, move.timeNs(), move.purpose(), move.units()));
+        }
+        return PaymentItems.purposeOf(move);
+    }
+
+    private DealBalances balances(OpenItem item) {
+        return new DealBalances(sql, item.key());
+    }
+}

@@ -1,0 +1,71 @@
+package org.calx.service.internal.recovery;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.model.Currency;
+import org.calx.service.method.ApiError;
+import org.calx.service.method.ServiceErrors;
+import org.calx.service.store.Transaction;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What the recovery of payments needs to know of a service's deals. A deal's key is its kind and number, such as {@code loan 3}, if the
+ * service {@link #notesPayments notes its payments}, and otherwise that of {@link #ofReference}.
+ */
+public interface DealHooks {
+    /** The key of the deal whose payments have this reference. */
+    static String ofReference(long reference) {
+        return "deal " + reference;
+    }
+
+    /** The kind in a key. */
+    static String kind(String key) {
+        return key.substring(0, key.indexOf(' '));
+    }
+
+    /** The number in a key. */
+    static long number(String key) {
+        return Long.parseLong(key.substring(key.indexOf(' ') + 1));
+    }
+
+    /** Whether a payment's reference is its own number, so that a note in the log must name its deal. */
+    default boolean notesPayments() {
+        return false;
+    }
+
+    /** The currency of a stored payment with this subject. */
+    Currency currency(String purpose, long units);
+
+    /** What operators call a deal of these accounts: a kind and a number. */
+    default String name(Transaction sql, String key, List<Integer> accounts) {
+        return key;
+    }
+
+    /** Whether the store has the deal, and may still pay for it. */
+    boolean isOpen(Transaction sql, String key);
+
+    /** Why these movements cannot stand, such as a draw on a loan whose terms are lost. */
+    default Optional<String> obstacle(Transaction sql, String key, List<LostMove> moves) {
+        return Optional.empty();
+    }
+
+    /**
+     * Repeats the requests behind lost movements. The payments that this orders are set off against them, as are those that timed work
+     * repeats later.
+     *
+     * @return the lost holds that the deal now counts as its own; other held cash goes back
+     */
+    default List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
+        return List.of();
+    }
+
+    /** The keys of the deals whose money a call would change. */
+    default List<String> changedBy(String method, JsonNode params) {
+        return List.of();
+    }
+
+    /** The error with which such a call is rejected while one of them is frozen. */
+    default ApiError frozenError() {
+        return ServiceErrors.WRONG_STATE;
+    }
+}

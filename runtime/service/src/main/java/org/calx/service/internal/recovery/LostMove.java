@@ -1,0 +1,38 @@
+package org.calx.service.internal.recovery;
+
+import org.calx.service.method.ApiJson;
+
+/**
+ * A hold, release or payment on which log and store disagree.
+ *
+ * @param timeNs log time
+ * @param purpose that of the payment's subject; empty if the log does not name it
+ * @param units those of that subject
+ */
+public record LostMove(CashCommand cash, Witness witness, long timeNs, String purpose, long units) {
+    static final String NOTE = "move";
+
+    /** Who remembers it. */
+    public enum Witness {
+        LOG("the log has, and the store lacks"),
+        STORE("the store has, and the log lacks"),
+        ARCHIVE("the archive has, and the restored venue lacks");
+
+        final String text;
+
+        Witness(String text) {
+            this.text = text;
+        }
+    }
+
+    /**
+     * The note from which the service learns of one.
+     *
+     * @param events where the present log has it
+     */
+    public static LostNote note(long timeNs, Witness witness, CashCommand cash, CashEvents.Place events) {
+        return LostNote.of(timeNs, NOTE, ApiJson.MAPPER.writeValueAsString(new Noted(witness, cash, events)));
+    }
+
+    record Noted(Witness witness, CashCommand cash, CashEvents.Place events) {}
+}

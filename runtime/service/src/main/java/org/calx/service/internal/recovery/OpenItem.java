@@ -1,0 +1,57 @@
+package org.calx.service.internal.recovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
+import org.calx.service.internal.recovery.RecoveryApi.ItemState;
+import org.calx.service.internal.recovery.RecoveryApi.OpenItemView;
+import org.calx.service.internal.recovery.RecoveryApi.OperatorStep;
+
+/** A {@link Difference} with its decision. It is stored as JSON of its public fields. */
+public final class OpenItem {
+    public long id;
+    public Difference difference;
+    public ItemState state = ItemState.OPEN;
+
+    /** Null until an operator decides, and if the difference has vanished by itself. */
+    public DecideItem decision;
+
+    public String decidedBy;
+    public String note;
+    public OperatorStep step;
+
+    /** The payments that the service has yet to book, oldest first. */
+    public List<LostMove> moves = new ArrayList<>();
+
+    /** The log time before which no correction is sent. */
+    public long retryNs;
+
+    /** The log time until which the service may still repeat lost releases by itself. */
+    public long graceNs;
+
+    String key() {
+        return difference.key();
+    }
+
+    /** A booked deal works again while the service repeats its payments. */
+    boolean freezes() {
+        return state != ItemState.CLOSED && (state != ItemState.BOOKING || !moves.isEmpty());
+    }
+
+    OpenItemView view() {
+        return new OpenItemView(
+                id,
+                difference.kind(),
+                difference.deal(),
+                difference.accounts(),
+                difference.description(),
+                Optional.ofNullable(difference.book()),
+                Optional.ofNullable(difference.reverse()),
+                difference.needsAccount(),
+                state,
+                Optional.ofNullable(note),
+                Optional.ofNullable(decidedBy),
+                Optional.ofNullable(step));
+    }
+}

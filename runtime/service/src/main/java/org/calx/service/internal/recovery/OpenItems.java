@@ -1,0 +1,101 @@
+package org.calx.service.internal.recovery;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.calx.model.OperatorCommand;
+import org.calx.service.internal.recovery.RecoveryApi.ItemState;
+import org.calx.service.internal.recovery.RecoveryApi.OperatorStep;
+import org.calx.service.store.EntityTable;
+import org.calx.service.store.Transaction;
+
+/** A store's register of open items. Closed ones stay, as the record of who decided what. */
+public record OpenItems(Transaction sql) {
+    static final String MIGRATION = """
+            CREATE TABLE calx_open_item (id BIGINT PRIMARY KEY, kind TEXT NOT NULL, item_key TEXT NOT NULL,
+                is_open BOOLEAN NOT NULL, freezes BOOLEAN NOT NULL, body TEXT NOT NULL);
+            CREATE INDEX calx_open_item_key ON calx_open_item (item_key);
+            CREATE INDEX calx_open_item_open ON calx_open_item (is_open, kind);
+            """;
+
+    static final EntityTable<OpenItem> TABLE = EntityTable.of("calx_open_item", OpenItem.class, item -> item.id)
+            .column("kind", item -> item.difference.kind())
+            .column("item_key", OpenItem::key)
+            .column("is_open", item -> item.state != ItemState.CLOSED)
+            .column("freezes", OpenItem::freezes);
+
+    /** Opens an item, or brings the open one with the same kind and key up to date. */
+    public OpenItem report(Difference difference) {
+        OpenItem item = find(difference.kind(), difference.key()).orElseGet(OpenItem::new);
+        if (!difference.equals(item.difference)) {
+            item.id = item.id == 0 ? TABLE.nextId(sql) : item.id;
+            item.difference = difference;
+            save(item);
+        }
+        return item;
+    }
+
+    /** The same for a witness that repeats itself: what an operator has decided is not opened again. */
+    public void reportOnce(Difference difference) {
+        if (TABLE.select(sql, "item_key = ? AND kind = ?", difference.key(), difference.kind()).stream()
+                .allMatch(item -> item.decision == null)) {
+            report(difference);
+        }
+    }
+
+    /** Takes all present differences of a kind, and closes the items of those that have vanished. */
+    public void replace(String kind, List<Difference> differences) {
+        Set<String> keys = differences.stream().map(Difference::key).collect(Collectors.toSet());
+        open(kind).stream()
+                .filter(item -> !keys.contains(item.key()))
+                .forEach(item -> close(item, "the difference has gone"));
+        differences.forEach(this::reportOnce);
+    }
+
+    /** The item of a difference, unless it is closed. */
+    public Optional<OpenItem> find(String kind, String key) {
+        return TABLE.select(sql, "item_key = ? AND kind = ? AND is_open = ?", key, kind, true).stream()
+                .findFirst();
+    }
+
+    /** The items of a kind that are not closed, oldest first. */
+    public List<OpenItem> open(String kind) {
+        return TABLE.select(sql, "is_open = ? AND kind = ? ORDER BY id", true, kind);
+    }
+
+    /** Whether there has ever been an item of a kind. */
+    public boolean hasHad(String kind) {
+        return TABLE.count(sql, "kind = ?", kind) > 0;
+    }
+
+    /** The keys of the deals that must not change. */
+    public Set<String> frozen() {
+        return Set.copyOf(sql.query(
+                "SELECT item_key FROM calx_open_item WHERE is_open = ? AND freezes", row -> row.getString(1), true));
+    }
+
+    /** Leaves a decided item open until the log shows a command, which {@code calx recover} signs. */
+    public void await(OpenItem item, OperatorCommand command) {
+        item.step = OperatorStep.of(command);
+        item.note = "it waits for an operator's signature, which calx recover gives";
+        save(item);
+    }
+
+    /** Ends an item. */
+    public void close(OpenItem item, String outcome) {
+        item.note = outcome;
+        item.step = null;
+        item.moves.clear();
+        move(item, ItemState.CLOSED);
+    }
+
+    void move(OpenItem item, ItemState state) {
+        item.state = state;
+        save(item);
+    }
+
+    void save(OpenItem item) {
+        TABLE.save(sql, item);
+    }
+}

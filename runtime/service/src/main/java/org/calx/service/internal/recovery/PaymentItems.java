@@ -1,0 +1,152 @@
+package org.calx.service.internal.recovery;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.service.internal.recovery.LostMove.Witness;
+import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
+import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
+import org.calx.service.internal.recovery.RecoveryApi.ItemState;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.ApiJson;
+import org.calx.service.store.Transaction;
+
+/** Makes one open item of each deal's {@link LostMove}s, and takes the decisions on it. {@link Corrections} carries them out. */
+record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
+    private static final String UNKNOWN_PURPOSE = "recovered";
+
+    /** Takes all lost notes, oldest first. */
+    void report(Transaction sql, List<LostNote> notes) {
+        // A note precedes its payment, unless it had to be sent again.
+        Map<Long, LostNote> purposes = new HashMap<>();
+        notes.reversed().stream()
+                .filter(note -> Recovery.PAYMENT_NOTE.equals(note.word(0)))
+                .forEach(note -> purposes.put(note.number(1), note));
+        Map<String, List<LostMove>> deals = new LinkedHashMap<>();
+        for (LostNote note : notes) {
+            switch (note.word(0)) {
+                case Recovery.PAYMENT_NOTE -> purposes.put(note.number(1), note);
+                case LostMove.NOTE -> add(sql, note, purposes, deals);
+                case "earlier_sums" -> deals.putIfAbsent(DealBalances.ofAccount(note.id(1)), new ArrayList<>());
+                default -> {}
+            }
+        }
+        deals.forEach((key, moves) -> open(sql, key, moves));
+    }
+
+    private void add(Transaction sql, LostNote note, Map<Long, LostNote> purposes, Map<String, List<LostMove>> deals) {
+        LostMove.Noted noted = ApiJson.MAPPER.readValue(note.rest(1), LostMove.Noted.class);
+        CashCommand cash = noted.cash();
+        Optional<LostNote> named = Optional.ofNullable(purposes.get(cash.reference()));
+        String key = named.map(found -> found.rest(4)).orElseGet(() -> keyOf(sql, cash));
+        LostMove move = new LostMove(
+                cash,
+                noted.witness(),
+                note.timeNs(),
+                named.map(found -> found.word(2)).orElse(""),
+                named.map(found -> found.number(3)).orElse(0L));
+        deals.computeIfAbsent(key, _ -> new ArrayList<>()).add(move);
+        if (move.witness() == Witness.LOG) {
+            new DealBalances(sql, key).add(cash);
+            host.link(sql, noted.events(), purposeOf(move), hooks.name(sql, key, accounts(List.of(cash))));
+        } else if (move.witness() == Witness.STORE) {
+            new DealBalances(sql, key).add(cash.withMicros(-cash.micros()));
+        }
+    }
+
+    static String purposeOf(LostMove move) {
+        return move.purpose().isEmpty() ? UNKNOWN_PURPOSE : move.purpose().toLowerCase(Locale.ROOT);
+    }
+
+    String keyOf(Transaction sql, CashCommand cash) {
+        return hooks.notesPayments()
+                ? host.dealOf(sql, cash.reference()).orElse(DealBalances.ofAccount(cash.accountId()))
+                : DealHooks.ofReference(cash.reference());
+    }
+
+    /** A second loss opens a decided item again. */
+    private void open(Transaction sql, String key, List<LostMove> added) {
+        OpenItems items = new OpenItems(sql);
+        List<LostMove> moves = new ArrayList<>();
+        items.find(Recovery.PAYMENTS, key).ifPresent(known -> moves.addAll(known.moves));
+        moves.addAll(added);
+        List<CashCommand> cash = moves.isEmpty()
+                ? new DealBalances(sql, key).all()
+                : moves.stream().map(LostMove::cash).toList();
+        boolean isStored = moves.stream().anyMatch(move -> move.witness() == Witness.STORE);
+        boolean isArchived = moves.stream().anyMatch(move -> move.witness() == Witness.ARCHIVE);
+        Optional<String> obstacle = isStored ? Optional.empty() : hooks.obstacle(sql, key, moves);
+        String text = moves.isEmpty()
+                ? Witness.LOG.text + ": "
+                        + cash.stream().map(CashCommand::describe).toList()
+                : describe(moves);
+        String book = (isStored || isArchived ? "the cash moves again" : "the payments stand")
+                + (isStored || hooks.isOpen(sql, key)
+                        ? ", as part of the deal"
+                        : ", and cash that is still held goes back");
+        String reverse =
+                isArchived ? "the deal stays as it was restored" : "the cash goes back to where the store has it";
+        OpenItem item = items.report(Difference.of(
+                        Recovery.PAYMENTS,
+                        hooks.name(sql, key, accounts(cash)),
+                        text + obstacle.map(reason -> "; " + reason).orElse(""),
+                        accounts(cash).toArray(Integer[]::new))
+                .withKey(key)
+                .withRemedies(obstacle.isPresent() ? null : book, isStored ? null : reverse));
+        item.moves = moves;
+        item.decision = null;
+        item.step = null;
+        items.move(item, ItemState.OPEN);
+    }
+
+    private static List<Integer> accounts(List<CashCommand> cash) {
+        return cash.stream()
+                .flatMap(each -> Stream.of(each.accountId(), each.toAccountId()))
+                .filter(id -> id > 0)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Adds up equal kinds of movement, of which a lease has some for every hour. */
+    private static String describe(List<LostMove> moves) {
+        Map<LostMove, Long> sums = new LinkedHashMap<>();
+        for (LostMove move : moves) {
+            CashCommand cash = move.cash();
+            CashCommand route = new CashCommand(cash.accountId(), cash.toAccountId(), cash.currency(), 0, 0);
+            sums.merge(new LostMove(route, move.witness(), 0, move.purpose(), 0), cash.micros(), Long::sum);
+        }
+        Map<Witness, String> texts = new TreeMap<>();
+        sums.forEach((kind, micros) -> texts.merge(
+                kind.witness(),
+                kind.cash().withMicros(micros).describe()
+                        + (kind.purpose().isEmpty() ? "" : " (" + purposeOf(kind) + ")"),
+                (first, next) -> first + ", " + next));
+        return texts.entrySet().stream()
+                .map(each -> each.getKey().text + ": " + each.getValue())
+                .collect(Collectors.joining("; "));
+    }
+
+    @Override
+    public Optional<String> decide(Transaction sql, OpenItem item, DecideItem decision) {
+        if (Corrections.isUnderWay(sql, item)) {
+            throw ApiException.invalid("decision", "cannot change while a correction is under way; try again");
+        }
+        item.retryNs = 0;
+        if (decision.decision() != ItemDecision.DISMISS) {
+            return Optional.empty();
+        }
+        item.moves.clear();
+        new DealBalances(sql, item.key()).letPaymentsStand();
+        host.releaseWaiting(sql);
+        // Held cash that no deal needs must still go back.
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,36 @@
+package org.calx.service.internal.recovery;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.calx.api.client.ExchangeCommands;
+import org.calx.service.store.Transaction;
+
+/** What {@link Recovery} needs of a service's runtime. */
+public interface RecoveryHost {
+    /** The service's sender id. */
+    int senderId();
+
+    /** The log's time now, in nanoseconds. */
+    long logNs();
+
+    /** Whether the venue's protocol has notes. */
+    boolean hasNotes();
+
+    /** Runs work in one transaction. */
+    void transact(Consumer<Transaction> work);
+
+    /** Writes a command to the outbox. */
+    void enqueue(Transaction sql, String tag, Consumer<ExchangeCommands> command);
+
+    /** Whether every command is answered, except those that wait for an open item. */
+    boolean isDrained();
+
+    /** Looks at the commands that wait again. */
+    void releaseWaiting(Transaction sql);
+
+    /** The kind and number of the deal of a stored payment. */
+    Optional<String> dealOf(Transaction sql, long paymentId);
+
+    /** Gives a movement without a stored payment the purpose that customers see. */
+    void link(Transaction sql, CashEvents.Place events, String purpose, String deal);
+}

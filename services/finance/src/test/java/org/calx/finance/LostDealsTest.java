@@ -1,0 +1,179 @@
+package org.calx.finance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.finance.Venue.BORROWER;
+import static org.calx.finance.Venue.INVESTOR;
+import static org.calx.finance.Venue.LENDER;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import org.calx.consortium.Hash;
+import org.calx.consortium.Member;
+import org.calx.consortium.MemberKey;
+import org.calx.consortium.internal.InProcessLedger;
+import org.calx.finance.api.Lending.LoanView;
+import org.calx.model.Currency;
+import org.calx.model.GapKind;
+import org.calx.service.ServiceHost;
+import org.calx.service.internal.Losses;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.Caller;
+import org.calx.service.store.Snapshot;
+import org.calx.service.store.Store;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+/** The store goes back, while the log or the consortium's ledger remembers. Loans are of 100,000. */
+class LostDealsTest extends VenueTestBase {
+    @Test
+    void aForgottenDrawFreezesItsLoanUntilItIsBooked() throws IOException {
+        venue.enrol(2);
+        long id = funded("'reserve_months': 2");
+        long other = funded("");
+        backUp();
+        draw(id);
+        LoanView before = venue.loan(id);
+        BigDecimal cash = venue.cash(BORROWER);
+        venue.pass(Duration.ofHours(6));
+        turnBack();
+
+        assertThat(venue.finance.runtime.problems().toString()).contains("loan " + id, "(draw)");
+        assertThatThrownBy(() -> venue.act(BORROWER, "cancel_loan", "'id': " + id))
+                .hasMessageContaining("frozen");
+        venue.act(BORROWER, "cancel_loan", "'id': " + other);
+        decideAll("book");
+
+        assertThat(venue.loan(id))
+                .usingRecursiveComparison()
+                .comparingOnlyFields("state", "undrawn", "reserve", "instalment")
+                .isEqualTo(before);
+        assertThat(venue.loan(id).undrawn()).isEqualByComparingTo("80000");
+        assertThat(venue.cash(BORROWER)).isEqualByComparingTo(cash);
+    }
+
+    @Test
+    void aReversedDrawIsUndrawnAgain() throws IOException {
+        venue.enrol(1);
+        long id = funded("");
+        backUp();
+        draw(id);
+        turnBack();
+        decideAll("reverse");
+
+        assertThat(venue.gain(BORROWER)).isZero();
+        assertThat(venue.heldMicros(LENDER)).isEqualTo(100_000 * Currency.MICROS);
+    }
+
+    @Test
+    void aWholeLoanIsRebuiltFromTheLogWithItsTitleAndRepayment() throws IOException {
+        backUp();
+        venue.enrol(1);
+        long id = funded("'reserve_months': 0");
+        draw(id);
+        venue.act(BORROWER, "repay", "'id': " + id + ", 'amount': 5000");
+        turnBack();
+
+        assertThat(items().findValuesAsString("deal")).containsExactly("title 1", "loan 1");
+        decideAll("book");
+
+        assertThat(venue.gain(BORROWER)).isEqualByComparingTo("15000");
+        assertThat(venue.gain(LENDER)).isEqualByComparingTo("-95000");
+        venue.act(BORROWER, "prepay", "'id': " + id);
+        assertThat(venue.gain(BORROWER)).isNotPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"book, false", "book, true", "reverse, false"})
+    void aSoldTitleIsNotTransferredBackWithoutADecision(String decision, boolean isInLog) throws IOException {
+        MemberKey key = MemberKey.generate();
+        InProcessLedger ledger = new InProcessLedger(
+                "test",
+                List.of(new Member(
+                        "north",
+                        Member.Role.VENUE,
+                        key.publicKey(),
+                        MemberKey.generate().publicKey())));
+        venue.joinConsortium(ledger, key);
+        venue.enrol(1);
+        venue.minute();
+        backUp();
+        transfer(BORROWER, INVESTOR);
+        try (Store backup = Store.sqlite(venue.folder.resolve("backup.db"))) {
+            backup.transact(sql -> {
+                Losses.note(new FinanceProvider(), sql, GapKind.RESTORE);
+                return sql.update("UPDATE calx_failover SET first_event = ?", isInLog ? 0 : Long.MAX_VALUE);
+            });
+        }
+        turnBack();
+
+        assertThat(ownerOn(ledger)).isEqualTo(key.opaque("title 1 of account " + INVESTOR));
+        assertThat(items().toString()).contains("title 1", "belong to account " + INVESTOR);
+        assertThatThrownBy(() -> transfer(BORROWER, LENDER)).isInstanceOf(ApiException.class);
+        decideAll(decision);
+
+        int owner = "book".equals(decision) ? INVESTOR : BORROWER;
+        assertThat(ownerOn(ledger)).isEqualTo(key.opaque("title 1 of account " + owner));
+        transfer(owner, LENDER);
+        assertThat(ownerOn(ledger)).isEqualTo(key.opaque("title 1 of account " + LENDER));
+        assertThat(items()).isEmpty();
+    }
+
+    private static Hash ownerOn(InProcessLedger ledger) throws IOException {
+        Hash gpu = Hash.ofGpu("SIM-1-n1-0");
+        return ledger.titles(List.of(gpu)).get(gpu).owner();
+    }
+
+    private void transfer(int from, int to) {
+        venue.call(
+                from, "transfer_title", Venue.json("{'title_id': 1, 'reference': 'sale', 'to_account': " + to + "}"));
+        venue.minute();
+    }
+
+    private long funded(String terms) {
+        long id = venue.act(BORROWER, "request_loan", Venue.terms(terms));
+        return venue.act(LENDER, "fund_loan", "'id': " + id);
+    }
+
+    private void draw(long id) {
+        venue.act(BORROWER, "draw", "'id': " + id + ", 'amount': 20000");
+    }
+
+    private void backUp() throws IOException {
+        try (Snapshot snapshot = venue.finance.store.snapshot()) {
+            snapshot.writeTo(
+                    venue.folder.resolve("backup.db"), store -> ServiceHost.migrate(new FinanceProvider(), store));
+        }
+    }
+
+    private void turnBack() throws IOException {
+        venue.finance.close();
+        Files.move(
+                venue.folder.resolve("backup.db"),
+                venue.folder.resolve("finance.db"),
+                StandardCopyOption.REPLACE_EXISTING);
+        venue.finance.restart();
+        venue.minute();
+    }
+
+    private void decideAll(String decision) {
+        items().forEach(item -> operate(
+                "decide_open_item", "{'item_id': %s, 'decision': '%s'}".formatted(item.get("item_id"), decision)));
+        venue.minute();
+        assertThat(items()).isEmpty();
+    }
+
+    private JsonNode items() {
+        return operate("get_open_items", "{}");
+    }
+
+    private JsonNode operate(String method, String params) {
+        return venue.finance.call("private/finance." + method, Caller.operator(1, "operator"), Venue.json(params));
+    }
+}

@@ -1,0 +1,98 @@
+package org.calx.acceptance.simulator.venue.faults;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.SimulatedVenue;
+import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.acceptance.simulator.venue.story.Rows;
+import org.calx.acceptance.simulator.venue.story.Turn;
+import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.service.method.ApiJson;
+import tools.jackson.databind.JsonNode;
+
+/** The operator's work with {@code calx recover}. Open items must fail {@code calx status}, and each must come to an end. */
+final class ItemOperator implements Check {
+    /** Lets services repeat their timed payments. */
+    private static final Duration REPEATS = Duration.ofMinutes(3);
+
+    private static final int MAX_OPEN_DAYS = 3;
+
+    private final World world;
+    private final Map<String, Integer> openDays = new HashMap<>();
+    private final List<JsonNode> dismissed = new ArrayList<>();
+
+    ItemOperator(World world) {
+        this.world = world;
+    }
+
+    /** Books what can be booked, except some payments of finance, and reverses the rest. */
+    void settle(Turn turn) {
+        List<JsonNode> items = list();
+        if (!items.isEmpty() && world.venue().status().exitCode() == 0) {
+            world.violate(
+                    Promise.STATUS_IS_TRUE, "status-hides-item", "calx status passes although " + items.getFirst());
+        }
+        items.stream()
+                .filter(item -> name(item).startsWith("finance") && item.has("reverse") && turn.chance(0.25))
+                .forEach(item -> recover("--reverse", name(item)));
+        if (!items.isEmpty()) {
+            decideAll();
+            world.venue().runFor(REPEATS);
+            decideAll();
+        }
+        list().stream().filter(Rows.where("kind", "bank", "access")).forEach(this::dismiss);
+    }
+
+    private void decideAll() {
+        recover("--book", "all");
+        recover("--reverse", "all");
+    }
+
+    /** Results without an owner are left to those who know the providers. */
+    @Override
+    public void daily() {
+        if (world.incidents().losses().isEmpty() || list().isEmpty()) {
+            return;
+        }
+        decideAll();
+        list().stream()
+                .filter(Rows.where("kind", "job", "files", "disk").negate())
+                .filter(item -> openDays.merge(name(item), 1, Integer::sum) >= MAX_OPEN_DAYS)
+                .forEach(this::dismiss);
+    }
+
+    private void dismiss(JsonNode item) {
+        dismissed.add(item);
+        recover("--dismiss", name(item), "--reason", "settled with the customer");
+        if (item.get("deal").asString().startsWith("withdrawal ")) {
+            world.bank().sendBack(Long.parseLong(item.get("deal").asString().split(" ")[1]));
+        }
+    }
+
+    private List<JsonNode> list() {
+        List<JsonNode> items = ApiJson.MAPPER
+                .readTree(world.venue()
+                        .calx("recover", world.venue().folder(), "--json")
+                        .out())
+                .valueStream()
+                .toList();
+        world.incidents().exceptions().update(Stream.concat(items.stream(), dismissed.stream()));
+        return items;
+    }
+
+    private void recover(Object... arguments) {
+        SimulatedVenue.Result result =
+                world.venue().calx("recover", world.venue().folder(), arguments);
+        world.note("calx recover " + List.of(arguments) + " -> "
+                + (result.out() + result.err()).strip().replace('\n', ' '));
+    }
+
+    private static String name(JsonNode item) {
+        return item.get("item").asString();
+    }
+}

@@ -1,0 +1,58 @@
+import { Ask } from '../../kit';
+import { useExchange } from '../../services/context';
+import { useConsoleTexts } from './consoleTexts';
+
+/** A difference that a restore or a failover has left. */
+export interface OpenItem {
+  item_id: number;
+  deal: string;
+  description: string;
+  book?: string;
+  reverse?: string;
+  needs_account: boolean;
+  state: string;
+  note?: string;
+  step?: object;
+}
+
+/** The decisions that an open item offers. What needs an operator's signature is finished on the command line. */
+export function OpenItemActions({ service, item }: { service: string; item: OpenItem }) {
+  const texts = useConsoleTexts().openItems;
+  const { api } = useExchange();
+  const decide = (decision: string, more: object = {}) =>
+    api.call(`private/${service}.decide_open_item`, { item_id: item.item_id, decision, ...more });
+  const isUndecided = item.state === 'open';
+  return (
+    <>
+      {item.step && (
+        <code>{`calx recover FOLDER --${item.state === 'reversing' ? 'reverse' : 'book'} ${service}-${item.item_id}`}</code>
+      )}
+      {isUndecided && item.book && (
+        <Ask
+          small
+          label={texts.book}
+          title={item.deal}
+          description={item.book}
+          fields={item.needs_account ? [{ name: 'owner', label: texts.owner, pattern: '[0-9]+' }] : []}
+          onSubmit={({ owner }) => decide('book', item.needs_account ? { account_id: Number(owner) } : {})}
+        />
+      )}
+      {isUndecided && item.reverse && (
+        <Ask
+          small
+          label={texts.reverse}
+          title={item.deal}
+          description={item.reverse}
+          onSubmit={() => decide('reverse')}
+        />
+      )}
+      <Ask
+        small
+        label={texts.dismiss}
+        title={item.deal}
+        fields={[{ name: 'reason', label: texts.reason }]}
+        onSubmit={({ reason }) => decide('dismiss', { reason })}
+      />
+    </>
+  );
+}
