@@ -1379,6 +1379,11 @@
     <sbe:message name="SignedCommand" id="99" sinceVersion="2" description="A signature; the signed command follows as a whole message, to the last byte.">
         <field name="signature" id="1" type="signature"/>
     </sbe:message>
+    <sbe:message name="BoundedCommand" id="480" sinceVersion="15" description="From protocol version 14: the caller's deadline and key. The command, signed or not, follows as a whole message.">
+        <field name="validUntilNs" id="1" type="int64" description="Log time from which it is rejected."/>
+        <field name="keyToken" id="2" type="int64" description="64-bit FNV-1a of the id of the API key or session that must be live; 0 for none."/>
+        <field name="requestToken" id="3" type="int64" description="The same of the request id by which the key's account may repeat it; 0 for none."/>
+    </sbe:message>
     <!-- Events -->
     <sbe:message name="CommandResult" id="101" description="The outcome of a command; always its last event." calx:last="true">
         <field name="envelope" id="1" type="eventEnvelope"/>

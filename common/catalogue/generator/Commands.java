@@ -36,6 +36,8 @@ final class Commands {
         source.line("final " + source.use("org.calx.api.wire.CommandEncoder") + " encoder;");
         source.line("").line("CommandSender(int senderId, int epoch) {");
         source.line("encoder = new CommandEncoder(senderId, epoch);").line("}");
+        source.line("").line("CommandSender(CommandEncoder shared) {");
+        source.line("encoder = shared;").line("}");
         source.line("").doc("Sends what is encoded under the number that it is given.", List.of());
         source.line("abstract " + future(source) + " send(" + source.use("java.util.function.LongToIntFunction")
                 + " encode);");

@@ -236,7 +236,7 @@ export type Methods = {
   /** Lists everything that changed the account's cash or positions. */ 'private/get_transaction_log': { params: { currency?: string; start_timestamp?: number; end_timestamp?: number; query?: string; count?: number; continuation?: number }; result: TransactionPage };
   /** Lists the account's settlements and expiries in a currency or product. */ 'private/get_settlement_history_by_currency': { params: { currency?: string; kind?: "any" | "future" | "option" | "future_combo" | "combo" | "option_combo" | "spot" | "payoff"; type?: "settlement" | "delivery" | "bankruptcy"; count?: number; continuation?: string; search_start_timestamp?: number }; result: SettlementPage };
   /** Lists the account's settlements and expiry in an instrument. */ 'private/get_settlement_history_by_instrument': { params: { instrument_name: string; type?: "settlement" | "delivery" | "bankruptcy"; count?: number; continuation?: string; search_start_timestamp?: number }; result: SettlementPage };
-  /** Requests a withdrawal. */ 'private/withdraw': { params: { currency: string; amount: Decimal | number; address: string }; result: Withdrawal };
+  /** Requests a withdrawal. */ 'private/withdraw': { params: { currency: string; amount: Decimal | number; address: string; request_id?: string }; result: Withdrawal };
   /** Cancels a withdrawal that is not yet paid. */ 'private/cancel_withdrawal': { params: { currency?: string; id: number }; result: Withdrawal };
   /** Lists withdrawals. */ 'private/get_withdrawals': { params: { currency: string; count?: number; offset?: number }; result: WithdrawalPage };
   /** Lists deposits. */ 'private/get_deposits': { params: { currency: string; count?: number; offset?: number }; result: DepositPage };
@@ -249,12 +249,12 @@ export type Methods = {
   /** Creates an API key for a customer. */ 'private/calx.create_account_key': { params: { account_id: number; max_scope: string; public_key?: string; expires_at?: number; ip_whitelist?: Array<string>; api_version?: number }; result: ApiKeyInfo };
   /** Revokes a customer's API key at every gateway. */ 'private/calx.revoke_account_key': { params: { id: string; cancel?: boolean }; result: string };
   /** Lists the account and, for a clearing member, the accounts that it clears. */ 'private/get_subaccounts': { params: Record<string, never>; result: Array<Subaccount> };
-  /** Transfers cash between accounts of one clearing member. */ 'private/submit_transfer_between_subaccounts': { params: { currency: string; amount: Decimal | number; destination: number; source?: number; purpose?: "fees" | "margin" | "settlement" | "other" }; result: TransferReceipt };
+  /** Transfers cash between accounts of one clearing member. */ 'private/submit_transfer_between_subaccounts': { params: { currency: string; amount: Decimal | number; destination: number; source?: number; purpose?: "fees" | "margin" | "settlement" | "other"; request_id?: string }; result: TransferReceipt };
   /** Lists cash transfers between the account and others of its clearing member. */ 'private/get_transfers': { params: { currency: string; count?: number; offset?: number }; result: TransferPage };
-  /** Offers part of a position to another account. */ 'private/calx.give_up': { params: { instrument_name: string; amount?: number; contracts?: number; destination: number }; result: GiveUpId };
+  /** Offers part of a position to another account. */ 'private/calx.give_up': { params: { instrument_name: string; amount?: number; contracts?: number; destination: number; request_id?: string }; result: GiveUpId };
   /** Accepts, declines or withdraws a give-up. */ 'private/calx.take_up': { params: { give_up_id: number; accepted?: boolean }; result: string };
   /** Lists today's open give-ups from and to the account. */ 'private/calx.get_give_ups': { params: Record<string, never>; result: Array<GiveUp> };
-  /** Exercises an American option now. */ 'private/calx.exercise': { params: { instrument_name: string; amount?: number; contracts?: number }; result: string };
+  /** Exercises an American option now. */ 'private/calx.exercise': { params: { instrument_name: string; amount?: number; contracts?: number; request_id?: string }; result: string };
   /** Sets how much of an option is exercised at expiry. */ 'private/calx.instruct_exercise': { params: { instrument_name: string; amount?: number }; result: string };
   /** Lists the account's exercise instructions. */ 'private/calx.get_exercise_instructions': { params: Record<string, never>; result: Array<ExerciseInstruction> };
   /** Commits the account to take over positions from liquidated accounts. */ 'private/calx.set_backstop': { params: { product: string; amount: number; discount: Decimal | number }; result: string };

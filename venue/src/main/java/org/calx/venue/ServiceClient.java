@@ -18,6 +18,7 @@ import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.service.method.Wire;
 import org.calx.support.internal.tls.HostTls;
+import org.calx.support.internal.transport.ServiceClock;
 import org.calx.venue.internal.Standbys;
 import tools.jackson.databind.JsonNode;
 
@@ -31,6 +32,7 @@ public final class ServiceClient {
     private final List<URI> urls;
     private final String token;
     private final int operatorId;
+    private final ServiceClock clock = new ServiceClock();
 
     private ServiceClient(String name, List<URI> urls, String token, int operatorId) {
         this.name = name;
@@ -90,7 +92,7 @@ public final class ServiceClient {
     /** A standby declines every call, so at most one process answers. */
     private Optional<Wire.Reply> post(byte[] body) {
         for (URI url : urls) {
-            Optional<Wire.Reply> reply = post(url, body);
+            Optional<Wire.Reply> reply = post(url, body, true);
             if (reply.isPresent()) {
                 return reply;
             }
@@ -99,7 +101,7 @@ public final class ServiceClient {
     }
 
     /** @return empty if the call certainly had no effect */
-    private Optional<Wire.Reply> post(URI url, byte[] body) {
+    private Optional<Wire.Reply> post(URI url, byte[] body, boolean mayRepeat) {
         boolean isConnected = false;
         try {
             HttpURLConnection connection = HostTls.open(url);
@@ -107,11 +109,18 @@ public final class ServiceClient {
             connection.setReadTimeout(TIMEOUT_MS);
             connection.setRequestProperty("Authorization", "Bearer " + token);
             connection.setRequestProperty(Wire.AFTER_EVENT, Long.toString(Wire.END_OF_LOG));
+            long endNs = Environment.nanoTime() + Duration.ofMillis(TIMEOUT_MS).toNanos();
+            connection.setRequestProperty(ServiceClock.DEADLINE, clock.deadline(endNs));
             connection.setDoOutput(true);
             connection.connect();
             isConnected = true;
             connection.getOutputStream().write(body);
-            if (connection.getResponseCode() == HttpURLConnection.HTTP_UNAVAILABLE) {
+            int status = connection.getResponseCode();
+            clock.onAnswer(connection.getHeaderField(ServiceClock.TIME));
+            if (status == ServiceClock.LATE) {
+                return mayRepeat ? post(url, body, false) : Optional.empty();
+            }
+            if (status == HttpURLConnection.HTTP_UNAVAILABLE) {
                 return Optional.empty();
             }
             try (InputStream in = connection.getInputStream()) {

@@ -8,6 +8,7 @@ import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SequencedClient;
 import org.calx.app.operate.internal.KeptViews;
 import org.calx.model.VenueLimits;
 import org.calx.operations.manual.OperatorClient;
@@ -45,7 +46,11 @@ public final class VenueConnection implements AutoCloseable {
         long after = kept.map(VenueMirror::lastSequence).orElse(recorded);
         client = AeronExchangeClient.connect(endpoint, access.sender(), access.key(), after);
         try {
-            operator = opening.apply(client, kept.orElseGet(() -> new VenueMirror(detail)));
+            if (kept.isPresent() && client instanceof SequencedClient sequenced) {
+                sequenced.venueIsAt(kept.get().venue().protocolVersion());
+            }
+            ExchangeClient bounded = client.within(PATIENCE.toNanos(), "", "");
+            operator = opening.apply(bounded, kept.orElseGet(() -> new VenueMirror(detail)));
             if (kept.isPresent()) {
                 // Its result follows all that happened before this command began.
                 operator.outcome(client.heartbeat());

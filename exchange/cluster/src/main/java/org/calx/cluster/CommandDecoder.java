@@ -14,10 +14,12 @@ public final class CommandDecoder {
     private final CommandMessages messages;
     private final LaterCommands later;
 
+    private final Exchange exchange;
     private long ignored;
 
     /** A decoder that calls this exchange. */
     public CommandDecoder(Exchange exchange) {
+        this.exchange = exchange;
         messages = new CommandMessages(exchange, command);
         later = new LaterCommands(exchange, command);
     }
@@ -30,7 +32,10 @@ public final class CommandDecoder {
      */
     public boolean onCommand(long timestampNs, DirectBuffer buffer, int offset, int length) {
         command.timestampNs = timestampNs;
-        if (frame.wrap(buffer, offset, length) && frame.takeSignature(command) && carryOut()) {
+        if (frame.wrap(buffer, offset, length)
+                && frame.takeBounds(command, exchange.protocolVersion())
+                && frame.takeSignature(command)
+                && carryOut()) {
             return true;
         }
         ignored++;

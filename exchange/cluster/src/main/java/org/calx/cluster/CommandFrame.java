@@ -3,6 +3,7 @@ package org.calx.cluster;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
+import org.calx.api.codec.BoundedCommandDecoder;
 import org.calx.api.codec.CommandEnvelopeDecoder;
 import org.calx.api.codec.GroupSizeEncodingDecoder;
 import org.calx.api.codec.MarginTermsDecoder;
@@ -14,6 +15,7 @@ import org.calx.api.codec.SubmitOrderDecoder;
 import org.calx.core.engine.CommandHeader;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.Rating;
+import org.calx.model.internal.Tokens;
 
 /**
  * The bounds of one message of the log. Bytes from outside are checked against it before any field is read, by the same
@@ -28,6 +30,7 @@ final class CommandFrame {
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
+    private final BoundedCommandDecoder bounds = new BoundedCommandDecoder();
     private DirectBuffer buffer;
     private int bodyOffset;
     private int end;
@@ -44,6 +47,41 @@ final class CommandFrame {
         end = offset + length;
         isKnown = false;
         return header.schemaId() == SubmitOrderDecoder.SCHEMA_ID;
+    }
+
+    /**
+     * Takes the caller's deadline and key off, if the message has them, and goes on with the command.
+     *
+     * @param version the venue's: to an early one such a message is no command
+     * @return false if what follows does not begin as a command does
+     */
+    boolean takeBounds(CommandHeader command, ProtocolVersion version) {
+        if (header.templateId() != BoundedCommandDecoder.TEMPLATE_ID) {
+            command.bounded(Long.MAX_VALUE, Tokens.NONE, Tokens.NONE, 0);
+            return true;
+        }
+        int commandOffset = bodyOffset + BoundedCommandDecoder.BLOCK_LENGTH;
+        if (version.compareTo(ProtocolVersion.KEPT_PROMISES) < 0
+                || header.blockLength() != BoundedCommandDecoder.BLOCK_LENGTH
+                || commandOffset > end) {
+            return false;
+        }
+        bounds.wrap(buffer, bodyOffset, BoundedCommandDecoder.BLOCK_LENGTH, BoundedCommandDecoder.SCHEMA_VERSION);
+        if (!wrap(buffer, commandOffset, end - commandOffset)) {
+            return false;
+        }
+        long request = bounds.requestToken();
+        command.bounded(bounds.validUntilNs(), bounds.keyToken(), request, request == Tokens.NONE ? 0 : digest());
+        return true;
+    }
+
+    /** Leaves out the envelope, which differs between a command and its repeat. */
+    private long digest() {
+        long digest = Tokens.next(Tokens.START, header.templateId());
+        for (int at = bodyOffset + CommandEnvelopeDecoder.ENCODED_LENGTH; at < end; at++) {
+            digest = Tokens.next(digest, buffer.getByte(at) & 0xFF);
+        }
+        return digest;
     }
 
     /**

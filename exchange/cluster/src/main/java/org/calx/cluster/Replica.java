@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.calx.api.codec.CommandEnvelopeDecoder;
 import org.calx.core.engine.CommandHeader;
+import org.calx.model.ProtocolVersion;
 
 /** An exchange that follows a stored log outside the cluster, and knows its place in it. */
 final class Replica {
@@ -59,6 +60,7 @@ final class Replica {
         boolean isCommand = session.schemaId() == MessageHeaderDecoder.SCHEMA_ID
                 && session.templateId() == SessionMessageHeaderDecoder.TEMPLATE_ID
                 && frame.wrap(buffer, offset + skipped, length - skipped)
+                && frame.takeBounds(new CommandHeader(), ProtocolVersion.newest())
                 && frame.takeSignature(new CommandHeader())
                 && frame.bodyOffset() + CommandEnvelopeDecoder.ENCODED_LENGTH <= offset + length;
         if (!isCommand) {

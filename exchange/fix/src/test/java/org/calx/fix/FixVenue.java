@@ -12,6 +12,7 @@ import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
 import org.calx.api.codec.AmendUntilDecoder;
+import org.calx.api.codec.BoundedCommandDecoder;
 import org.calx.api.codec.EnterOrderDecoder;
 import org.calx.api.codec.MessageHeaderDecoder;
 import org.calx.api.event.EventReader;
@@ -181,6 +182,10 @@ final class FixVenue extends SmallVenue {
 
     private static boolean isOrderOrAmendment(DirectBuffer buffer, int offset) {
         int template = new MessageHeaderDecoder().wrap(buffer, offset).templateId();
+        if (template == BoundedCommandDecoder.TEMPLATE_ID) {
+            return isOrderOrAmendment(
+                    buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH + BoundedCommandDecoder.BLOCK_LENGTH);
+        }
         return template == EnterOrderDecoder.TEMPLATE_ID || template == AmendUntilDecoder.TEMPLATE_ID;
     }
 

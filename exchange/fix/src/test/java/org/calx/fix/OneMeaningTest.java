@@ -104,12 +104,12 @@ class OneMeaningTest {
         }
     }
 
-    /** The deadline is ten minutes ahead by the gateway's clock, from which log time is days away. */
+    /** The deadline is ten minutes ahead by the gateway's clock, from which log time is days away. Later versions wait ten seconds at most. */
     @ParameterizedTest
     @CsvSource({"JSON, -30", "JSON, 30", "FIX, -30", "binary, 30"})
     void aDeadlineCoversTheWaitForANode(String name, int offsetDays, @TempDir Path folder) {
         long offsetNs = TimeUnit.DAYS.toNanos(offsetDays);
-        try (CaseRunner runner = new CaseRunner(folder, port(name), ProtocolVersion.newest(), offsetNs)) {
+        try (CaseRunner runner = new CaseRunner(folder, port(name), ProtocolVersion.THIN_VENUE, offsetNs)) {
             runner.reset();
             assertThat(afterOutage(runner, 1, "order a side=buy lots=1 price=245 tif=gtc"))
                     .isTrue();
@@ -122,6 +122,25 @@ class OneMeaningTest {
             assertThat(runner.facts().get("a")).containsEntry("price", "245");
             assertThat(afterOutage(runner, 1, "amend a lots=1 price=251")).isTrue();
             assertThat(runner.facts().get("a")).containsEntry("filled", "1");
+        }
+    }
+
+    /** Only log time passes here, so JSON-RPC would take it for a new leader's clock and try again. */
+    @ParameterizedTest
+    @CsvSource({"FIX, -30", "binary, 30"})
+    void anOrderWithoutADeadlineExpiresToo(String name, int offsetDays, @TempDir Path folder) {
+        long offsetNs = TimeUnit.DAYS.toNanos(offsetDays);
+        try (CaseRunner runner = new CaseRunner(folder, port(name), ProtocolVersion.newest(), offsetNs)) {
+            runner.reset();
+            runner.venue.outageNs = TimeUnit.SECONDS.toNanos(11);
+
+            assertThat(runner.run(Step.parse("order a side=buy lots=1 price=251")))
+                    .isFalse();
+            assertThat(runner.run(Step.parse("order b side=buy lots=1 price=251")))
+                    .isTrue();
+            assertThat(runner.venue.events(ExchangeEvent.CommandResult.class))
+                    .filteredOn(result -> result.reason() == RejectReason.DEADLINE_PASSED)
+                    .hasSize(1);
         }
     }
 

@@ -287,6 +287,7 @@ public final class GatewayServer implements AutoCloseable {
         if (imageRequests != null) {
             requestImage();
         }
+        dispatcher.tick();
         extension.tick();
         hub.tick();
         guards.tick();

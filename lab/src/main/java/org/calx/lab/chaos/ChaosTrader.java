@@ -117,7 +117,7 @@ public class ChaosTrader implements Runnable {
         return found.errorCode() == ORDER_NOT_FOUND ? api.call(method, order) : found;
     }
 
-    private OrderNote note(String clientOrderId, Answer answer, boolean uncertain) {
+    OrderNote note(String clientOrderId, Answer answer, boolean uncertain) {
         if (answer.result() == null) {
             return new OrderNote(accountId, clientOrderId, OrderNote.Fate.REFUSED, 0, uncertain);
         }
@@ -126,7 +126,7 @@ public class ChaosTrader implements Runnable {
         return new OrderNote(accountId, clientOrderId, OrderNote.Fate.ACKNOWLEDGED, orderId, uncertain);
     }
 
-    private Map<String, String> order(String clientOrderId) {
+    Map<String, String> order(String clientOrderId) {
         int ticksAway = random.nextInt(-MAX_TICKS_AWAY, MAX_TICKS_AWAY + 1);
         BigDecimal price = markPrice
                 .divide(tick, 0, RoundingMode.HALF_EVEN)
@@ -145,11 +145,11 @@ public class ChaosTrader implements Runnable {
                 clientOrderId);
     }
 
-    /** Chooses an instrument that can be traded and learns its price. */
-    private void lookAround() {
+    /** Chooses an instrument that can be traded and learns its price. Returns whether it has one. */
+    boolean lookAround() {
         Answer instruments = api.call("public/get_instruments", Map.of("currency", "any"));
         if (instruments.result() == null || instruments.result().isEmpty()) {
-            return;
+            return instrument != null;
         }
         JsonNode chosen =
                 instruments.result().get(random.nextInt(instruments.result().size()));
@@ -160,5 +160,6 @@ public class ChaosTrader implements Runnable {
             tick = chosen.path("tick_size").decimalValue();
             markPrice = ticker.result().path("mark_price").decimalValue();
         }
+        return instrument != null;
     }
 }

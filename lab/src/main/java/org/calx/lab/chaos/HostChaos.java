@@ -54,6 +54,8 @@ final class HostChaos {
     private final HistoryChecker checker = new HistoryChecker();
     private final Map<Fault, Integer> done = new EnumMap<>(Fault.class);
     private final List<ChaosTrader> traders = new ArrayList<>();
+    private final List<ChaosTrader> probes = new ArrayList<>();
+    private List<String> gateways;
     private ChaosCustomers customers;
 
     /** @throws LabException unless these are the folders of one venue's three hosts, which run on this machine */
@@ -83,7 +85,7 @@ final class HostChaos {
         requireReady();
         HostJudge judge = new HostJudge(folder, checker);
         judge.requireWholeHistory();
-        List<String> gateways = urls.isEmpty() ? gatewayUrls() : urls;
+        gateways = urls.isEmpty() ? gatewayUrls() : urls;
         List<Account> accounts = List.of(openAccount("buyer"), openAccount("provider"));
         accounts.forEach(account -> traders.add(trader(account, gateways, plan.seed())));
         try (ChaosCustomers started =
@@ -103,7 +105,9 @@ final class HostChaos {
                     () -> customers.finish() && threads.stream().noneMatch(Thread::isAlive),
                     () -> "the last requests get no answer: " + customers.obstacle());
             progress.accept("faults are over, after " + customers.rounds() + " leases and repayments");
-            return ChaosRun.outcome(traders, judge.judge(traders, customers, progress), done, checker);
+            List<ChaosTrader> all =
+                    Stream.concat(traders.stream(), probes.stream()).toList();
+            return ChaosRun.outcome(traders, judge.judge(all, customers, progress), done, checker);
         }
     }
 
@@ -118,7 +122,7 @@ final class HostChaos {
         };
     }
 
-    /** Rounds take turns at the host with the compute market, at the leader's, and at any. */
+    /** Rounds take turns at the host with the compute market, at the leader's, and at any. Partitions begin at the leader's. */
     private void strikeRounds(ChaosPlan plan) {
         List<Fault> faults = new ArrayList<>(List.of(Fault.KILL_LEADER, Fault.PAUSE_LEADER));
         if (hosts.stream().map(VenueHost::namespace).distinct().count() == Roster.SIZE
@@ -133,7 +137,8 @@ final class HostChaos {
         for (int round = 0; round < plan.kills() && System.nanoTime() - endNs < 0; round++) {
             for (Fault fault : faults) {
                 VenueHost any = hosts.get(random.nextInt(hosts.size()));
-                strike(fault, victims.get(round % victims.size()).get().orElse(any));
+                int turn = fault == Fault.PARTITION_LEADER ? round + 1 : round;
+                strike(fault, victims.get(turn % victims.size()).get().orElse(any));
             }
         }
     }
@@ -143,17 +148,28 @@ final class HostChaos {
         boolean leads = leader().equals(Optional.of(victim));
         Fault fault = leads ? kind : Fault.valueOf(kind.name().replace("LEADER", "FOLLOWER"));
         String subject = fault.name().toLowerCase(Locale.ROOT).replace('_', ' ') + " on host " + victim.node();
+        Optional<PartitionProbe> probe = kind == Fault.PARTITION_LEADER ? Optional.of(newProbe()) : Optional.empty();
         progress.accept(subject);
         try (Teardown mending = new Teardown(() -> {})) {
             long startNs = System.nanoTime();
             mending.acquire(() -> harm(kind, victim), Runnable::run);
+            probe.ifPresent(PartitionProbe::onCut);
             awaitService("during " + subject);
             progress.accept("customers are served without it after "
                     + Duration.ofNanos(System.nanoTime() - startNs).toSeconds() + " s");
+            probe.ifPresent(each -> each.beforeRepair(checker::find));
             await(() -> System.nanoTime() - startNs > MIN_AWAY_NS);
         }
         done.merge(fault, 1, Integer::sum);
         requireReady();
+        probe.ifPresent(PartitionProbe::afterRepair);
+    }
+
+    private PartitionProbe newProbe() {
+        Account owner = openAccount("probe");
+        PartitionProbe probe = new PartitionProbe(gateways, owner, createKey(Integer.toString(owner.id())));
+        probes.add(probe.trader());
+        return probe;
     }
 
     /** @return what mends it */
@@ -238,7 +254,11 @@ final class HostChaos {
                 .get("account")
                 .asString();
         operate("deposit", "--account", id, "--amount", DEPOSIT);
-        JsonNode key = operate("key", "create", "--account", id, "--scopes", "read,trade,withdraw,provider");
+        return createKey(id);
+    }
+
+    private Account createKey(String id) {
+        JsonNode key = operate("key", "create", "--account", id, "--scopes", "read,trade,withdraw,manage,provider");
         return new Account(
                 Integer.parseInt(id),
                 key.get("client_id").asString(),

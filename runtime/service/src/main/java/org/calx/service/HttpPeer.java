@@ -7,11 +7,14 @@ import java.net.URI;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.calx.api.internal.env.Environment;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.service.method.Wire;
 import org.calx.support.internal.tls.HostTls;
+import org.calx.support.internal.transport.ServiceClock;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
@@ -23,6 +26,7 @@ final class HttpPeer implements Peer {
     private final List<String> urls;
     private final String token;
     private final Caller caller;
+    private final ServiceClock clock = new ServiceClock();
 
     /** The index of the URL that answered last. A lost host would otherwise delay every call by the timeout. */
     private volatile int preferred;
@@ -50,7 +54,7 @@ final class HttpPeer implements Peer {
             int index = (first + tried) % urls.size();
             String url = urls.get(index);
             try {
-                Wire.Reply reply = post(url, body);
+                Wire.Reply reply = post(url, body, true);
                 preferred = index;
                 if (reply.error().isEmpty()) {
                     return reply.result();
@@ -63,13 +67,20 @@ final class HttpPeer implements Peer {
         throw new IllegalStateException(method + " failed: " + failure);
     }
 
-    private Wire.Reply post(String url, byte[] body) throws IOException {
+    private Wire.Reply post(String url, byte[] body, boolean mayRepeat) throws IOException {
         HttpURLConnection connection = HostTls.open(URI.create(url + Wire.CALL_PATH));
         connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
         connection.setReadTimeout(TIMEOUT_MS);
         connection.setRequestProperty("Authorization", "Bearer " + token);
+        long endNs = Environment.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
+        connection.setRequestProperty(ServiceClock.DEADLINE, clock.deadline(endNs));
         connection.setDoOutput(true);
         connection.getOutputStream().write(body);
+        int status = connection.getResponseCode();
+        clock.onAnswer(connection.getHeaderField(ServiceClock.TIME));
+        if (status == ServiceClock.LATE && mayRepeat) {
+            return post(url, body, false);
+        }
         try (InputStream in = connection.getInputStream()) {
             return ApiJson.MAPPER.readValue(in, Wire.Reply.class);
         }

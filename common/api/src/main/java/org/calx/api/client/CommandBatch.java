@@ -4,6 +4,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.calx.api.event.ExchangeEvent.CommandResult;
 import org.calx.model.RejectReason;
+import org.calx.model.internal.Tokens;
 
 /**
  * Encoded commands that get consecutive numbers, behind a note that all readers of the event stream see. It is reused, and not thread-safe.
@@ -30,6 +31,9 @@ public final class CommandBatch {
     private int size;
     private int subject;
     private long detail;
+    private long keyToken;
+    private long timeoutNs;
+    private long transitNs;
 
     public int size() {
         return size;
@@ -37,6 +41,7 @@ public final class CommandBatch {
 
     public void clear() {
         size = 0;
+        keyToken = Tokens.NONE;
     }
 
     /** Copies a command from offset 0. Its envelope is filled in later. @param hasDeadline false if it does no harm however late it comes */
@@ -59,6 +64,25 @@ public final class CommandBatch {
         detail = newDetail;
         deadlineNs = newDeadlineNs;
         return this;
+    }
+
+    /**
+     * Has the exchange check the commands as {@link ExchangeClient#within} does, until {@link #clear}.
+     *
+     * @param newTimeoutNs from the sending of the batch, for commands without its deadline
+     * @param newTransitNs how long after the batch's deadline the others may still reach the log
+     */
+    public CommandBatch within(long newTimeoutNs, long newTransitNs, String keyId) {
+        timeoutNs = newTimeoutNs;
+        transitNs = newTransitNs;
+        keyToken = Tokens.of(keyId);
+        return this;
+    }
+
+    /** Fills in and returns a command's bounds, or returns null if it has none. */
+    Bounds bounds(int index, Bounds reused, long nowNs) {
+        long endNs = expires[index] ? deadlineNs + transitNs : nowNs + timeoutNs;
+        return keyToken == Tokens.NONE ? null : reused.set(endNs, keyToken, Tokens.NONE);
     }
 
     int noteEpoch() {

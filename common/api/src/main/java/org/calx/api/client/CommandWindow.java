@@ -10,7 +10,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.calx.api.codec.CommandEnvelopeEncoder;
 import org.calx.api.codec.EnterOrderEncoder;
+import org.calx.api.codec.MessageHeaderDecoder;
 import org.calx.api.codec.MessageHeaderEncoder;
+import org.calx.api.codec.SignedCommandDecoder;
 import org.calx.api.wire.CommandEncoder;
 import org.calx.model.ProtocolVersion;
 
@@ -29,14 +31,17 @@ final class CommandWindow {
     private final Unanswered[] commands = new Unanswered[ExchangeClient.MAX_UNANSWERED];
     private final Unanswered[] reusable = new Unanswered[ExchangeClient.MAX_UNANSWERED];
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandEnvelopeEncoder envelope = new CommandEnvelopeEncoder();
     private final CommandEncoder encoder = new CommandEncoder(0, 0);
+    private final BoundsWriter writer;
     private final long resendAfterNs;
 
     private final AtomicInteger span = new AtomicInteger();
     private long oldest = 1;
     private long next = 1;
     private long nextToSend = 1;
+    private long lastBounded;
 
     /** No command is overdue before this, which spares most polls a pass over all of them. */
     private long checkAtNs;
@@ -47,12 +52,19 @@ final class CommandWindow {
     /** Whether the venue has a command for notes. */
     private boolean hasNotes;
 
-    CommandWindow(long resendAfterNs) {
+    CommandWindow(long resendAfterNs, BoundsWriter writer) {
+        this.writer = writer;
         this.resendAfterNs = resendAfterNs;
     }
 
     void venueIsAt(int protocolVersion) {
         hasNotes = protocolVersion >= ProtocolVersion.THIN_VENUE.number();
+        writer.venueIsAt(protocolVersion);
+    }
+
+    /** Whether no caller's command has followed this one, and there is room for another. */
+    boolean mayRepeat(long sequence) {
+        return sequence == lastBounded && next - oldest <= MASK;
     }
 
     /** The sequence that the next command gets. */
@@ -64,11 +76,15 @@ final class CommandWindow {
         return next;
     }
 
-    /** Holds a command under {@link #nextSequence()}. */
-    CompletableFuture<CommandOutcome> add(DirectBuffer buffer, int length) {
+    /** Holds a command under {@link #nextSequence()}. One without bounds, which are then null, never expires. */
+    CompletableFuture<CommandOutcome> add(DirectBuffer buffer, int length, Bounds bounds) {
         byte[] bytes = new byte[length];
         buffer.getBytes(0, bytes);
         Unanswered command = new Unanswered(bytes, new CompletableFuture<>());
+        if (bounds != null) {
+            lastBounded = next;
+            command.bounds = bounds;
+        }
         commands[(int) next & MASK] = command;
         next++;
         publishSpan();
@@ -76,7 +92,7 @@ final class CommandWindow {
     }
 
     /** Holds a batch under the next numbers, without futures and in memory that is used again. */
-    void add(CommandBatch batch, int senderId, int epoch) {
+    void add(CommandBatch batch, int senderId, int epoch, long nowNs) {
         if (next - oldest + batch.size() > ExchangeClient.MAX_UNANSWERED) {
             throw new IllegalStateException("too many commands are without an answer");
         }
@@ -98,6 +114,7 @@ final class CommandWindow {
             command.sequence = next;
             command.expires = batch.expires[i];
             command.deadlineNs = batch.deadlineNs;
+            command.bounds = batch.bounds(i, command.reusableBounds, nowNs);
             commands[slot] = command;
             next++;
         }
@@ -223,16 +240,25 @@ final class CommandWindow {
         if (command.noteEpoch != 0 && !offerNote(log, command)) {
             return false;
         }
-        if (command.expires && nowNs - command.deadlineNs > 0) {
+        if (command.expires && nowNs - command.deadlineNs > 0 || isLateAndUnchecked(command, nowNs)) {
             expire(command);
         }
         view.wrap(command.bytes);
-        if (!log.offer(view, 0, command.length)) {
+        if (!writer.offer(log, view, command.length, command.bounds, nowNs)) {
             return false;
         }
         command.sentNs = nowNs;
         checkBy(nowNs + resendAfterNs);
         return true;
+    }
+
+    /** A venue at an earlier protocol version checks no bounds, so a late command is not offered to it. A signed one cannot be replaced. */
+    private boolean isLateAndUnchecked(Unanswered command, long nowNs) {
+        if (writer.isEnforced() || command.bounds == null || !command.bounds.isOver(nowNs)) {
+            return false;
+        }
+        view.wrap(command.bytes);
+        return header.wrap(view, 0).templateId() != SignedCommandDecoder.TEMPLATE_ID;
     }
 
     private boolean offerNote(CommandLog log, Unanswered command) {
@@ -254,8 +280,12 @@ final class CommandWindow {
     private void expire(Unanswered command) {
         command.length = encoder.cancelOrder(0, 0, 0);
         encoder.buffer().putBytes(ENVELOPE_AT, command.bytes, ENVELOPE_AT, CommandEnvelopeEncoder.ENCODED_LENGTH);
+        if (command.bytes.length < command.length) {
+            command.bytes = new byte[command.length];
+        }
         encoder.buffer().getBytes(0, command.bytes, 0, command.length);
         command.expires = false;
+        command.bounds = null;
     }
 
     private static final class Unanswered {
@@ -265,6 +295,10 @@ final class CommandWindow {
         /** Null for a command of a batch. */
         final CompletableFuture<CommandOutcome> future;
 
+        /** Null unless it is a command of a batch. */
+        final Bounds reusableBounds;
+
+        Bounds bounds;
         long sentNs;
         int doublings;
         int senderId;
@@ -280,6 +314,7 @@ final class CommandWindow {
         Unanswered(byte[] bytes, CompletableFuture<CommandOutcome> future) {
             this.bytes = bytes;
             this.future = future;
+            reusableBounds = future == null ? new Bounds() : null;
             length = bytes.length;
         }
     }

@@ -38,6 +38,19 @@ public interface ExchangeClient extends ExchangeCommands, AutoCloseable {
         throw new UnsupportedOperationException("this client passes nothing on");
     }
 
+    /**
+     * A view of this client whose commands end with their caller's wait and authority. From protocol version 14 the exchange rejects a late
+     * one with {@code DEADLINE_PASSED}, and one whose key is no longer live with {@code UNKNOWN_API_KEY}. The client's own commands never
+     * expire. A client that cannot bound commands returns itself.
+     *
+     * @param timeoutNs from the sending of each command
+     * @param keyId the caller's API key or session; empty for none
+     * @param requestId by which the key's account may repeat one command; empty for none
+     */
+    default ExchangeClient within(long timeoutNs, String keyId, String requestId) {
+        return this;
+    }
+
     /** Sends what an operator orders, whichever command that is: the one that a proposal holds, to approve it. */
     default CompletableFuture<CommandOutcome> order(OperatorCommand command) {
         throw new UnsupportedOperationException("this client sends no command as a value");

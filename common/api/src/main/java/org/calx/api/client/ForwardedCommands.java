@@ -20,17 +20,19 @@ final class ForwardedCommands {
 
     private final Map<SignedCommand.Id, Waiting> waiting = new HashMap<>();
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final BoundsWriter writer;
     private final long resendAfterNs;
 
     /** Read without the lock: most events are answers to others. */
     private volatile int count;
 
-    ForwardedCommands(long resendAfterNs) {
+    ForwardedCommands(long resendAfterNs, BoundsWriter writer) {
+        this.writer = writer;
         this.resendAfterNs = resendAfterNs;
     }
 
     /** Holds a command; one that waits already has one answer. */
-    CompletableFuture<CommandOutcome> add(SignedCommand command, long nowNs) {
+    CompletableFuture<CommandOutcome> add(SignedCommand command, Bounds bounds, long nowNs) {
         Waiting known = waiting.get(command.id());
         if (known != null && Arrays.equals(known.command.bytes(), command.bytes())) {
             return known.future;
@@ -38,7 +40,7 @@ final class ForwardedCommands {
         if (known != null || waiting.size() >= MOST) {
             throw new IllegalStateException("commands of others wait for their answers");
         }
-        Waiting added = new Waiting(command, nowNs - resendAfterNs);
+        Waiting added = new Waiting(command, bounds, nowNs - resendAfterNs);
         waiting.put(command.id(), added);
         count = waiting.size();
         return added.future;
@@ -71,7 +73,7 @@ final class ForwardedCommands {
                 continue;
             }
             view.wrap(next.command.bytes());
-            sent += log.offer(view, 0, view.capacity()) ? 1 : 0;
+            sent += writer.offer(log, view, view.capacity(), next.bounds, nowNs) ? 1 : 0;
             next.offeredNs = nowNs;
             next.tries++;
         }
@@ -89,12 +91,14 @@ final class ForwardedCommands {
 
     private static final class Waiting {
         final SignedCommand command;
+        final Bounds bounds;
         final CompletableFuture<CommandOutcome> future = new CompletableFuture<>();
         long offeredNs;
         int tries;
 
-        Waiting(SignedCommand command, long offeredNs) {
+        Waiting(SignedCommand command, Bounds bounds, long offeredNs) {
             this.command = command;
+            this.bounds = bounds;
             this.offeredNs = offeredNs;
         }
     }

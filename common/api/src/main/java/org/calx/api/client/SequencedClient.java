@@ -31,8 +31,9 @@ public final class SequencedClient extends CommandSender {
     private final int senderId;
     private final CommandLog log;
     private final EventFeed feed;
-    private final NanoClock clock;
-    private final CommandWindow window;
+    final NanoClock clock;
+    private final BoundsWriter writer = new BoundsWriter();
+    final CommandWindow window;
     private final CommandSignature signature;
     private final ForwardedCommands forwarded;
 
@@ -93,8 +94,8 @@ public final class SequencedClient extends CommandSender {
         this.feed = feed;
         this.clock = clock;
         this.signature = key == null ? null : new CommandSignature(key);
-        this.window = new CommandWindow(resendAfterNs);
-        this.forwarded = new ForwardedCommands(resendAfterNs);
+        this.window = new CommandWindow(resendAfterNs, writer);
+        this.forwarded = new ForwardedCommands(resendAfterNs, writer);
     }
 
     @Override
@@ -185,13 +186,17 @@ public final class SequencedClient extends CommandSender {
 
     @Override
     public CompletableFuture<CommandOutcome> sendRecorded(EncodedCommand command, NumberRecorder recorder) {
-        return send(number -> {
+        return send(recorded(command, recorder));
+    }
+
+    LongToIntFunction recorded(EncodedCommand command, NumberRecorder recorder) {
+        return number -> {
             if (search != null) {
                 throw new IllegalStateException("the epoch is not known yet");
             }
             recorder.record(epoch, number);
             return command.writeTo(encoder.buffer(), senderId, epoch, number);
-        });
+        };
     }
 
     @Override
@@ -200,18 +205,23 @@ public final class SequencedClient extends CommandSender {
             if (closed || search != null || signature != null) {
                 throw new IllegalStateException("a batch needs an open client that knows its epoch and does not sign");
             }
-            window.add(batch, senderId, epoch);
-            window.sendNew(log, clock.nanoTime());
+            long nowNs = clock.nanoTime();
+            window.add(batch, senderId, epoch, nowNs);
+            window.sendNew(log, nowNs);
         }
     }
 
     @Override
     public CompletableFuture<CommandOutcome> forward(SignedCommand command) {
+        return forward(command, null);
+    }
+
+    CompletableFuture<CommandOutcome> forward(SignedCommand command, Bounds bounds) {
         synchronized (window) {
             if (closed) {
                 throw new IllegalStateException("client closed");
             }
-            return forwarded.add(command, clock.nanoTime());
+            return forwarded.add(command, bounds, clock.nanoTime());
         }
     }
 
@@ -249,32 +259,49 @@ public final class SequencedClient extends CommandSender {
 
     @Override
     CompletableFuture<CommandOutcome> send(LongToIntFunction encode) {
+        return send(encode, null);
+    }
+
+    CompletableFuture<CommandOutcome> send(LongToIntFunction encode, Bounds bounds) {
         synchronized (window) {
             if (closed) {
                 throw new IllegalStateException("client closed");
             }
             int length = encode.applyAsInt(window.nextSequence());
             if (search != null) {
-                return window.add(encoder.buffer(), length);
+                return window.add(encoder.buffer(), length, bounds);
             }
             CompletableFuture<CommandOutcome> future = signature == null
-                    ? window.add(encoder.buffer(), length)
-                    : window.add(signature.buffer(), signature.sign(encoder.buffer(), length));
+                    ? window.add(encoder.buffer(), length, bounds)
+                    : window.add(signature.buffer(), signature.sign(encoder.buffer(), length), bounds);
             window.sendNew(log, clock.nanoTime());
             return future;
         }
     }
 
+    /** States the venue's protocol version, for a client whose feed begins after the event that set it. */
+    public void venueIsAt(int protocolVersion) {
+        synchronized (window) {
+            encoder.venueIsAt(protocolVersion);
+            window.venueIsAt(protocolVersion);
+        }
+    }
+
+    @Override
+    public ExchangeClient within(long timeoutNs, String keyId, String requestId) {
+        return new BoundedClient(this, timeoutNs, keyId, requestId);
+    }
+
     private void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
+        if (lastOfCommand) {
+            writer.onRead(timestampNs, clock.nanoTime());
+        }
         lastEventSequence = sequence;
         for (EventReader each : readers) {
             each.onEvent(sequence, timestampNs, lastOfCommand, event);
         }
         if (event instanceof ExchangeEvent.ProtocolVersionSet set) {
-            synchronized (window) {
-                encoder.venueIsAt(set.version());
-                window.venueIsAt(set.version());
-            }
+            venueIsAt(set.version());
         }
         if (event instanceof ExchangeEvent.OrderRefused refused) {
             refusal = Optional.of(refused);
@@ -311,17 +338,14 @@ public final class SequencedClient extends CommandSender {
         boolean isOwn = result.senderId() == senderId && result.epoch() == epoch;
         CompletableFuture<CommandOutcome> future = isOwn ? removed(result.sequence()) : removedForwarded(result);
         if (future != null) {
-            if (isOwn && isFenced(result.reason())) {
+            // A later epoch, or far higher numbers in the same one, belong to another client.
+            RejectReason reason = result.reason();
+            if (isOwn && (reason == RejectReason.STALE_EPOCH || reason == RejectReason.COMMAND_TOO_OLD)) {
                 replaced = true;
             }
             future.complete(new CommandOutcome(
                     result.sequence(), result.reason(), result.reference(), eventSequence, timestampNs, refusal));
         }
-    }
-
-    /** A later epoch, or far higher numbers in the same one, belong to another client. */
-    private static boolean isFenced(RejectReason reason) {
-        return reason == RejectReason.STALE_EPOCH || reason == RejectReason.COMMAND_TOO_OLD;
     }
 
     /** Begins the epoch that was found; the commands that have waited for it are still unsigned and of none. */

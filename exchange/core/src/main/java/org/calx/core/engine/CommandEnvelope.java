@@ -1,12 +1,16 @@
 package org.calx.core.engine;
 
 import org.calx.core.event.ExchangeEvents;
+import org.calx.core.reference.ApiKeys;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
+import org.calx.core.trading.OrderEntry;
+import org.calx.model.ApiKey;
 import org.calx.model.Privilege;
 import org.calx.model.PrivilegeSet;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
+import org.calx.model.internal.Tokens;
 
 /**
  * What every command goes through before and after it is carried out: the log's time is made monotonic, the sender is
@@ -16,6 +20,8 @@ import org.calx.model.SenderRole;
  * <p>Queries for an outcome and notes take no place in the window: they change nothing and get a new answer each time.
  */
 final class CommandEnvelope {
+    private static final long NANOS_PER_MS = 1_000_000;
+
     private final ExchangeEvents events;
     private final LogClock clock;
     private Senders senders;
@@ -24,6 +30,10 @@ final class CommandEnvelope {
     private int epoch;
     private long sequence;
     private Privilege privilege;
+    private ApiKeys keys;
+    private int requestAccountId;
+    private long requestToken;
+    private long requestDigest;
 
     CommandEnvelope(ExchangeEvents events, LogClock clock) {
         this.events = events;
@@ -32,6 +42,55 @@ final class CommandEnvelope {
 
     /** Takes a command in. @return whether to carry it out; if not, it has been answered */
     boolean begin(CommandHeader header) {
+        if (!isNew(header) || !admitsCaller(header)) {
+            return false;
+        }
+        boolean isLate = clock.nowNs() >= header.validUntilNs;
+        if (isLate) {
+            finish(RejectReason.DEADLINE_PASSED, 0);
+        }
+        return !isLate;
+    }
+
+    /** Takes in a new order. The intake checks its deadline, because a late repeat of an accepted order gets that order. */
+    boolean beginEntry(CommandHeader header, OrderEntry order) {
+        if (!isNew(header) || !admitsCaller(header)) {
+            return false;
+        }
+        if (clock.nowNs() >= header.validUntilNs) {
+            order.validUntilNs = Long.MIN_VALUE;
+        }
+        return isAllowed(sender.actsFor(order.accountId));
+    }
+
+    /** Answers the command if its key is no longer live, or if it repeats an accepted request. */
+    private boolean admitsCaller(CommandHeader header) {
+        if (header.keyToken == Tokens.NONE) {
+            return true;
+        }
+        ApiKey key = keys.findLive(header.keyToken, clock.nowNs() / NANOS_PER_MS);
+        if (key == null || !sender.actsFor(key.accountId())) {
+            finish(key == null ? RejectReason.UNKNOWN_API_KEY : RejectReason.NOT_AUTHORISED, 0);
+            return false;
+        }
+        return header.requestToken == Tokens.NONE || isNewRequest(header, key.accountId());
+    }
+
+    private boolean isNewRequest(CommandHeader header, int accountId) {
+        AcceptedRequests.Request earlier = senders.requests().find(accountId, header.requestToken);
+        if (earlier == null) {
+            requestAccountId = accountId;
+            requestToken = header.requestToken;
+            requestDigest = header.requestDigest;
+        } else if (earlier.digest() == header.requestDigest) {
+            finishRepeated(earlier.reference());
+        } else {
+            finish(RejectReason.DUPLICATE_CLIENT_ORDER_ID, 0);
+        }
+        return earlier == null;
+    }
+
+    private boolean isNew(CommandHeader header) {
         take(header);
         if (!isKnownSender()) {
             return false;
@@ -145,6 +204,10 @@ final class CommandEnvelope {
         if (privilege != null && senders.isKeyed() && sender.role().signs()) {
             events.privilegeUsed(senderId, privilege, reason);
         }
+        if (requestToken != Tokens.NONE && reason == RejectReason.NONE) {
+            senders.requests()
+                    .add(requestAccountId, new AcceptedRequests.Request(requestToken, requestDigest, reference));
+        }
         sender.window().remember(epoch, sequence, reason, reference);
         tell(reason, reference, false);
     }
@@ -195,8 +258,8 @@ final class CommandEnvelope {
     }
 
     /** Makes the opening command's sender the first operator. */
-    void open(Senders newSenders) {
-        senders = newSenders;
+    void open(Venue venue) {
+        restore(venue);
         sender = senders.register(senderId, SenderRole.OPERATOR, 0);
     }
 
@@ -224,6 +287,7 @@ final class CommandEnvelope {
         epoch = header.epoch;
         sequence = header.sequence;
         privilege = null;
+        requestToken = Tokens.NONE;
         events.begin(clock.advance(header.timestampNs));
     }
 
@@ -253,8 +317,9 @@ final class CommandEnvelope {
         clock.readFrom(reader);
     }
 
-    /** Takes the senders of a snapshot. */
-    void restore(Senders restored) {
-        senders = restored;
+    /** Takes the senders and keys of a snapshot. */
+    void restore(Venue venue) {
+        senders = venue.senders;
+        keys = venue.apiKeys;
     }
 }

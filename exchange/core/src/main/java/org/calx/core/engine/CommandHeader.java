@@ -23,12 +23,34 @@ public final class CommandHeader {
     /** The signature of {@link #signedBytes}, null if there is none. */
     public byte[] signature;
 
+    /** The log time from which the command is rejected. */
+    long validUntilNs = Long.MAX_VALUE;
+
+    /** The token of the API key that must be live, or 0. */
+    long keyToken;
+
+    /** The token of the id by which the key's account may repeat the command, or 0. */
+    long requestToken;
+
+    /** The digest of the fields of a command with a {@link #requestToken}. */
+    long requestDigest;
+
+    /** Sets the fields of a {@code BoundedCommand}, and the digest of the command that follows it. */
+    public CommandHeader bounded(long untilNs, long key, long request, long digest) {
+        validUntilNs = untilNs;
+        keyToken = key;
+        requestToken = request;
+        requestDigest = digest;
+        return this;
+    }
+
     /** Sets all four fields of a command that is not signed. */
     public CommandHeader set(int senderId, int epoch, long sequence, long timestampNs) {
         this.senderId = senderId;
         this.epoch = epoch;
         this.sequence = sequence;
         this.timestampNs = timestampNs;
+        bounded(Long.MAX_VALUE, 0, 0, 0);
         // Storing a reference costs the collector's barrier.
         return signedBytes == null && signature == null ? this : signed(null, null);
     }

@@ -62,7 +62,7 @@ public final class Exchange {
 
     /** Enters an order: checked, reserved, accepted, matched; each fill cleared at once; the rest rests or ends. */
     public void submitOrder(CommandHeader header, OrderEntry order) {
-        if (envelope.beginOrders(header, order.accountId)) {
+        if (envelope.beginEntry(header, order)) {
             RejectReason reason = venue.trading.intake().enter(header.senderId, order, envelope.nowNs());
             if (venue.trading.intake().isRepeated()) {
                 envelope.finishRepeated(venue.trading.intake().orderId());
@@ -207,7 +207,7 @@ public final class Exchange {
             return;
         }
         open(limits);
-        envelope.open(venue.senders);
+        envelope.open(venue);
         events.venueOpened(header.senderId, limits);
         finish(RejectReason.NONE);
     }
@@ -385,7 +385,7 @@ public final class Exchange {
             open(LimitRows.read(reader));
             venue.protocol.restore(known);
             venue.readFrom(reader);
-            envelope.restore(venue.senders);
+            envelope.restore(venue);
             image.readFrom(reader, known);
             clock.readTimestamp(reader);
         }

@@ -20,8 +20,13 @@ final class Senders {
 
     private static final int LEAST_IDS = 64;
 
+    // Flags of a snapshot. One without requests keeps the form that earlier protocol versions have.
+    private static final int KEYED = 1;
+    private static final int HAS_REQUESTS = 2;
+
     private final int commandWindow;
     private final Grants grants = new Grants();
+    private final AcceptedRequests requests = new AcceptedRequests();
     /** As long as the highest id so far needs. */
     private Sender[] byId = new Sender[LEAST_IDS];
 
@@ -66,6 +71,10 @@ final class Senders {
         isKeyed = true;
     }
 
+    AcceptedRequests requests() {
+        return requests;
+    }
+
     Grants grants() {
         return grants;
     }
@@ -105,7 +114,10 @@ final class Senders {
 
     void writeTo(SnapshotWriter writer) {
         writer.section("senders");
-        writer.writeInt(isKeyed ? 1 : 0);
+        writer.writeInt((isKeyed ? KEYED : 0) | (requests.isEmpty() ? 0 : HAS_REQUESTS));
+        if (!requests.isEmpty()) {
+            requests.writeTo(writer);
+        }
         writer.writeInt(count);
         for (int i = 0; i < count; i++) {
             writer.writeInt(inOrder[i].senderId());
@@ -118,7 +130,10 @@ final class Senders {
 
     void readFrom(SnapshotReader reader) {
         reader.section("senders");
-        boolean wasKeyed = reader.readInt() != 0;
+        int flags = reader.readInt();
+        if ((flags & HAS_REQUESTS) != 0) {
+            requests.readFrom(reader);
+        }
         int senders = reader.readInt();
         for (int i = 0; i < senders; i++) {
             int senderId = reader.readInt();
@@ -127,7 +142,7 @@ final class Senders {
             setKey(senderId, KeySnapshot.read(reader));
             byId[senderId].window().readFrom(reader);
         }
-        isKeyed = wasKeyed;
+        isKeyed = (flags & KEYED) != 0;
     }
 
     /** For a {@link TwinAccess twin} only: nobody signs, and no operator is left to approve anything. */

@@ -12,8 +12,9 @@ import org.calx.model.KeyTerms;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
 import org.calx.model.RejectReason;
+import org.calx.model.internal.Tokens;
 
-/** The keys by which programs and people sign in. Each has a row, whose number orders snapshots and state images. Not on the order path. */
+/** The keys by which programs and people sign in. Each has a row, whose number orders snapshots and state images. Only {@link #findLive} is on the order path. */
 public final class ApiKeys {
     /** Keys per account that {@code RegisterApiKey} has room for, on average over the venue. */
     public static final int KEYS_PER_ACCOUNT = 4;
@@ -34,6 +35,7 @@ public final class ApiKeys {
     private final Map<String, Integer> rowsById = new TreeMap<>();
     private final AccountRows<Integer> rowsByAccount = new AccountRows<>();
     private final Map<Integer, KeyTerms> termsByRow = new TreeMap<>();
+    private final KeyIndex byToken = new KeyIndex();
 
     /** An empty table for {@link #KEYS_PER_ACCOUNT} keys per account. */
     public ApiKeys(int maxAccounts) {
@@ -117,6 +119,7 @@ public final class ApiKeys {
     public void create(int row, ApiKey key, KeyTerms terms) {
         put(row, key);
         termsByRow.put(row, terms);
+        byToken.expireAt(row, terms.expiresMs());
     }
 
     /**
@@ -137,6 +140,7 @@ public final class ApiKeys {
             rowsById.remove(keys.set(row, key).keyId());
         }
         rowsById.put(key.keyId(), row);
+        byToken.put(row, Tokens.of(key.keyId()));
         rowsByAccount.put(key.accountId(), row, row);
     }
 
@@ -144,6 +148,12 @@ public final class ApiKeys {
     public ApiKey find(String keyId) {
         Integer row = rowsById.get(keyId);
         return row == null ? null : keys.get(row);
+    }
+
+    /** The key whose id has this token; null if it is unknown, revoked or expired. */
+    public ApiKey findLive(long token, long nowMs) {
+        int row = byToken.find(token, nowMs);
+        return row == KeyIndex.NONE || keys.get(row).isRevoked() ? null : keys.get(row);
     }
 
     /** An account's keys that are not revoked. */
@@ -250,6 +260,7 @@ public final class ApiKeys {
                     row,
                     new KeyTerms(
                             kind, verifier, reader.readLong(), reader.readInt(), reader.readText(), reader.readText()));
+            byToken.expireAt(row, termsByRow.get(row).expiresMs());
         }
     }
 }

@@ -16,6 +16,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import org.calx.api.client.CommandBatch;
 import org.calx.api.client.EncodedCommand;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.ExchangeCommands;
@@ -172,8 +173,10 @@ final class Requests {
     }
 
     private void send(Request request, EncodedCommand command, Inbox inbox) {
+        ExchangeClient bounded =
+                client.within(request.message().remainingNs(), request.message().keyId(), "");
         try {
-            client.sendRecorded(command, (epoch, sequence) -> {
+            bounded.sendRecorded(command, (epoch, sequence) -> {
                 CommandNumber number = new CommandNumber(client.senderId(), epoch, sequence);
                 store(request, number);
                 commit.run();
@@ -210,6 +213,8 @@ final class Requests {
         if (reason == RejectReason.NONE) {
             journal.remove(PREFIX + request.id());
             handlers.get(request.type()).complete(request, execution);
+        } else if (reason == CommandBatch.EXPIRED && request.message().remainingNs() <= 0) {
+            reject(request, Rejection.of(RejectReason.DEADLINE_PASSED));
         } else if (handlers.get(request.type()).retries(request, reason)) {
             Inbox inbox = inboxes.computeIfAbsent(request.session().id(), _ -> new Inbox());
             store(request, new CommandNumber(0, 0, 0));

@@ -1,6 +1,7 @@
 package org.calx.fix.message;
 
 import java.net.ProtocolException;
+import org.calx.api.internal.env.Environment;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 import quickfix.MessageUtils;
@@ -15,6 +16,9 @@ public final class Inbound extends Message {
     private long guardNumber;
     private String keyId = "";
     private long receivedNs;
+
+    /** One that was restored after a restart is late at once. */
+    private long deadlineNs = Environment.nanoTime();
 
     /**
      * Parses a message. Errors in its fields are left for the session to reject.
@@ -82,6 +86,16 @@ public final class Inbound extends Message {
     /** When it was read, in nanoseconds since 1970. */
     public long receivedNs() {
         return receivedNs;
+    }
+
+    /** For how long it may still take effect; not positive once it is late. */
+    public long remainingNs() {
+        return deadlineNs - Environment.nanoTime();
+    }
+
+    /** Lets it take effect for so long from now. */
+    public void setTimeoutNs(long timeoutNs) {
+        deadlineNs = Environment.nanoTime() + timeoutNs;
     }
 
     public void setArrival(String keyId, long receivedNs) {

@@ -166,6 +166,7 @@ final class Connection implements Subscriber, Runnable {
     private void admit(Inbound message) {
         Identity identity = caller.identity();
         message.setArrival(identity == null ? "" : identity.keyId(), SystemEpochNanoClock.INSTANCE.nanoTime());
+        message.setTimeoutNs(host.dispatcher().timeoutNs());
         message.setGuardNumber(caller.guards().number(session.accountId()));
         RequestType type = RequestType.of(message.type());
         boolean isSubscription = type == RequestType.SECURITY_STATUS

@@ -48,7 +48,10 @@ final class ClearingTypes {
                     value = "What it is for, which decides whether client money may move.",
                     byDefault = "other",
                     values = {"fees", "margin", "settlement", "other"})
-            String purpose) {}
+            String purpose,
+
+            @Field(value = FundsTypes.REQUEST_ID, min = 1, max = 64)
+            Optional<String> requestId) {}
 
     record TransferReceipt(
             @Field("Currency.") String currency,
@@ -59,7 +62,10 @@ final class ClearingTypes {
     record GiveUpRequest(
             @JsonUnwrapped ByInstrument byInstrument,
             @JsonUnwrapped Size size,
-            @Field("The account that is to take the lots.") int destination) {}
+            @Field("The account that is to take the lots.") int destination,
+
+            @Field(value = FundsTypes.REQUEST_ID, min = 1, max = 64)
+            Optional<String> requestId) {}
 
     record GiveUpId(@Field("The offer's id.") long giveUpId) {}
 
@@ -87,7 +93,10 @@ final class ClearingTypes {
 
     record ExerciseRequest(
             @JsonUnwrapped ByInstrument byInstrument,
-            @JsonUnwrapped Size size) {}
+            @JsonUnwrapped Size size,
+
+            @Field(value = FundsTypes.REQUEST_ID, min = 1, max = 64)
+            Optional<String> requestId) {}
 
     record InstructionRequest(
             @JsonUnwrapped ByInstrument byInstrument,

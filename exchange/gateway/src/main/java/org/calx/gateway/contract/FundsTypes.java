@@ -12,6 +12,8 @@ import org.calx.service.method.Field;
 
 /** Payments, the transaction log and settlements. */
 final class FundsTypes {
+    static final String REQUEST_ID = "Your id of this request. Once it has been accepted, a repeat does nothing more.";
+
     private FundsTypes() {}
 
     record SettlementCurrency(
@@ -27,7 +29,9 @@ final class FundsTypes {
             BigDecimal amount,
 
             @Field(value = "The bank account to pay to.", min = 1, max = 64)
-            String address) {}
+            String address,
+
+            @Field(value = REQUEST_ID, min = 1, max = 64) Optional<String> requestId) {}
 
     record ByWithdrawal(
             @Field("Ignored; Deribit requires it.") Optional<String> currency,

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
 import org.calx.gateway.rpc.ErrorCode;
 import org.calx.gateway.rpc.RpcException;
@@ -26,6 +27,7 @@ import org.calx.service.method.ServiceDeclaration;
 import org.calx.service.method.Wire;
 import org.calx.support.internal.http.BulkRequest;
 import org.calx.support.internal.tls.HostTls;
+import org.calx.support.internal.transport.ServiceClock;
 import tools.jackson.databind.JsonNode;
 
 /** One service as the gateway sees it: what it last declared, whether it is available, and calls to it. Thread-safe. */
@@ -38,6 +40,7 @@ public final class ServiceLink {
     private final Duration callTimeout;
     private final LongSupplier lastEvent;
     private final Semaphore inFlight = new Semaphore(MAX_CALLS_IN_FLIGHT);
+    private final ServiceClock clock = new ServiceClock();
     private volatile ServiceDeclaration declaration;
     private volatile Wire.Standing standing = Wire.Standing.ANY;
     private volatile URI activeUrl;
@@ -90,12 +93,12 @@ public final class ServiceLink {
         if (url == null) {
             return CompletableFuture.failedFuture(unavailable());
         }
-        HttpRequest request = HttpRequest.newBuilder(url.resolve(Wire.CALL_PATH))
+        long endNs = Environment.nanoTime() + callTimeout.toNanos();
+        HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(Wire.CALL_PATH))
                 .header("Authorization", "Bearer " + endpoint.token())
                 .header(Wire.AFTER_EVENT, Long.toString(lastEvent.getAsLong()))
                 .timeout(callTimeout)
-                .POST(HttpRequest.BodyPublishers.ofByteArray(ApiJson.MAPPER.writeValueAsBytes(call)))
-                .build();
+                .POST(HttpRequest.BodyPublishers.ofByteArray(ApiJson.MAPPER.writeValueAsBytes(call)));
         if (!inFlight.tryAcquire()) {
             return CompletableFuture.failedFuture(new RpcException(
                     ErrorCode.SERVICE_UNAVAILABLE,
@@ -103,7 +106,10 @@ public final class ServiceLink {
                             .formatted(MAX_CALLS_IN_FLIGHT, endpoint.name())));
         }
         return Waits.orTimeout(
-                        http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()),
+                        send(request, endNs)
+                                .thenCompose(first -> first.statusCode() == ServiceClock.LATE
+                                        ? send(request, endNs)
+                                        : CompletableFuture.completedFuture(first)),
                         callTimeout.toMillis(),
                         TimeUnit.MILLISECONDS)
                 .handle((response, failure) -> {
@@ -112,6 +118,16 @@ public final class ServiceLink {
                         throw explain(failure instanceof CompletionException ? failure.getCause() : failure);
                     }
                     return result(response);
+                });
+    }
+
+    private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest.Builder request, long endNs) {
+        request.setHeader(ServiceClock.DEADLINE, clock.deadline(endNs));
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+                .thenApply(response -> {
+                    clock.onAnswer(
+                            response.headers().firstValue(ServiceClock.TIME).orElse(null));
+                    return response;
                 });
     }
 
@@ -137,13 +153,15 @@ public final class ServiceLink {
         }
         return new RpcException(
                 ErrorCode.TIMEOUT,
-                "no answer from the %s service within %d ms; the call may still take effect"
+                "no answer from the %s service within %d ms; the call may have taken effect, but will not begin later"
                         .formatted(endpoint.name(), callTimeout.toMillis()));
     }
 
     private JsonNode result(HttpResponse<byte[]> response) {
         int status = response.statusCode();
-        if (status == HttpURLConnection.HTTP_UNAVAILABLE || status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+        if (status == HttpURLConnection.HTTP_UNAVAILABLE
+                || status == HttpURLConnection.HTTP_UNAUTHORIZED
+                || status == ServiceClock.LATE) {
             throw unavailable();
         }
         if (status != HttpURLConnection.HTTP_OK) {

@@ -72,11 +72,17 @@ public final class Guards implements EventReader {
     /** Goes on with a session, and guards what the connection enters from now on with it. */
     public CompletableFuture<CommandOutcome> resume(
             ConnectionGuards guards, Subscriber connection, int accountId, long sessionId) {
+        return resume(guards, connection, accountId, sessionId, client);
+    }
+
+    /** The same through a bounded view of the gateway's client, so that a late command cannot take the session from another gateway. */
+    public CompletableFuture<CommandOutcome> resume(
+            ConnectionGuards guards, Subscriber connection, int accountId, long sessionId, ExchangeClient sender) {
         return hold(
                 guards,
                 connection,
                 accountId,
-                number -> client.resumeSession(accountId, number, sessionId),
+                number -> sender.resumeSession(accountId, number, sessionId),
                 counts::countResumed);
     }
 

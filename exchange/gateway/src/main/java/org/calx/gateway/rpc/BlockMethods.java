@@ -54,8 +54,8 @@ final class BlockMethods {
         BlockTerms terms = terms(call.params());
         String nonce = nonce(call.params());
         int accountId = call.identity().accountId();
-        return OrderCommands.send(() ->
-                        context.client().proposeBlock(accountId, terms, ShortText.high(nonce), ShortText.low(nonce)))
+        return OrderCommands.send(() -> context.clientFor(call)
+                        .proposeBlock(accountId, terms, ShortText.high(nonce), ShortText.low(nonce)))
                 .thenApply(outcome -> {
                     accepted(outcome);
                     return Json.object().put("signature", Long.toString(outcome.reference()));
@@ -66,11 +66,11 @@ final class BlockMethods {
         BlockTerms terms = terms(call.params());
         String nonce = nonce(call.params());
         if (CappedTerms.HOUSE.equals(call.params().text(SIGNATURE))) {
-            return new HouseSwap(context, call.identity().accountId()).execute(terms, nonce);
+            return new HouseSwap(context, call.identity().accountId()).execute(call, terms, nonce);
         }
         long blockId = call.params().whole(SIGNATURE);
         int accountId = call.identity().accountId();
-        return OrderCommands.send(() -> context.client()
+        return OrderCommands.send(() -> context.clientFor(call)
                         .confirmBlock(accountId, blockId, terms, ShortText.high(nonce), ShortText.low(nonce)))
                 .thenCompose(outcome -> {
                     accepted(outcome);
@@ -81,7 +81,7 @@ final class BlockMethods {
     private CompletionStage<JsonNode> withdraw(Call call) {
         long blockId = call.params().whole("signature");
         int accountId = call.identity().accountId();
-        return OrderCommands.send(() -> context.client().withdrawBlock(accountId, blockId))
+        return OrderCommands.send(() -> context.clientFor(call).withdrawBlock(accountId, blockId))
                 .thenApply(outcome -> {
                     accepted(outcome);
                     return Json.text("ok");

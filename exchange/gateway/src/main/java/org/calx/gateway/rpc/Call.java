@@ -1,5 +1,6 @@
 package org.calx.gateway.rpc;
 
+import org.calx.api.internal.env.Environment;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.session.Session;
 import org.calx.service.method.Access;
@@ -11,14 +12,17 @@ public final class Call {
     private final Session session;
     private final Identity identity;
     private final Params params;
+    private final long deadlineNs;
     private volatile Runnable afterAnswer = () -> {};
 
     /**
      * @param session who calls
      * @param identity in whose name, null for nobody; a private method has one
      * @param params with what
+     * @param deadlineNs by the monotonic clock, from when it may no longer take effect
      */
-    Call(Session session, Identity identity, Params params) {
+    Call(Session session, Identity identity, Params params, long deadlineNs) {
+        this.deadlineNs = deadlineNs;
         this.session = session;
         this.identity = identity;
         this.params = params;
@@ -34,6 +38,11 @@ public final class Call {
 
     public Params params() {
         return params;
+    }
+
+    /** For how long it may still take effect; not positive once it is late. */
+    long remainingNs() {
+        return deadlineNs - Environment.nanoTime();
     }
 
     /** Who calls, as a service learns it in a method with this access. */
@@ -59,7 +68,7 @@ public final class Call {
 
     /** The same caller with other parameters, for a method that is a special case of another. */
     Call with(Params other) {
-        return new Call(session, identity, other);
+        return new Call(session, identity, other, deadlineNs);
     }
 
     /** Sets what is to happen when the answer's turn to be written has come, before anyone can have read it. */

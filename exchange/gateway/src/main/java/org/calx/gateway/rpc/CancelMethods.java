@@ -35,8 +35,8 @@ final class CancelMethods {
 
     private CompletionStage<? extends JsonNode> cancel(Call call) {
         long orderId = call.params().orderId();
-        return OrderCommands.send(
-                        () -> context.client().cancelOrder(call.identity().accountId(), orderId))
+        return OrderCommands.send(() ->
+                        context.clientFor(call).cancelOrder(call.identity().accountId(), orderId))
                 .thenCompose(outcome -> context.loop().ask(() -> {
                     if (outcome.reason() == RejectReason.UNKNOWN_ORDER) {
                         return commands.notOpen(call, orderId);
@@ -71,8 +71,8 @@ final class CancelMethods {
         // This much every venue can do, whatever its protocol version.
         boolean isOld = wanted.equals(new OrderSelection(wanted.instrumentId(), 0, 0, 0, 0, 0, 0, ""));
         return OrderCommands.send(() -> isOld
-                        ? context.client().massCancel(accountId, wanted.instrumentId())
-                        : context.client().cancelOrders(accountId, wanted))
+                        ? context.clientFor(call).massCancel(accountId, wanted.instrumentId())
+                        : context.clientFor(call).cancelOrders(accountId, wanted))
                 .thenCompose(outcome -> {
                     if (outcome.reason() == RejectReason.LATER_PROTOCOL_VERSION && wanted.sessionId() == 0) {
                         return cancelFound(call, wanted);
@@ -95,7 +95,7 @@ final class CancelMethods {
                         .filter(wanted)
                         .map(order -> order.orderId)
                         .toList()))
-                .thenCompose(orderIds -> cancelEach(call.identity().accountId(), orderIds))
+                .thenCompose(orderIds -> cancelEach(call, orderIds))
                 .thenApply(Json::number);
     }
 
@@ -105,15 +105,15 @@ final class CancelMethods {
     }
 
     /** Cancels some orders after the other, so that many do not fill the gateway's queue. @return how many still worked */
-    private CompletionStage<Long> cancelEach(int accountId, List<Long> orderIds) {
+    private CompletionStage<Long> cancelEach(Call call, List<Long> orderIds) {
         if (orderIds.isEmpty()) {
             return CompletableFuture.completedStage(0L);
         }
         int now = Math.min(AT_ONCE, orderIds.size());
         CompletionStage<Long> cancelled = CompletableFuture.completedStage(0L);
         for (long orderId : orderIds.subList(0, now)) {
-            CompletionStage<Long> one = OrderCommands.send(
-                            () -> context.client().cancelOrder(accountId, orderId))
+            CompletionStage<Long> one = OrderCommands.send(() ->
+                            context.clientFor(call).cancelOrder(call.identity().accountId(), orderId))
                     .thenApply(outcome -> {
                         if (outcome.reason() != RejectReason.UNKNOWN_ORDER) {
                             commands.accepted(outcome);
@@ -122,8 +122,8 @@ final class CancelMethods {
                     });
             cancelled = cancelled.thenCombine(one, Long::sum);
         }
-        return cancelled.thenCompose(done ->
-                cancelEach(accountId, orderIds.subList(now, orderIds.size())).thenApply(more -> done + more));
+        return cancelled.thenCompose(
+                done -> cancelEach(call, orderIds.subList(now, orderIds.size())).thenApply(more -> done + more));
     }
 
     /** The event stream does not tell a quote from another order of a protection group, so both are cancelled. */

@@ -46,6 +46,9 @@ public final class Dispatcher {
     private final Timeouts timeouts;
     private final SensitiveCalls sensitive;
     private final OwnWrites ownWrites;
+    private final CallerCheck callers;
+    private final LeaderWatch leader;
+    private final long timeoutNs;
     private volatile RequestMetrics requestMetrics;
 
     public Dispatcher(MethodRegistry methods, RpcContext context, RateLimiter rates, GatewayLimits limits) {
@@ -58,7 +61,20 @@ public final class Dispatcher {
                 new ReadBarrier(context.client(), overload),
                 () -> context.loop().isRunning() && signIns.hasCurrentKeys.getAsBoolean());
         guesses = new Guesses(Environment::nanoTime);
-        timeouts = new Timeouts(limits.answerWithin().toNanos());
+        callers = new CallerCheck(context);
+        leader = new LeaderWatch(context.client());
+        timeoutNs = limits.answerWithin().toNanos();
+        timeouts = new Timeouts(timeoutNs);
+    }
+
+    /** How long after its arrival a request can take effect. */
+    public long timeoutNs() {
+        return timeoutNs;
+    }
+
+    /** Called in each round of the exchange loop. */
+    public void tick() {
+        leader.tick(Environment.nanoTime());
     }
 
     /** From now on serves public data only, and logs why. */
@@ -334,13 +350,14 @@ public final class Dispatcher {
     }
 
     private Call call(Session session, Method method, Params params) {
+        long deadlineNs = Environment.nanoTime() + timeoutNs;
         Identity identity = admit(session, method, params);
         if (!OwnWrites.isTrading(method)) {
             ownWrites.await(method);
             // The events that it waited for may have revoked the key.
-            identity = identity(session, params, method.access());
+            identity = callers.identity(session, params, method.access());
         }
-        return new Call(session, identity, params);
+        return new Call(session, identity, params, deadlineNs);
     }
 
     private Identity admit(Session session, Method method, Params params) {
@@ -348,6 +365,7 @@ public final class Dispatcher {
             throw new RpcException(ErrorCode.WEBSOCKET_ONLY, method.name() + " needs a WebSocket");
         }
         rates.count(caller(session, method, params), method.weight());
+        leader.admit(method);
         overload.admit(method);
         if (method.name().equals(SIGN_IN)
                 || method.name().startsWith("public/identity.")
@@ -355,30 +373,7 @@ public final class Dispatcher {
                 || method.name().equals("public/calx.sign_in_operator")) {
             signIns.pass();
         }
-        return identity(session, params, method.access());
-    }
-
-    /** Who signed a connection in keeps its rights until it ends; other tokens end with their time. */
-    private Identity identity(Session session, Params params, Method.Access access) {
-        if (access == Method.Access.OPERATOR_WEBSOCKET) {
-            OperatorMethods.requireOperator(session, context);
-        }
-        Identity identity = session.identity();
-        if (!access.isPrivate()) {
-            return identity;
-        }
-        if (params.has("access_token") && !session.isSignedInBy(params.text("access_token"))) {
-            identity = context.authenticator().byToken(params.text("access_token"));
-        }
-        if (identity == null) {
-            throw new RpcException(ErrorCode.AUTHORIZATION_REQUIRED, "sign in with public/auth first");
-        }
-        context.authenticator().checks().requireUsable(identity, session.address());
-        if (!access.declared().isGrantedBy(identity.scopes())) {
-            throw new RpcException(
-                    ErrorCode.FORBIDDEN, "needs scope " + access.declared().scope());
-        }
-        return identity;
+        return callers.identity(session, params, method.access());
     }
 
     /** An error for a request that is not run, with its id if it has one. */

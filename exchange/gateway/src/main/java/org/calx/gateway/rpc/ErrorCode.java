@@ -23,7 +23,7 @@ public enum ErrorCode {
     TIMEOUT(
             13_888,
             "timed_out",
-            "No answer in time; a command may still take effect: look at the orders, or send it again with its"
+            "No answer in time; a command may have taken effect, but will not do so later: look at the orders, or send it again with its"
                     + " `client_order_id`. With the reason `DEADLINE_PASSED`, it was not executed."),
     INTERNAL_ERROR(11_094, "internal_server_error", "The gateway failed."),
     WEBSOCKET_ONLY(10_030, "must_be_websocket_request", "The method needs a WebSocket."),

@@ -17,7 +17,7 @@ record HouseSwap(RpcContext context, int accountId) {
     private static final long POLL_MS = 50;
     private static final int MAX_POLLS = 60;
 
-    CompletionStage<JsonNode> execute(BlockTerms terms, String nonce) {
+    CompletionStage<JsonNode> execute(Call call, BlockTerms terms, String nonce) {
         boolean isCapped = context.listings()
                 .byId(terms.instrumentId())
                 .filter(first -> CappedTerms.isCapped(first.spec))
@@ -27,8 +27,8 @@ record HouseSwap(RpcContext context, int accountId) {
                     "counterparty_signature",
                     "can be house only for a capped hedge, with swap_months and the nonce house");
         }
-        return OrderCommands.send(() ->
-                        context.client().proposeBlock(accountId, terms, ShortText.high(nonce), ShortText.low(nonce)))
+        return OrderCommands.send(() -> context.clientFor(call)
+                        .proposeBlock(accountId, terms, ShortText.high(nonce), ShortText.low(nonce)))
                 .thenCompose(outcome -> {
                     new OrderCommands(context).accepted(outcome, "trades", "this venue clears no blocks yet");
                     return await(outcome.reference(), MAX_POLLS);
@@ -37,6 +37,7 @@ record HouseSwap(RpcContext context, int accountId) {
 
     private CompletionStage<JsonNode> await(long blockId, int pollsLeft) {
         if (pollsLeft == 0) {
+            // The offer must not outlive the call, so its withdrawal has no deadline.
             return OrderCommands.send(() -> context.client().withdrawBlock(accountId, blockId))
                     .thenCompose(_ -> traded(blockId))
                     .thenApply(

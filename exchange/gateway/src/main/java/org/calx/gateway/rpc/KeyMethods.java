@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
 import org.calx.gateway.auth.Identity;
 import org.calx.gateway.auth.IpRanges;
 import org.calx.gateway.auth.KeyChecks;
@@ -68,12 +69,13 @@ final class KeyMethods {
     }
 
     /** For whom a key is created, and the most that it may have. @param keyId the caller's; empty for an operator's signing key */
-    private record Issuer(int accountId, int scopes, KeyTerms bounds, String keyId) {}
+    private record Issuer(Call call, int accountId, int scopes, KeyTerms bounds, String keyId) {}
 
     private Issuer owner(Call call) {
         KeyTerms own = checks.requireLive(call.identity().keyId());
         owners().require(call.identity(), call.identity().keyId());
         return new Issuer(
+                call,
                 call.identity().accountId(),
                 call.identity().scopes(),
                 own.kind() == KeyKind.SESSION ? KeyTerms.NONE : own,
@@ -112,6 +114,7 @@ final class KeyMethods {
         boolean isStaff = call.identity() != null
                 && Access.OPERATOR.isGrantedBy(call.identity().scopes());
         return new Issuer(
+                call,
                 (int) accountId,
                 ApiKey.CUSTOMER_SCOPES,
                 KeyTerms.NONE,
@@ -128,7 +131,7 @@ final class KeyMethods {
     private CompletionStage<JsonNode> removeAsOperator(Call call) {
         requireOperator(call);
         ApiKey key = context.mirror().keys().find(call.params().text("id")).orElseThrow(KeyMethods::notFound);
-        return revoke(key, call.params().flag("cancel", false)).thenApply(_ -> Json.text("ok"));
+        return revoke(call, key, call.params().flag("cancel", false)).thenApply(_ -> Json.text("ok"));
     }
 
     private CompletionStage<ObjectNode> create(Params params, Issuer issuer) {
@@ -188,7 +191,9 @@ final class KeyMethods {
         boolean isOwn = old.keyId().equals(issuer.keyId());
         CompletionStage<ObjectNode> issued = issue(
                 issuer, old.scopes(), terms(call.params(), terms.expiresMs(), terms.allowedIps()), version(old), isOwn);
-        return isOwn ? issued : issued.thenCompose(created -> revoke(old, false).thenApply(_ -> created));
+        return isOwn
+                ? issued
+                : issued.thenCompose(created -> revoke(call, old, false).thenApply(_ -> created));
     }
 
     private CompletionStage<JsonNode> remove(Call call) {
@@ -201,7 +206,7 @@ final class KeyMethods {
         if (cancel && !manages && !caller.mayTrade()) {
             throw new RpcException(ErrorCode.FORBIDDEN, "cancel needs scope " + Access.TRADE.scope());
         }
-        return revoke(find(call), cancel).thenApply(_ -> Json.text("ok"));
+        return revoke(call, find(call), cancel).thenApply(_ -> Json.text("ok"));
     }
 
     private CompletionStage<ArrayNode> listOwn(Identity caller) {
@@ -237,7 +242,7 @@ final class KeyMethods {
                                     "is required, as this gateway has no master key")));
         }
         return send(() -> issuer.keyId().isEmpty()
-                        ? context.client()
+                        ? client(issuer.call())
                                 .createApiKey(
                                         key.accountId(),
                                         scopes,
@@ -247,7 +252,7 @@ final class KeyMethods {
                                         0,
                                         key.keyId(),
                                         terms.allowedIps())
-                        : context.client()
+                        : client(issuer.call())
                                 .createChildApiKey(
                                         key.accountId(),
                                         scopes,
@@ -278,8 +283,8 @@ final class KeyMethods {
         }
     }
 
-    private CompletionStage<CommandOutcome> revoke(ApiKey key, boolean cancel) {
-        return send(() -> context.client().revokeApiKey(key.accountId(), cancel, key.keyId()));
+    private CompletionStage<CommandOutcome> revoke(Call call, ApiKey key, boolean cancel) {
+        return send(() -> client(call).revokeApiKey(key.accountId(), cancel, key.keyId()));
     }
 
     private CompletionStage<CommandOutcome> send(Supplier<CompletableFuture<CommandOutcome>> command) {
@@ -289,6 +294,10 @@ final class KeyMethods {
                     commands.accepted(outcome);
                     return outcome;
                 });
+    }
+
+    private ExchangeClient client(Call call) {
+        return call.session().operator() == null ? context.clientFor(call) : context.operatorClientFor(call);
     }
 
     private ApiKey find(Call call) {

@@ -28,7 +28,7 @@ final class KillSwitchMethods {
         call.params().text(PULLED);
         boolean pulled = call.params().flag(PULLED, false);
         int accountId = call.identity().accountId();
-        return OrderCommands.send(() -> context.client().setKillSwitch(accountId, pulled))
+        return OrderCommands.send(() -> context.clientFor(call).setKillSwitch(accountId, pulled))
                 .thenCompose(outcome -> {
                     commands.accepted(outcome, PULLED, "this venue has no kill switch yet");
                     return context.loop()

@@ -40,7 +40,7 @@ final class LivenessMethods {
         long graceNs = TimeUnit.MILLISECONDS.toNanos(grace(call.params()));
         int accountId = call.identity().accountId();
         if (isForAccount(call)) {
-            return ok(send(() -> context.client().setCancelOnDisconnect(accountId, true, graceNs)));
+            return ok(send(() -> context.clientFor(call).setCancelOnDisconnect(accountId, true, graceNs)));
         }
         Session session = connected(call);
         if (session.guards().current(accountId).isPresent()) {
@@ -60,7 +60,7 @@ final class LivenessMethods {
     private CompletionStage<JsonNode> disable(Call call) {
         int accountId = call.identity().accountId();
         if (isForAccount(call)) {
-            return ok(send(() -> context.client().setCancelOnDisconnect(accountId, false, 0)));
+            return ok(send(() -> context.clientFor(call).setCancelOnDisconnect(accountId, false, 0)));
         }
         Session session = connected(call);
         CompletionStage<JsonNode> answer = CompletableFuture.completedStage(Json.text("ok"));
@@ -98,7 +98,8 @@ final class LivenessMethods {
         long sessionId = call.params().whole("session_id");
         int accountId = call.identity().accountId();
         Session session = connected(call);
-        return send(() -> context.guards().resume(session.guards(), session.connection(), accountId, sessionId))
+        return send(() -> context.guards()
+                        .resume(session.guards(), session.connection(), accountId, sessionId, context.clientFor(call)))
                 .thenApply(outcome -> {
                     accepted(outcome);
                     return connection(session.guards().current(accountId));
@@ -113,7 +114,7 @@ final class LivenessMethods {
         }
         int accountId = call.identity().accountId();
         long durationNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        return send(() -> context.client().cancelAllAfter(accountId, durationNs))
+        return send(() -> context.clientFor(call).cancelAllAfter(accountId, durationNs))
                 .thenApply(outcome -> {
                     accepted(outcome);
                     long nowMs = TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs());

@@ -52,8 +52,8 @@ final class MassQuoteMethod {
         return context.loop()
                 .ask(() -> QuoteGroupMethods.find(context.account(call.identity()), group)
                         .number())
-                .thenCompose(number -> OrderCommands.send(() ->
-                        context.client().massQuote(new MassQuote(accountId, number, sessionNumber, postOnly, quotes))))
+                .thenCompose(number -> OrderCommands.send(() -> context.clientFor(call)
+                        .massQuote(new MassQuote(accountId, number, sessionNumber, postOnly, quotes))))
                 .thenCompose(outcome -> {
                     commands.accepted(outcome);
                     return context.loop()

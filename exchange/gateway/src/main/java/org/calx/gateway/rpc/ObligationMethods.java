@@ -100,7 +100,7 @@ final class ObligationMethods {
                 .filter(known -> known.name().equalsIgnoreCase(word))
                 .findFirst()
                 .orElseThrow(() -> RpcException.invalid("purpose", "must be fees, margin, settlement or other"));
-        return send(client -> client.transferCash(accountId, fromId, toId, micros, currency, purpose))
+        return send(call, client -> client.transferCash(accountId, fromId, toId, micros, currency, purpose))
                 .thenApply(outcome -> Json.object()
                         .put("currency", currency.name())
                         .put(AMOUNT, Json.micros(micros))
@@ -112,26 +112,26 @@ final class ObligationMethods {
         int instrumentId = instrumentId(call);
         long lots = OrderNumbers.lots(call.params());
         int takerId = count(call.params(), "destination");
-        return send(client -> client.giveUp(call.identity().accountId(), instrumentId, lots, takerId))
+        return send(call, client -> client.giveUp(call.identity().accountId(), instrumentId, lots, takerId))
                 .thenApply(outcome -> Json.object().put("give_up_id", outcome.reference()));
     }
 
     private CompletionStage<JsonNode> takeUp(Call call) {
         long giveUpId = call.params().whole("give_up_id");
         boolean accepted = call.params().flag("accepted", true);
-        return ok(client -> client.takeUp(call.identity().accountId(), giveUpId, accepted));
+        return ok(call, client -> client.takeUp(call.identity().accountId(), giveUpId, accepted));
     }
 
     private CompletionStage<JsonNode> exercise(Call call) {
         int instrumentId = instrumentId(call);
         long lots = OrderNumbers.lots(call.params());
-        return ok(client -> client.exerciseOption(call.identity().accountId(), instrumentId, lots));
+        return ok(call, client -> client.exerciseOption(call.identity().accountId(), instrumentId, lots));
     }
 
     private CompletionStage<JsonNode> instruct(Call call) {
         int instrumentId = instrumentId(call);
         long lots = call.params().has(AMOUNT) ? count(call.params(), AMOUNT) : -1;
-        return ok(client -> client.instructExercise(call.identity().accountId(), instrumentId, lots));
+        return ok(call, client -> client.instructExercise(call.identity().accountId(), instrumentId, lots));
     }
 
     private CompletionStage<JsonNode> setBackstop(Call call) {
@@ -143,8 +143,10 @@ final class ObligationMethods {
         if (micros < 0 || micros > Currency.MICROS || micros % MICROS_PER_BPS != 0) {
             throw RpcException.invalid("discount", "must be from 0 to 1, with at most four decimals");
         }
-        return ok(client -> client.setBackstop(
-                call.identity().accountId(), product.spec.productId(), lots, (int) (micros / MICROS_PER_BPS)));
+        return ok(
+                call,
+                client -> client.setBackstop(
+                        call.identity().accountId(), product.spec.productId(), lots, (int) (micros / MICROS_PER_BPS)));
     }
 
     private CompletionStage<JsonNode> setAllowance(Call call) {
@@ -152,8 +154,8 @@ final class ObligationMethods {
         Currency currency = AccountMethods.settlement(call.params().text("currency"), context);
         long micros = call.params().micros(AMOUNT);
         int accountId = call.identity().accountId();
-        Supplier<CompletionStage<JsonNode>> send = () ->
-                ok(ProtocolVersion.OPEN_VENUE, client -> client.setAllowance(accountId, agentId, micros, currency));
+        Supplier<CompletionStage<JsonNode>> send = () -> ok(
+                call, ProtocolVersion.OPEN_VENUE, client -> client.setAllowance(accountId, agentId, micros, currency));
         if (call.identity().mayTrade()) {
             return send.get();
         }
@@ -188,6 +190,7 @@ final class ObligationMethods {
             throw RpcException.invalid(AMOUNT, "must be at least 100, or 0 to end the guarantee");
         }
         return ok(
+                call,
                 ProtocolVersion.KEPT_PROMISES,
                 client -> client.giveGuarantee(guarantorId, accountId, currency, micros));
     }
@@ -213,25 +216,27 @@ final class ObligationMethods {
         return (int) number;
     }
 
-    private CompletionStage<JsonNode> ok(Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
-        return ok(ProtocolVersion.MEMBERS_AND_DELIVERY, command);
+    private CompletionStage<JsonNode> ok(
+            Call call, Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
+        return ok(call, ProtocolVersion.MEMBERS_AND_DELIVERY, command);
     }
 
     private CompletionStage<JsonNode> ok(
-            ProtocolVersion since, Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
-        return send(since, command).thenApply(outcome -> Json.text("ok"));
-    }
-
-    private CompletionStage<CommandOutcome> send(Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
-        return send(ProtocolVersion.MEMBERS_AND_DELIVERY, command);
+            Call call, ProtocolVersion since, Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
+        return send(call, since, command).thenApply(outcome -> Json.text("ok"));
     }
 
     private CompletionStage<CommandOutcome> send(
-            ProtocolVersion since, Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
+            Call call, Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
+        return send(call, ProtocolVersion.MEMBERS_AND_DELIVERY, command);
+    }
+
+    private CompletionStage<CommandOutcome> send(
+            Call call, ProtocolVersion since, Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
         return commands.sendSince(
                         since,
                         "this venue's clearing house does not do that yet",
-                        () -> command.apply(context.client()))
+                        () -> commands.sendOnce(call, command))
                 .thenApply(outcome -> {
                     commands.accepted(outcome);
                     return outcome;

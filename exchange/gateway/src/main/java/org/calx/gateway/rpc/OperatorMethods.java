@@ -73,13 +73,19 @@ final class OperatorMethods {
             throw RpcException.refused(RejectReason.SIGNATURE_INVALID);
         }
         Optional<String> reason = reason(call.params(), command, key);
-        return OrderCommands.send(() -> context.client().forward(command)).thenApply(outcome -> {
-            LivenessMethods.accepted(outcome);
-            reason.ifPresent(text -> context.notes().explain(command.haltedMarketId(), outcome.timestampNs(), text));
-            return Json.object()
-                    .put("timestamp", Prices.ms(outcome.timestampNs()))
-                    .put("proposal_id", outcome.reference() < 0 ? -outcome.reference() : null);
-        });
+        // A signed number has one attempt, so the deadline is taken from a fresh log time.
+        return new OrderCommands(context)
+                .upToDate()
+                .thenCompose(_ ->
+                        OrderCommands.send(() -> context.operatorClientFor(call).forward(command)))
+                .thenApply(outcome -> {
+                    LivenessMethods.accepted(outcome);
+                    reason.ifPresent(
+                            text -> context.notes().explain(command.haltedMarketId(), outcome.timestampNs(), text));
+                    return Json.object()
+                            .put("timestamp", Prices.ms(outcome.timestampNs()))
+                            .put("proposal_id", outcome.reference() < 0 ? -outcome.reference() : null);
+                });
     }
 
     private static SignedCommand read(Params params) {

@@ -2,8 +2,10 @@ package org.calx.gateway.rpc;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.calx.api.client.CommandOutcome;
+import org.calx.api.client.ExchangeClient;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.RefusalShape;
 import org.calx.gateway.shape.TickerShape;
@@ -15,6 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What the methods on orders have in common: how commands are sent, and what their refusals look like. */
 final class OrderCommands {
+    private static final String REQUEST_ID = "request_id";
+    private static final int MAX_REQUEST_ID_LENGTH = 64;
+
     private final RpcContext context;
 
     OrderCommands(RpcContext context) {
@@ -24,6 +29,27 @@ final class OrderCommands {
     /** Sends a command. @throws RpcException {@link ErrorCode#QUEUE_FULL} */
     static CompletionStage<CommandOutcome> send(Supplier<CompletableFuture<CommandOutcome>> command) {
         return LivenessMethods.send(command);
+    }
+
+    /** Sends a call's only command. If the call has a {@code request_id}, a repeat gets the outcome of the accepted one. */
+    CompletableFuture<CommandOutcome> sendOnce(
+            Call call, Function<ExchangeClient, CompletableFuture<CommandOutcome>> command) {
+        if (!call.params().has(REQUEST_ID)) {
+            return command.apply(context.clientFor(call));
+        }
+        String requestId = call.params().text(REQUEST_ID);
+        if (requestId.isEmpty() || requestId.length() > MAX_REQUEST_ID_LENGTH) {
+            throw RpcException.invalid(REQUEST_ID, "must have 1 to " + MAX_REQUEST_ID_LENGTH + " characters");
+        }
+        if (context.mirror().venue().protocolVersion() < ProtocolVersion.KEPT_PROMISES.number()) {
+            throw RpcException.ofParam(ErrorCode.NOT_IMPLEMENTED, REQUEST_ID, "is not offered at this venue yet");
+        }
+        return command.apply(context.clientFor(call, requestId)).thenApply(outcome -> {
+            if (outcome.reason() == RejectReason.DUPLICATE_CLIENT_ORDER_ID) {
+                throw RpcException.invalid(REQUEST_ID, "was already used with other parameters");
+            }
+            return outcome;
+        });
     }
 
     /** Completes when the views hold whatever reached the exchange before now, through whichever gateway. */

@@ -14,6 +14,9 @@ import org.calx.model.RejectReason;
 record OwnWrites(ReadBarrier barrier, BooleanSupplier followsLog) {
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(4);
 
+    /** How much longer a call waits once the exchange has been found silent. */
+    private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(6);
+
     /** For a wait after which the call goes on anyway. */
     private static final long MAX_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -44,17 +47,25 @@ record OwnWrites(ReadBarrier barrier, BooleanSupplier followsLog) {
                 barrier.await(true, MAX_DELAY_NS);
             }
         } else if (method.handler() instanceof ForwardedMethod) {
-            require(ErrorCode.SERVICE_UNAVAILABLE);
+            require(method, ErrorCode.SERVICE_UNAVAILABLE);
         } else if (method.weight() == Method.Weight.QUERY && !method.access().webSocketOnly()) {
-            require(ErrorCode.BUSY);
+            require(method, ErrorCode.BUSY);
         } else {
             barrier.await(false, MAX_DELAY_NS);
         }
     }
 
-    /** While the exchange is silent, customers can still read its last state and reach their jobs. */
-    private void require(ErrorCode otherwise) {
-        if (barrier.await(false, MAX_WAIT_NS) == ReadBarrier.State.BEHIND) {
+    /** A gateway that is cut off knows neither the account's state nor whether the key is still live. Operators may have to repair it. */
+    private void require(Method method, ErrorCode otherwise) {
+        boolean isPrivate = method.access().isPrivate();
+        ReadBarrier.State state = barrier.await(false, MAX_WAIT_NS);
+        if (state == ReadBarrier.State.SILENT && isPrivate) {
+            state = barrier.await(false, ELECTION_NS, true);
+        }
+        if (state == ReadBarrier.State.SILENT && isPrivate) {
+            throw LeaderWatch.refusal();
+        }
+        if (state == ReadBarrier.State.BEHIND) {
             throw new RpcException(otherwise, "the gateway is behind the exchange; the call had no effect, try again");
         }
     }

@@ -66,8 +66,8 @@ final class PaymentMethods {
                 .thenCompose(logged -> {
                     // The key may have been revoked while the service was answering.
                     context.authenticator().requireRegistered(call.identity());
-                    return OrderCommands.send(
-                            () -> context.client().requestWithdrawal(accountId, currency, amountMicros, logged));
+                    return OrderCommands.send(() -> commands.sendOnce(
+                            call, client -> client.requestWithdrawal(accountId, currency, amountMicros, logged)));
                 })
                 .thenCompose(outcome -> answer(outcome, accountId, outcome.reference()));
     }
@@ -86,7 +86,7 @@ final class PaymentMethods {
         return commands.sendSince(
                         ProtocolVersion.SPREADS_AND_PROTECTIONS,
                         "this venue takes no requests for withdrawals yet",
-                        () -> context.client().cancelWithdrawal(accountId, id))
+                        () -> context.clientFor(call).cancelWithdrawal(accountId, id))
                 .thenCompose(outcome -> answer(outcome, accountId, id));
     }
 
@@ -96,7 +96,8 @@ final class PaymentMethods {
                 .filter(withdrawal -> withdrawal.withdrawalId() == id)
                 .findFirst()
                 .map(PaymentShape::withdrawal)
-                .orElseThrow());
+                .orElseThrow(() -> RpcException.invalid(
+                        "request_id", "was already used for withdrawal " + id + ", which is no longer pending")));
     }
 
     private CompletionStage<ObjectNode> withdrawals(Call call) {

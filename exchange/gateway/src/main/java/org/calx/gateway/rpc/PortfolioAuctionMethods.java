@@ -51,7 +51,7 @@ final class PortfolioAuctionMethods {
         long auctionId = call.params().whole("auction_id");
         long amountMicros = call.params().micros(AMOUNT);
         int accountId = call.identity().accountId();
-        return OrderCommands.send(() -> context.client().bidForPortfolio(accountId, auctionId, amountMicros))
+        return OrderCommands.send(() -> context.clientFor(call).bidForPortfolio(accountId, auctionId, amountMicros))
                 .thenApply(outcome -> {
                     commands.accepted(outcome, "auction_id", "this venue auctions no portfolios yet");
                     return Json.object().put("auction_id", auctionId).put(AMOUNT, Json.micros(amountMicros));

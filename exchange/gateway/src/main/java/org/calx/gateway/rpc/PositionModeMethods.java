@@ -43,7 +43,7 @@ final class PositionModeMethods {
             return get(call);
         }
         int accountId = call.identity().accountId();
-        return OrderCommands.send(() -> context.client().setPositionMode(accountId, isApart))
+        return OrderCommands.send(() -> context.clientFor(call).setPositionMode(accountId, isApart))
                 .thenApply(outcome -> {
                     commands.accepted(outcome);
                     return result(isApart);

@@ -57,8 +57,8 @@ final class QuoteGroupMethods {
         int accountId = call.identity().accountId();
         long vegaMicros = limits.isNone() ? 0 : decimal(params, VEGA, MONEY_SCALE, "an amount");
         return OrderCommands.send(() -> vegaMicros == 0
-                        ? context.client().setQuoteGroup(accountId, limits, group)
-                        : context.client().setVegaQuoteGroup(accountId, limits, vegaMicros, group))
+                        ? context.clientFor(call).setQuoteGroup(accountId, limits, group)
+                        : context.clientFor(call).setVegaQuoteGroup(accountId, limits, vegaMicros, group))
                 .thenApply(outcome -> {
                     commands.accepted(outcome, vegaMicros == 0 ? GROUP : VEGA, "this venue has no such protection yet");
                     return config(new QuoteGroupView((int) outcome.reference(), group, limits, 0, vegaMicros));
@@ -105,7 +105,8 @@ final class QuoteGroupMethods {
         return commands.upToDate()
                 .thenCompose(known -> context.loop().ask(() -> group(call.params(), context.account(call.identity()))
                         .number()))
-                .thenCompose(number -> OrderCommands.send(() -> context.client().resetQuoteGroup(accountId, number)))
+                .thenCompose(number ->
+                        OrderCommands.send(() -> context.clientFor(call).resetQuoteGroup(accountId, number)))
                 .thenApply((CommandOutcome outcome) -> {
                     commands.accepted(outcome);
                     return Json.text("ok");

@@ -47,7 +47,7 @@ final class QuoteRequestMethods {
         }
         boolean anonymous = params.flag("anonymous", true);
         int accountId = call.identity().accountId();
-        return OrderCommands.send(() -> context.client()
+        return OrderCommands.send(() -> context.clientFor(call)
                         .requestQuote(
                                 accountId,
                                 instrumentId,

@@ -60,6 +60,11 @@ final class ReadBarrier {
 
     /** In an overload it waits for no probe, since a cancel may be the connection's next request. */
     State await(boolean isAnonymous, long timeoutNs) {
+        return await(isAnonymous, timeoutNs, false);
+    }
+
+    /** The same, where a patient caller also waits through silence, which may be an election. */
+    State await(boolean isAnonymous, long timeoutNs, boolean isPatient) {
         long end = client.endSequence();
         if (end != EventFeed.UNKNOWN_END) {
             return appliedEvent.await(end, timeoutNs) ? State.CURRENT : State.BEHIND;
@@ -72,12 +77,13 @@ final class ReadBarrier {
             if (!isOverloaded) {
                 probe(wanted, isAnonymous);
             }
-            if (isSilent()) {
+            boolean givesUp = isOverloaded
+                    || Environment.nanoTime() - deadlineNs >= 0
+                    || Thread.currentThread().isInterrupted();
+            if (isSilent() && (givesUp || !isPatient)) {
                 return State.SILENT;
             }
-            if (isOverloaded
-                    || Environment.nanoTime() - deadlineNs >= 0
-                    || Thread.currentThread().isInterrupted()) {
+            if (givesUp) {
                 return State.BEHIND;
             }
             answeredProbes.await(answered + 1, CHECK_NS);

@@ -29,6 +29,21 @@ public record RpcContext(
         OperatorNotes notes,
         Supplier<List<ProcessState>> processes) {
 
+    /** Sends a command for a call, now: it ends with the call's deadline and with its key. */
+    ExchangeClient clientFor(Call call) {
+        return clientFor(call, "");
+    }
+
+    /** The same for a command that its account may repeat by a request id. */
+    ExchangeClient clientFor(Call call, String requestId) {
+        return client.within(call.remainingNs(), call.identity().keyId(), requestId);
+    }
+
+    /** The same on an operator's authority, which no API key of the connection bounds. */
+    ExchangeClient operatorClientFor(Call call) {
+        return client.within(call.remainingNs(), "", "");
+    }
+
     /** Markets, products and instruments; may be read by any thread. */
     Listings listings() {
         return mirror.listings();

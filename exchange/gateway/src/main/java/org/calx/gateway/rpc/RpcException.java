@@ -79,7 +79,8 @@ public final class RpcException extends RuntimeException {
             return known;
         }
         if (cause instanceof TimeoutException) {
-            return new RpcException(ErrorCode.TIMEOUT, "no answer in time; the command may still take effect");
+            return new RpcException(
+                    ErrorCode.TIMEOUT, "no answer in time; a command may have taken effect, but will not do so later");
         }
         System.getLogger(Dispatcher.class.getName()).log(System.Logger.Level.ERROR, "a request failed", cause);
         return new RpcException(ErrorCode.INTERNAL_ERROR, "the gateway failed; its log says why");

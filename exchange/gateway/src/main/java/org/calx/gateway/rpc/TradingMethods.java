@@ -73,7 +73,7 @@ final class TradingMethods {
     private CompletionStage<? extends JsonNode> submit(Call call, OrderRequest request, PositionEffect effect) {
         QualifierParameters.requireKnown(effect, context.mirror().venue().protocolVersion());
         long validUntilNs = deadlineLogNs(call.params());
-        return OrderCommands.send(() -> context.client().submitOrder(request, effect, validUntilNs))
+        return OrderCommands.send(() -> context.clientFor(call).submitOrder(request, effect, validUntilNs))
                 .thenCompose(outcome -> outcome.accepted() ? answer(call, outcome) : explain(call, request, outcome));
     }
 
@@ -239,8 +239,7 @@ final class TradingMethods {
         CompletionStage<?> known = whole ? CompletableFuture.completedStage(null) : commands.upToDate();
         return known.thenCompose(order -> context.loop().ask(() -> amendment(call, orderId)))
                 .exceptionallyCompose(failure -> commands.againIfUnknownOrder(failure, () -> amendment(call, orderId)))
-                .thenCompose(amendment -> OrderCommands.send(
-                                () -> amend(call.identity().accountId(), orderId, amendment))
+                .thenCompose(amendment -> OrderCommands.send(() -> amend(call, orderId, amendment))
                         .thenCompose(outcome -> commands.checkBand(outcome, amendment.instrumentId))
                         .thenApply(outcome -> {
                             commands.checkSize(outcome, amendment.instrumentId, amendment.lots);
@@ -312,14 +311,15 @@ final class TradingMethods {
         return params.has("amount") || params.has("contracts");
     }
 
-    private CompletableFuture<CommandOutcome> amend(int accountId, long orderId, Amendment to) {
+    private CompletableFuture<CommandOutcome> amend(Call call, long orderId, Amendment to) {
+        int accountId = call.identity().accountId();
         if (to.validUntilNs != Deadlines.NONE) {
-            return context.client()
+            return context.clientFor(call)
                     .amendUntil(accountId, orderId, to.priceTicks, to.lots, to.postOnly, to.validUntilNs);
         }
         return to.postOnly
-                ? context.client().amendPostOnly(accountId, orderId, to.priceTicks, to.lots)
-                : context.client().amendOrder(accountId, orderId, to.priceTicks, to.lots);
+                ? context.clientFor(call).amendPostOnly(accountId, orderId, to.priceTicks, to.lots)
+                : context.clientFor(call).amendOrder(accountId, orderId, to.priceTicks, to.lots);
     }
 
     /** @param postOnly whether the exchange must be told not to trade: it knows of orders that were entered post-only */

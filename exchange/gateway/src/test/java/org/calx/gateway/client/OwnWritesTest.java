@@ -78,6 +78,32 @@ class OwnWritesTest extends SmallVenue {
     }
 
     @Test
+    void aKeyThatWasRevokedElsewhereTradesNothing() {
+        done(operator.revokeApiKey(TRADER_ACCOUNT, false, KEY));
+
+        try (Api api = new Api(url(second), "trader " + KEY + " " + SECRET)) {
+            assertThat(api.call("private/cancel_all").at("/error/message").asString())
+                    .isIn("unknown_api_key", "unauthorized", "invalid_credentials");
+        }
+    }
+
+    @Test
+    void aWithdrawalThatIsRepeatedAtAnotherGatewayIsPaidOnce() {
+        String request = "{\"currency\":\"USD\",\"amount\":%d,\"address\":\"bank\",\"request_id\":\"w-1\"}";
+        long before = balance();
+
+        JsonNode id = atFirst.result("private/withdraw", request.formatted(250)).get("id");
+
+        assertThat(atSecond.result("private/withdraw", request.formatted(250)).get("id"))
+                .isEqualTo(id);
+        assertThat(atSecond.error("private/withdraw", request.formatted(9))
+                        .at("/data/param")
+                        .asString())
+                .isEqualTo("request_id");
+        assertThat(balance()).isEqualTo(before - 250);
+    }
+
+    @Test
     void anOperatorsDepositShowsInTheNextQuery() {
         long before = balance();
         done(operator.deposit(TRADER_ACCOUNT, Currency.USD, 250 * Currency.MICROS));
@@ -134,12 +160,12 @@ class OwnWritesTest extends SmallVenue {
     }
 
     @Test
-    void withoutTheExchangeTheLastStateIsServedAndNoKeyIsCalledWrong() {
-        long before = balance();
+    void withoutTheExchangePrivateQueriesAreRefusedAndNoKeyIsCalledWrong() {
         isCutOff = true;
         // Answered between two polls, so none that began earlier is still reading.
         atSecond.result("public/ticker", "{\"instrument_name\":\"" + SYMBOL + "\"}");
-        assertThat(balance()).isEqualTo(before);
+        assertThat(atSecond.error("private/get_positions", "{}").get("message").asString())
+                .isEqualTo("system_maintenance");
         newKey("new");
         assertThat(signInError("new")).isEqualTo("retry");
         atSecond.signIn(KEY, SECRET);

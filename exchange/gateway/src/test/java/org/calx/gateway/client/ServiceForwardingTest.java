@@ -214,7 +214,7 @@ class ServiceForwardingTest {
                         message -> "slow".equals(message.path("id").asString("")))
                 .get("error");
         assertThat(error.get("message").asString()).isEqualTo("timed_out");
-        assertThat(error.at("/data/reason").asString()).contains("grid service", "may still take effect");
+        assertThat(error.at("/data/reason").asString()).contains("grid service", "may have taken effect");
     }
 
     @Test

@@ -19,11 +19,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
 import org.calx.app.InProcess;
 import org.calx.service.method.internal.MethodToken;
 import org.calx.support.internal.http.BulkRequest;
 import org.calx.support.internal.tls.HostTls;
+import org.calx.support.internal.transport.ServiceClock;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,6 +51,7 @@ public final class ApiServer implements AutoCloseable {
     private final BooleanSupplier active;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final HttpServer server;
+    private final long clockId = Environment.nanoTime() | 1;
 
     private ApiServer(ServiceApi api, InetSocketAddress address, String token, BooleanSupplier active)
             throws IOException {
@@ -122,7 +125,9 @@ public final class ApiServer implements AutoCloseable {
     private void call(HttpExchange exchange) throws IOException {
         Wire.Call call;
         Optional<Long> afterEvent;
+        BooleanSupplier isLate;
         try {
+            isLate = lateness(exchange.getRequestHeaders().getFirst(ServiceClock.DEADLINE));
             afterEvent = Optional.ofNullable(exchange.getRequestHeaders().getFirst(Wire.AFTER_EVENT))
                     .map(Long::valueOf);
             call = ApiJson.MAPPER.readValue(exchange.getRequestBody().readNBytes(MAX_CALL_BYTES), Wire.Call.class);
@@ -138,17 +143,36 @@ public final class ApiServer implements AutoCloseable {
             }
             call = new Wire.Call(call.method(), new Caller(0, grant.get().caller(), 0, "", 0, 0, ""), call.params());
         }
-        byte[] reply = ApiJson.MAPPER.writeValueAsBytes(reply(call, afterEvent));
+        if (isLate.getAsBoolean()) {
+            stateTime(exchange);
+            exchange.sendResponseHeaders(ServiceClock.LATE, -1);
+            return;
+        }
+        byte[] reply = ApiJson.MAPPER.writeValueAsBytes(reply(call, afterEvent, isLate));
+        stateTime(exchange);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, reply.length);
         exchange.getResponseBody().write(reply);
     }
 
-    private Wire.Reply reply(Wire.Call call, Optional<Long> afterEvent) {
+    private BooleanSupplier lateness(String header) {
+        if (header == null) {
+            return () -> false;
+        }
+        ServiceClock.Reading deadline = ServiceClock.Reading.parse(header);
+        return () -> deadline.clockId() != clockId || Environment.nanoTime() - deadline.timeNs() >= 0;
+    }
+
+    private void stateTime(HttpExchange exchange) {
+        exchange.getResponseHeaders()
+                .set(ServiceClock.TIME, new ServiceClock.Reading(clockId, Environment.nanoTime()).header());
+    }
+
+    private Wire.Reply reply(Wire.Call call, Optional<Long> afterEvent, BooleanSupplier isLate) {
         try {
             JsonNode result = afterEvent.isPresent()
-                    ? api.call(call.method(), call.caller(), call.params(), afterEvent.get())
-                    : api.call(call.method(), call.caller(), call.params());
+                    ? api.call(call.method(), call.caller(), call.params(), afterEvent.get(), isLate)
+                    : api.call(call.method(), call.caller(), call.params(), isLate);
             return new Wire.Reply(result, Optional.empty());
         } catch (ApiException e) {
             return failure(e);

@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
@@ -84,10 +85,16 @@ public final class ServiceApi {
     }
 
     private record Bound<P extends Record, R>(MethodDeclaration declaration, Class<P> type, Handler<P, R> handler) {
-        JsonNode call(Caller caller, JsonNode valid, Executor executor, Guard guard) {
+        JsonNode call(Caller caller, JsonNode valid, Executor executor, Guard guard, BooleanSupplier isLate) {
             P typed = ApiJson.MAPPER.treeToValue(valid, type);
-            Supplier<JsonNode> task = () -> guard.call(
-                    declaration, caller, valid, () -> ApiJson.MAPPER.valueToTree(handler.handle(caller, typed)));
+            Supplier<JsonNode> task = () -> {
+                if (isLate.getAsBoolean()) {
+                    throw ApiError.SERVICE_UNAVAILABLE.because(
+                            "the call waited beyond its deadline and had no effect; try again");
+                }
+                return guard.call(
+                        declaration, caller, valid, () -> ApiJson.MAPPER.valueToTree(handler.handle(caller, typed)));
+            };
             try {
                 return CompletableFuture.supplyAsync(task, executor).get();
             } catch (RejectedExecutionException e) {
@@ -242,6 +249,11 @@ public final class ServiceApi {
      * @throws ApiException if the method is unknown, the parameters are invalid or the handler rejects the call
      */
     public JsonNode call(String method, Caller caller, JsonNode params) {
+        return call(method, caller, params, () -> false);
+    }
+
+    /** The same, but the handler does not begin once the caller has given up. */
+    JsonNode call(String method, Caller caller, JsonNode params, BooleanSupplier isLate) {
         Bound<?, ?> bound = methods.get(method);
         if (bound == null) {
             throw ApiError.SERVICE_UNAVAILABLE.because("this version of " + name + " has no method " + method);
@@ -252,8 +264,8 @@ public final class ServiceApi {
                 caller,
                 valid,
                 () -> blocking.contains(method)
-                        ? bound.call(caller, valid, Runnable::run, NO_GUARD)
-                        : bound.call(caller, valid, handlerThread, guard));
+                        ? bound.call(caller, valid, Runnable::run, NO_GUARD, isLate)
+                        : bound.call(caller, valid, handlerThread, guard, isLate));
     }
 
     /**
@@ -264,8 +276,12 @@ public final class ServiceApi {
      * @throws ApiException also if the service stays behind that event; the call has no effect then
      */
     public JsonNode call(String method, Caller caller, JsonNode params, long afterEvent) {
+        return call(method, caller, params, afterEvent, () -> false);
+    }
+
+    JsonNode call(String method, Caller caller, JsonNode params, long afterEvent, BooleanSupplier isLate) {
         Bound<?, ?> bound = methods.get(method);
-        Supplier<JsonNode> call = () -> call(method, caller, params);
+        Supplier<JsonNode> call = () -> call(method, caller, params, isLate);
         return bound == null ? call.get() : guard.after(afterEvent, bound.declaration, call);
     }
 

@@ -77,7 +77,7 @@ public final class AccountApi {
                 .with("instrument_name", instrumentName);
     }
 
-    /** Requests a withdrawal. */
+    /** Requests a withdrawal. Optional: request_id. */
     public static Request<Withdrawal> withdraw(String currency, BigDecimal amount, String address) {
         return Request.of("private/withdraw", Withdrawal.class)
                 .with("currency", currency)

@@ -14,7 +14,7 @@ public final class ClearingApi {
         return Request.of("private/get_subaccounts", new TypeReference<List<Subaccount>>() {});
     }
 
-    /** Transfers cash between accounts of one clearing member. Optional: source, purpose. */
+    /** Transfers cash between accounts of one clearing member. Optional: source, purpose, request_id. */
     public static Request<TransferReceipt> submitTransferBetweenSubaccounts(
             String currency, BigDecimal amount, long destination) {
         return Request.of("private/submit_transfer_between_subaccounts", TransferReceipt.class)
@@ -28,7 +28,7 @@ public final class ClearingApi {
         return Request.of("private/get_transfers", TransferPage.class).with("currency", currency);
     }
 
-    /** Offers part of a position to another account. Optional: amount, contracts. */
+    /** Offers part of a position to another account. Optional: amount, contracts, request_id. */
     public static Request<GiveUpId> giveUp(String instrumentName, long destination) {
         return Request.of("private/calx.give_up", GiveUpId.class)
                 .with("instrument_name", instrumentName)
@@ -45,7 +45,7 @@ public final class ClearingApi {
         return Request.of("private/calx.get_give_ups", new TypeReference<List<GiveUp>>() {});
     }
 
-    /** Exercises an American option now. Optional: amount, contracts. */
+    /** Exercises an American option now. Optional: amount, contracts, request_id. */
     public static Request<String> exercise(String instrumentName) {
         return Request.of("private/calx.exercise", String.class).with("instrument_name", instrumentName);
     }

@@ -281,6 +281,7 @@ final class OrderPeer extends Peer {
         if (count == 0) {
             return;
         }
+        host.batch.within(host.dispatcher.timeoutNs(), Lease.TAKEOVER_NS - Lease.DURATION_NS, terms.keyId());
         try {
             host.context
                     .client()

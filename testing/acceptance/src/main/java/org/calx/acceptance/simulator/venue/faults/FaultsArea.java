@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
 import org.calx.acceptance.simulator.venue.story.Check;
-import org.calx.acceptance.simulator.venue.story.KnownFailure;
 import org.calx.acceptance.simulator.venue.story.World;
 
 /** Breaks the venue and repairs it. */
@@ -27,7 +26,10 @@ public final class FaultsArea implements Area {
                         .fault(),
                 Action.of("fault.disk", 0.05, turn -> disruptions.fillDisk(turn))
                         .fault(),
-                Action.of("fault.cut-off", 0.15, turn -> disruptions.cutOffGateway(turn))
+                Action.of("fault.cut-off", 0.15, turn -> {
+                            disruptions.cutOffGateway(turn);
+                            answers.callCutOffGateway(turn);
+                        })
                         .fault(),
                 Action.of("fault.outage", 0.04, turn -> disruptions.stopVenue(turn))
                         .fault(),
@@ -62,14 +64,5 @@ public final class FaultsArea implements Area {
                 "the venue has no bridge",
                 "private/consortium.decide_open_item",
                 "the venue is in no consortium");
-    }
-
-    @Override
-    public List<KnownFailure> knownFailures() {
-        return List.of(KnownFailure.of(
-                "A gateway that cannot reach the log keeps a command, and executes it long after the call has timed out",
-                "executed-late",
-                "timed_out",
-                "log-unreachable"));
     }
 }

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Callers see their own writes, a repeated request does nothing more, and what has failed does not happen later. */
 final class FinalAnswers implements Check {
-    /** The manual lets a command arrive for this long after its call has ended. */
+    /** The manual lets a command arrive for this long after its call began, also if the connection broke earlier. */
     private static final Duration IN_FLIGHT = Duration.ofSeconds(10);
 
     private static final String WITHDRAW = "private/withdraw";
@@ -35,7 +35,8 @@ final class FinalAnswers implements Check {
         boolean explains(Instant created) {
             return (call.isOk() || call.isInDoubt())
                     && created.toEpochMilli() >= call.time().toEpochMilli()
-                    && created.isBefore(answered.plus(IN_FLIGHT));
+                    && (!created.isAfter(answered)
+                            || created.isBefore(call.time().plus(IN_FLIGHT)));
         }
     }
 
@@ -94,6 +95,28 @@ final class FinalAnswers implements Check {
             };
         } catch (RpcException e) {
             return !e.error().endsWith("not_found");
+        }
+    }
+
+    /** Orders before the gateway has noticed its partition, and then asks for positions, which it cannot know. */
+    void callCutOffGateway(Turn turn) {
+        if (turn.customer().isPresent()) {
+            turn.any(turn.read("public/get_instruments", "'currency': 'any', 'kind': 'future'"), _ -> true)
+                    .ifPresent(future -> orderAndAsk(turn.customer().api(), future.get("instrument_name")));
+        }
+    }
+
+    private void orderAndAsk(Caller api, JsonNode name) {
+        JsonNode lowest =
+                api.read("public/ticker", "'instrument_name': %s", name).path("min_price");
+        if (!lowest.isNumber()) {
+            return;
+        }
+        Call order = api.attempt("private/buy", "'instrument_name': %s, 'amount': 1, 'price': %s", name, lowest);
+        if (!order.isOk()
+                && "timed_out".equals(order.error().error())
+                && api.attempt("private/get_positions", "'currency': 'any'").isOk()) {
+            world.violate(Promise.ANSWER_IS_FINAL, "answered-while-cut-off", "positions are shown after " + order);
         }
     }
 
@@ -163,17 +186,9 @@ final class FinalAnswers implements Check {
                             "executed-late",
                             call + "; it took effect "
                                     + Duration.between(failed.answered, created).toSeconds() + " s after that answer",
-                            call.error().error(),
-                            wasLogUnreachable(call) ? "log-unreachable" : "log-reachable"));
+                            call.error().error()));
         }
         attempts.clear();
-    }
-
-    private boolean wasLogUnreachable(Call call) {
-        return world.incidents().since(call.time()).stream()
-                .filter(each -> !each.start().isAfter(call.time()))
-                .anyMatch(each -> each.kind() == Incident.Kind.BAD_NETWORK
-                        || each.target().matches("(node|gateway).*"));
     }
 
     private static boolean isAlike(Call one, Call other) {

@@ -119,10 +119,11 @@ public final class MoneyArea implements Area {
         if (amount.signum() > 0) {
             turn.call(
                     "private/withdraw",
-                    "'currency': '%s', 'amount': %s, 'address': '%s'",
+                    "'currency': '%s', 'amount': %s, 'address': '%s', 'request_id': 'w%x'",
                     turn.world().setup().currency(),
                     amount.toPlainString(),
-                    turn.customer().bankAccount());
+                    turn.customer().bankAccount(),
+                    turn.random().nextLong());
         }
     }
 
