@@ -102,7 +102,7 @@ def _result(
                 max_price=options.max_price,
                 wait=options.wait,
                 detach=options.detach,
-                confirm=lambda quote: confirm(_offer(options.name, quote, _currency(client))),
+                confirm=lambda quote: confirm(describe_quote(options.name, quote, _currency(client))),
                 **_spec(options),
             )
         case "stop":
@@ -191,7 +191,8 @@ def limit(budget: Decimal, hours: Decimal, currency: str) -> str:
     )
 
 
-def _offer(name: str, quote: grid.InstanceQuote, currency: str) -> list[str]:
+def describe_quote(name: str, quote: grid.InstanceQuote, currency: str) -> list[str]:
+    """What a buyer reads before a start."""
     network = "" if quote["has_network"] else ", without internet access"
     lines = [f"{name}: {quote['image']} at {_provider(quote)} in {quote['region']}{network}"]
     if quote["gpus"] == 0:
@@ -215,6 +216,8 @@ def _offer(name: str, quote: grid.InstanceQuote, currency: str) -> list[str]:
         )
     if "whole_price" in quote:
         lines.extend(quote["whole_price"]["text"].splitlines())
+    if own := quote.get("own_hours"):
+        lines.append(f"Your own hours cover {own['gpus']} x {quote['model']} until {minute(own['until_s'])}")
     if "sold_from_s" in quote:
         sold = minute(quote["sold_from_s"])
         lines.append(f"Its node is already sold from {sold}; it waits from then until the node is free")

@@ -47,12 +47,16 @@ class Ssh:
         named = [_on_host(self.host, path) if path.startswith(prefix) else path for path in paths]
         return ["scp", "-rp", *(f"-o{option}" for option in self._options()), "--", *named]
 
-    def _options(self) -> list[str]:
+    def proxy_command(self) -> str:
+        """The value of OpenSSH's option `ProxyCommand`."""
         # Without -P, a file such as json.py in the user's folder would replace Python's own.
         words = [sys.executable, *(["-P"] if sys.version_info >= (3, 11) else [])]
         words += ["-m", "calx.compute", "tunnel", str(self._lease_id)]
         words += ["--url", self._url, "--identity", str(self._key)]
         words += [] if self._job_id is None else ["--job", str(self._job_id)]
+        return _ssh_files.quote_command(words)
+
+    def _options(self) -> list[str]:
         return [
             "User calx",
             f"IdentityFile {_ssh_files.quote_path(str(self._key))}",
@@ -60,7 +64,7 @@ class Ssh:
             "StrictHostKeyChecking no",
             "UserKnownHostsFile /dev/null",
             "LogLevel ERROR",
-            f"ProxyCommand {_ssh_files.quote_command(words)}",
+            f"ProxyCommand {self.proxy_command()}",
         ]
 
     def connect(self, client: Client, ssl: SSLContext | None = None) -> None:

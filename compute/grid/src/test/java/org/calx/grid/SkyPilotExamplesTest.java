@@ -30,6 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Kubernetes manifest. It counts unless it names another cloud (its infra, region, zone, instance type, machine image, own accelerator,
  * configuration or storage other than S3) or a service of SkyPilot's own (pools, job groups and its API server). Services, pipelines and
  * S3 count. Variables and secrets without a value get one, which SkyPilot demands too. Accepted means that only machines are missing, and for a service that its section is read too.
+ * An example that runs Docker counts, and is read, but is not accepted.
  */
 class SkyPilotExamplesTest extends MarketTestBase {
     private static final Path CHECKOUT = Path.of(System.getenv().getOrDefault("SKYPILOT_CHECKOUT", "/tmp/skypilot"));
@@ -44,7 +45,7 @@ class SkyPilotExamplesTest extends MarketTestBase {
     }
 
     @Test
-    void fourInFiveAreAccepted() throws IOException {
+    void fourInFiveAreReadAndMostAreAccepted() throws IOException {
         assumeTrue(Files.isDirectory(CHECKOUT.resolve("llm")), "there is no checkout of SkyPilot at " + CHECKOUT);
         Map<Path, String> rejected = new TreeMap<>();
         int examples = 0;
@@ -61,17 +62,17 @@ class SkyPilotExamplesTest extends MarketTestBase {
             }
         }
         rejected.forEach((file, reason) -> System.out.println(file + ": " + reason));
-        System.out.printf(
-                "%d examples, of which %d count and %d are accepted%n", examples, counted, counted - rejected.size());
-
-        assertThat(counted).isGreaterThan(100);
-        // Their files are read, but they need a virtual machine, like those that name a machine image.
-        int withDocker = (int) rejected.values().stream()
+        int accepted = counted - rejected.size();
+        long withDocker = rejected.values().stream()
                 .filter(reason -> reason.contains("it runs Docker"))
                 .count();
-        assertThat(5 * (rejected.size() - withDocker))
-                .as("five times the rejected %s", rejected)
-                .isLessThanOrEqualTo(counted - withDocker);
+        System.out.printf(
+                "%d examples, of which %d count and %d are accepted; %d more are read, but refused for running Docker%n",
+                examples, counted, accepted, withDocker);
+
+        assertThat(counted).isGreaterThan(100);
+        assertThat(5 * (accepted + withDocker)).as("five times those read").isGreaterThanOrEqualTo(4L * counted);
+        assertThat(2 * accepted).as("twice those accepted").isGreaterThan(counted);
     }
 
     private static List<Path> files() throws IOException {

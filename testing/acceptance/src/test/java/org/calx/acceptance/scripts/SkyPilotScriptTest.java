@@ -10,6 +10,7 @@ import java.util.List;
 import org.calx.testkit.process.Script;
 import org.calx.testkit.process.ToolCache;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,10 +19,7 @@ class SkyPilotScriptTest {
     @ParameterizedTest
     @ValueSource(strings = {"java", "python"})
     void fiveExamplesRunToTheirEnd(String client) throws Exception {
-        Path checkout = Path.of(System.getenv().getOrDefault("SKYPILOT_CHECKOUT", "/tmp/skypilot"));
-        assumeTrue(
-                Files.isDirectory(checkout.resolve("examples")),
-                "there is no checkout of SkyPilot at " + checkout + ": clone it, and set SKYPILOT_CHECKOUT");
+        Path checkout = checkout();
         String output = new Script("testing/compute/skypilot.sh")
                 .needsRoot()
                 .needs("podman runc docker-registry", "apt-get install podman runc docker-registry")
@@ -32,5 +30,27 @@ class SkyPilotScriptTest {
                 .run(Duration.ofMinutes(40), checkout, client);
 
         assertThat(output).contains("managed_spot.yaml succeeded");
+    }
+
+    @Test
+    void skyPilotUsesTheVenueAsACloud() throws Exception {
+        Path checkout = checkout();
+        String output = new Script("testing/compute/skypilot-cloud.sh")
+                .needsRoot()
+                .needs("podman runc docker-registry", "apt-get install podman runc docker-registry")
+                .needs("busybox sshd jq curl time", "apt-get install busybox-static openssh-server jq curl time")
+                .needs("slirp4netns ip rsync ps patch", "apt-get install slirp4netns iproute2 rsync procps patch")
+                .withTools(ToolCache.python("uv", List.of("uv==0.14.0")))
+                .run(Duration.ofMinutes(40), checkout);
+
+        assertThat(output).contains("nothing unused is held");
+    }
+
+    private static Path checkout() {
+        Path checkout = Path.of(System.getenv().getOrDefault("SKYPILOT_CHECKOUT", "/tmp/skypilot"));
+        assumeTrue(
+                Files.isDirectory(checkout.resolve("examples")),
+                "there is no checkout of SkyPilot at " + checkout + ": clone it, and set SKYPILOT_CHECKOUT");
+        return checkout;
     }
 }

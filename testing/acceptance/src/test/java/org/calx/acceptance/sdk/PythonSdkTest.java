@@ -31,8 +31,13 @@ class PythonSdkTest {
                 "--target",
                 "installed",
                 "calx_exchange-" + Launcher.version() + "-py3-none-any.whl");
-        for (String file :
-                List.of("test_unpack.py", "test_bill.py", "test_jobs.py", "test_disks.py", "test_command.py")) {
+        for (String file : List.of(
+                "test_unpack.py",
+                "test_bill.py",
+                "test_jobs.py",
+                "test_disks.py",
+                "test_command.py",
+                "test_skypilot.py")) {
             assertThat(Tools.run(
                             folder, Map.of("PYTHONPATH", "installed"), bin + "/python", "sdk/python/tests/" + file))
                     .containsPattern("Ran [1-9]");

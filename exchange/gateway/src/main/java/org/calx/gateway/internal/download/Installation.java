@@ -35,7 +35,11 @@ record Installation(Path root, boolean isCheckout, Path javaHome) {
             new Folder("launcher/", "packaging/systemd", "calx-provider\\.service", 1),
             new Folder("legal/", "packaging/legal", ".*\\.txt", 1),
             new Folder("python/", "sdk/python", "pyproject\\.toml", 1),
-            new Folder("python/src/", "sdk/python/src", "calx\\w*/(.*\\.py|py\\.typed|api/shapes\\.json)", MAX_DEPTH));
+            new Folder(
+                    "python/src/",
+                    "sdk/python/src",
+                    "calx\\w*/(.*\\.(py|j2)|py\\.typed|api/shapes\\.json)",
+                    MAX_DEPTH));
 
     /** What running a program needs of a JDK, and its licences. */
     private static final String RUNTIME = "bin/java|release|NOTICE|legal/.*"
