@@ -2953,6 +2953,13 @@
         <field name="currency" id="4" type="Currency"/>
         <field name="amountMicros" id="5" type="int64"/>
     </sbe:message>
+    <sbe:message name="BookLostPayout" id="473" sinceVersion="15" description="Books a payout that the bank has made and the log has lost, whatever the account's status. The log must have recorded a loss." calx:operator="true" calx:home="CollateralOrder" calx:protocol="KEPT_PROMISES">
+        <field name="envelope" id="1" type="commandEnvelope"/>
+        <field name="accountId" id="2" type="int32"/>
+        <field name="currency" id="3" type="Currency"/>
+        <field name="amountMicros" id="4" type="int64"/>
+        <field name="withdrawalId" id="5" type="int64" description="The pending withdrawal that it has paid; 0 to debit free cash."/>
+    </sbe:message>
     <sbe:message name="AssignDelivery" id="443" sinceVersion="15" description="Has a delivery's next payments go to another account than its seller, within the seller's allowance for the sender." calx:protocol="KEPT_PROMISES" calx:desk="accountDesk">
         <field name="envelope" id="1" type="commandEnvelope"/>
         <field name="deliveryId" id="2" type="int64"/>

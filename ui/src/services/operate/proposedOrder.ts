@@ -83,6 +83,8 @@ export const ORDERS = {
   CancelPortfolioAuction: [224, 'accountId:int32'],
   SetGuarantee: [419, 'accountId:int32 guarantorId:int32 currency:Currency amountMicros:int64'],
   SetHouseCapital: [230, 'currency:Currency capitalMicros:int64'],
+  RaiseAllowance: [472, 'accountId:int32 agentSenderId:int32 currency:Currency amountMicros:int64'],
+  BookLostPayout: [473, 'accountId:int32 currency:Currency amountMicros:int64 withdrawalId:int64'],
   DeclareDefault: [440, 'accountId:int32 finish:BooleanType'],
   CloseDefault: [231, 'accountId:int32 currency:Currency assessmentPercent:int32'],
   SetInterestRate: [237, 'currency:Currency rateMillionths:int32'],

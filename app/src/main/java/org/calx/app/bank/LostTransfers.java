@@ -1,5 +1,6 @@
 package org.calx.app.bank;
 
+import org.calx.model.internal.GapRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +33,13 @@ final class LostTransfers {
                         ApiJson.MAPPER.convertValue(transfer, new TypeReference<Map<String, Object>>() {})));
     }
 
-    private static Optional<BankTransfer> of(BankEntry entry, Currency currency, VenueMirror venue) {
+    static Optional<BankTransfer> of(BankEntry entry, Currency currency, VenueMirror venue) {
         References named = References.of(entry);
-        if (entry.amountMicros() > 0) {
+        if (entry.amountMicros() > 0 && named.isOfLostHistory(venue.venue())) {
+// Its number may now be a stranger's.
+return Optional.of(transfer("deposit " + entry.reference(), 0, currency, entry));
+}
+if (entry.amountMicros() > 0) {
             return named.accounts().stream()
                     .filter(id -> id <= venue.venue().lastSkippedAccountId()
                             && venue.accounts().find(id).isEmpty())
@@ -42,16 +47,16 @@ final class LostTransfers {
                     .map(id -> transfer("deposit " + entry.reference(), id, currency, entry));
         }
         return named.withdrawals().stream()
-                .filter(id -> isInLoss(entry, venue)
+                .filter(id -> isInLoss(id, entry, venue)
                         && venue.payments().waiting().stream().noneMatch(each -> each.withdrawalId() == id))
                 .findFirst()
                 .map(id -> transfer("withdrawal " + id, 0, currency, entry));
     }
 
-    private static boolean isInLoss(BankEntry entry, VenueMirror venue) {
+    private static boolean isInLoss(long withdrawalId, BankEntry entry, VenueMirror venue) {
         return venue.venue().gaps().stream()
                 .anyMatch(gap -> gap.senderId() == 0
-                        && gap.kind() != GapKind.OUTAGE
+                        && gap.kind() != GapKind.OUTAGE && withdrawalId <= GapRules.lastRareNumber(gap.toNs())
                         && entry.bookingDay()
                                 >= TimeUnit.NANOSECONDS.toDays(venue.venue().venueTimeNs(gap.fromNs())) - 1
                         && entry.bookingDay()

@@ -18,7 +18,7 @@ import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.model.FeeTier;
 import org.calx.model.OperatorCommand;
-import org.calx.model.PaymentReference;
+
 import org.calx.model.Privilege;
 import org.calx.model.Rating;
 import org.calx.operations.manual.OperatorClient;
@@ -61,7 +61,7 @@ final class AccountCommand {
                     new OperatorCommand.OpenAccount(id, logged),
                     new Reply(
                             "account " + id + " opened for " + name + "; its bank transfers must quote "
-                                    + PaymentReference.ofDeposit(id),
+                                    + operator.venue().venue().depositReference(id),
                             Map.of("account", id)));
         });
     }

@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class RecoveryDesk {
     /** What an item may ask an operator to sign. */
     private static final Set<String> STEPS =
-            Set.of("RaiseAllowance", "Deposit", "BookDeposit", "Withdraw", "SettleWithdrawal");
+            Set.of("RaiseAllowance", "BookLostPayout", "Deposit", "BookDeposit", "Withdraw", "SettleWithdrawal");
 
     private static final Pattern NAME = Pattern.compile("([a-z]+)-([1-9][0-9]{0,17})");
     private static final int MAX_ROUNDS = 50;

@@ -118,4 +118,17 @@ public sealed interface CollateralOrder extends OperatorCommand.OfClearing {
             return Privilege.WITHDRAW;
         }
     }
+
+    /**
+     * Books a payout that the bank has made and the log has lost. The account may be restricted, so that it cannot spend that cash again.
+     *
+     * @param withdrawalId the pending withdrawal that it has paid; 0 to debit free cash
+     */
+    record BookLostPayout(int accountId, Currency currency, long amountMicros, long withdrawalId)
+            implements CollateralOrder {
+        @Override
+        public Privilege privilege() {
+            return Privilege.WITHDRAW;
+        }
+    }
 }

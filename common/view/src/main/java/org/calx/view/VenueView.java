@@ -1,5 +1,6 @@
 package org.calx.view;
 
+import org.calx.model.PaymentReference;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -122,4 +123,11 @@ public final class VenueView {
     public int skippedAccounts() {
         return gaps.isEmpty() ? 0 : gaps.getLast().skippedAccounts();
     }
+
+/** The reference by which an account pays in. It names the last loss before the account was opened. Any thread may ask. */
+public String depositReference(int accountId) {
+return PaymentReference.ofDeposit(accountId, gaps.stream()
+.filter(gap -> gap.kind().losesEvents() && gap.lastAccountId() < accountId)
+.mapToLong(gap -> GapRules.lastRareNumber(gap.toNs())).max().orElse(0));
+}
 }

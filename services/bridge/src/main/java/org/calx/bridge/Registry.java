@@ -1,5 +1,9 @@
 package org.calx.bridge;
 
+import tools.jackson.core.JacksonException;
+import org.calx.bridge.chain.Order;
+import java.util.Locale;
+import java.util.Optional;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -92,7 +96,9 @@ enum Registry {
         }
     };
 
-    final Kind kind;
+    private static final String METADATA_PREFIX = "data:application/json;base64,";
+
+final Kind kind;
     final Action mint;
 
     /** @param reference what its sender wrote, which should be an address @param endS 0 if it does not end @param units tokens to mint */
@@ -109,9 +115,29 @@ enum Registry {
     /** Gives an asset to an account. Repeating a request does nothing. */
     abstract void handOver(Rpc venue, long assetId, int toAccountId, String requestId);
 
-    /** A token's metadata as a URI that needs no server. */
+    /** The registry whose tokens an order mints; empty for another order. */
+static Optional<Registry> mintedBy(Order order) {
+return Stream.of(values()).filter(each -> each.mint == order.action()).findFirst();
+}
+
+/** The lease or title that a mint's metadata names; empty if it has another form than the bridge gives it. */
+Optional<Long> assetIdOf(Order order) {
+try {
+JsonNode id = ApiJson.MAPPER.readTree(Base64.getDecoder().decode(order.text().replace(METADATA_PREFIX, "")))
+.path("properties").path(noun() + "_id");
+return Optional.of(id).filter(JsonNode::isIntegralNumber).map(JsonNode::asLong);
+} catch (IllegalArgumentException | JacksonException _) {
+return Optional.empty();
+}
+}
+
+String noun() {
+return kind.name().toLowerCase(Locale.ROOT);
+}
+
+/** A token's metadata as a URI that needs no server. */
     private static String metadata(String name, Map<String, Object> properties) {
-        return "data:application/json;base64,"
+        return METADATA_PREFIX
                 + Base64.getEncoder()
                         .encodeToString(ApiJson.MAPPER.writeValueAsBytes(
                                 new TreeMap<>(Map.of("name", name, "properties", new TreeMap<>(properties)))));

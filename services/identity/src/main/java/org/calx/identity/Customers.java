@@ -199,7 +199,7 @@ final class Customers {
                 account.accountId,
                 name(transaction, account.name).orElse(account.name),
                 account.status(),
-                PaymentReference.ofDeposit(account.accountId),
+                context.runtime.venue().venue().depositReference(account.accountId),
                 bankAccounts.of(transaction, account.accountId).stream()
                         .filter(BankAccounts.BankAccount::registered)
                         .toList());

@@ -72,4 +72,17 @@ class IdentityConformanceTest extends ServiceConformance {
         assertThat(venue.call(CUSTOMER, "private/identity.get_bank_accounts", "{}"))
                 .isEqualTo(banks);
     }
+
+@Test
+void aPayoutScheduleStaysEndedAfterTheStoreHasLostThat() throws IOException {
+begin();
+venue.call(CUSTOMER, "private/identity.set_payout_schedule", "{'currency': 'USD', 'every': 'day', 'address': '%s 4401'}", PERSONAL);
+Path backup = backUp();
+venue.call(CUSTOMER, "private/identity.end_payout_schedule", "{'currency': 'USD'}");
+
+Files.move(backup, loseStore());
+venue.hosted().restart();
+
+assertThat(venue.call(CUSTOMER, "private/identity.get_payout_schedules", "{}")).isEmpty();
+}
 }

@@ -1,5 +1,6 @@
 package org.calx.core.delivery;
 
+import java.util.function.LongUnaryOperator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -99,15 +100,19 @@ public final class Deliveries {
         }
     }
 
-    /** Books a delivery's next hour, or says why not. */
-    public RejectReason meter(MeterDelivery order) {
+    /**
+     * Books a delivery's next hour, or says why not.
+     *
+     * @param possibleStartNs gives the venue time at which outages let a delivery begin, from the time at which it was due
+     */
+    public RejectReason meter(MeterDelivery order, LongUnaryOperator possibleStartNs) {
         if (order.gpuHours() < 0) {
             return RejectReason.INVALID_PARAMETER;
         }
         Delivery delivery = open.get(order.deliveryId());
         RejectReason reason = delivery == null || !delivery.isRunning()
                 ? RejectReason.UNKNOWN_DELIVERY
-                : delivery.meter(order.hour(), order.gpuHours());
+                : delivery.meter(order.hour(), order.gpuHours(), possibleStartNs);
         if (reason == RejectReason.NONE) {
             changed(delivery);
         }
@@ -115,14 +120,14 @@ public final class Deliveries {
     }
 
     /** Books several hours, or none. The hours after one in which the buyer fails are not booked. */
-    public RejectReason meter(MeterDeliveryHours order) {
+    public RejectReason meter(MeterDeliveryHours order, LongUnaryOperator possibleStartNs) {
         if (order.gpuHours() < 0 || !NumericBounds.isWithin(order.hours(), 1, MeterDeliveryHours.MAX_HOURS)) {
             return RejectReason.INVALID_PARAMETER;
         }
         Delivery delivery = open.get(order.deliveryId());
         RejectReason reason = delivery == null || !delivery.isRunning()
                 ? RejectReason.UNKNOWN_DELIVERY
-                : delivery.meter(order.firstHour(), order.hours(), order.gpuHours());
+                : delivery.meter(order.firstHour(), order.hours(), order.gpuHours(), possibleStartNs);
         if (reason == RejectReason.NONE) {
             changed(delivery);
         }

@@ -1,5 +1,6 @@
 package org.calx.core.delivery;
 
+import java.util.function.LongUnaryOperator;
 import java.util.Map;
 import org.calx.core.clearing.ClearingTables;
 import org.calx.core.contract.NumericBounds;
@@ -68,7 +69,7 @@ final class Delivery {
     }
 
     /** Books the next hour, or says why not. */
-    RejectReason meter(int hour, long gpuHours) {
+    RejectReason meter(int hour, long gpuHours, LongUnaryOperator possibleStartNs) {
         if (hour != meteredHours) {
             return RejectReason.HOUR_NOT_NEXT;
         }
@@ -83,7 +84,7 @@ final class Delivery {
         prepaidMicros -= gpuHours * priceMicros;
         earned.add(forward.firstFixingDay() + hour / HOURS_A_DAY + terms.paymentDays(), gpuHours * priceMicros);
         shortfalls.takeOldest(gpuHours - gpus);
-        shortfalls.add(hour + terms.cureHours(), Math.max(0, gpus - gpuHours));
+        shortfalls.add(hour + terms.cureHours(), Math.max(0, gpus - gpuHours - excusedGpuHours(hour, possibleStartNs)));
         compensate(true, shortfalls.takeDue(hour));
         paySeller(tables.today());
         if (hoursLeft() == 0) {
@@ -95,7 +96,7 @@ final class Delivery {
     }
 
     /** Books the same reading for the next hours, or says why not and books none. */
-    RejectReason meter(int firstHour, int hours, long gpuHours) {
+    RejectReason meter(int firstHour, int hours, long gpuHours, LongUnaryOperator possibleStartNs) {
         if (firstHour != meteredHours) {
             return RejectReason.HOUR_NOT_NEXT;
         }
@@ -106,12 +107,19 @@ final class Delivery {
             return RejectReason.QUANTITY_TOO_LARGE;
         }
         for (int hour = firstHour; hour < firstHour + hours && isRunning(); hour++) {
-            meter(hour, gpuHours);
+            meter(hour, gpuHours, possibleStartNs);
         }
         return RejectReason.NONE;
     }
 
-    private boolean isOver(int hour) {
+    /** The part of an hour in which the venue kept the delivery from beginning. Neither side pays for what is missing of it. */
+private long excusedGpuHours(int hour, LongUnaryOperator possibleStartNs) {
+long dueNs = (long) forward.firstFixingDay() * HOURS_A_DAY * HOUR_NS;
+long lateNs = possibleStartNs.applyAsLong(dueNs) - dueNs;
+return WideMath.multiplyDivideUp(gpus, Math.clamp(lateNs - hour * HOUR_NS, 0, HOUR_NS), HOUR_NS);
+}
+
+private boolean isOver(int hour) {
         return Math.floorDiv(tables.venueNowNs().getAsLong(), HOUR_NS)
                 > (long) forward.firstFixingDay() * HOURS_A_DAY + hour;
     }

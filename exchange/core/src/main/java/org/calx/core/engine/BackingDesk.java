@@ -1,5 +1,6 @@
 package org.calx.core.engine;
 
+import org.calx.model.CollateralOrder.BookLostPayout;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -40,6 +41,7 @@ final class BackingDesk {
     RejectReason carryOut(CollateralOrder order, long nowNs) {
         return switch (order) {
             case RaiseAllowance c -> raise(c);
+case BookLostPayout c -> venue.house.gaps.bookLostPayout(c);
             case SetGuarantee c -> guarantees.set(c);
             case SetContractHedge c -> set(c);
             case SetStressCall c -> set(c, nowNs);

@@ -113,7 +113,7 @@ final class ClearingDesk {
     }
 
     /** Does it, or says why not and changes nothing. */
-    RejectReason carryOut(ClearingOrder order) {
+    RejectReason carryOut(ClearingOrder order, long nowNs) {
         return switch (order) {
             case AssignAccount c -> members.assign(c);
             case ListFutureOption c -> exercises.list(c);
@@ -123,8 +123,8 @@ final class ClearingDesk {
             case ForceReduction c -> closeOuts.forceReduction(c);
             case ListForward c -> deliveries.list(c);
             case CertifyCapacity c -> deliveries.certify(c);
-            case MeterDelivery c -> deliveries.meter(c);
-            case MeterDeliveryHours c -> deliveries.meter(c);
+            case MeterDelivery c -> deliveries.meter(c, dueNs -> gaps.possibleStartNs(dueNs, nowNs));
+            case MeterDeliveryHours c -> deliveries.meter(c, dueNs -> gaps.possibleStartNs(dueNs, nowNs));
             case EndDelivery c -> deliveries.end(c);
             case DefaultOrder.DeclareDefault c -> declared.declare(c);
             case DefaultOrder.SettleDefault c -> new DefaultDesk(venue).settle(c);

@@ -1,5 +1,8 @@
 package org.calx.core.engine;
 
+import org.calx.model.PrivilegeSet;
+import org.calx.model.Privilege;
+import org.calx.model.CollateralOrder.BookLostPayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,10 @@ final class GapDesk {
     /** Stands for the sender of a gap of the whole venue, and for all gateways together. */
     private static final int VENUE = 0;
 
-    private record Gap(long id, GapKind kind, int senderId, long fromNs, long toNs) {}
+    /** A provider's agent needs this long to reconnect and prepare a lease. */
+private static final long RESTART_NS = 300_000_000_000L;
+
+private record Gap(long id, GapKind kind, int senderId, long fromNs, long toNs, int lastAccountId) {}
 
     private final Venue venue;
     private final List<Gap> gaps = new ArrayList<>();
@@ -42,7 +48,10 @@ final class GapDesk {
     }
 
     RejectReason reportPresence(Sender sender, long servedNs, long nowNs) {
-        if (servedNs < 0) {
+        if (!mayReport(sender)) {
+return RejectReason.NOT_AUTHORISED;
+}
+if (servedNs < 0) {
             return RejectReason.INVALID_PARAMETER;
         }
         int senderId = sender.role() == SenderRole.GATEWAY ? VENUE : sender.senderId();
@@ -64,7 +73,10 @@ final class GapDesk {
 
     /** Several parts notice the same loss of the log, and only the first report counts. */
     RejectReason recordLoss(Sender sender, GapKind kind, long fromNs, long nowNs) {
-        if (kind == GapKind.OUTAGE || fromNs < 0) {
+        if (!mayReport(sender)) {
+return RejectReason.NOT_AUTHORISED;
+}
+if (kind == null || kind == GapKind.OUTAGE || fromNs < 0) {
             return RejectReason.INVALID_PARAMETER;
         }
         long startNs = Math.min(fromNs, nowNs - 1);
@@ -78,7 +90,47 @@ final class GapDesk {
         return RejectReason.NONE;
     }
 
-    private void skipNumbers(long lostNs, long nowNs) {
+    /** The keys that only publish marks or halt markets must not use up numbers, or push gaps out of the record. */
+private static boolean mayReport(Sender sender) {
+return sender.role() == SenderRole.GATEWAY || sender.role() == SenderRole.SERVICE || sender.isOperator();
+}
+
+RejectReason bookLostPayout(BookLostPayout order) {
+if (gaps.stream().noneMatch(gap -> gap.kind.losesEvents())) {
+return RejectReason.INVALID_PARAMETER;
+}
+return order.withdrawalId() == 0
+? venue.clearing.withdraw(order.accountId(), order.currency(), order.amountMicros())
+: venue.clearing.payments().pay(order.accountId(), order.withdrawalId(), order.currency(), order.amountMicros());
+}
+
+/** When a delivery that was due at a venue time could begin, after the outages of the gateways and of the service that meters. */
+long possibleStartNs(long dueNs, long nowNs) {
+List<Gap> outages = new ArrayList<>(gaps);
+outages.removeIf(gap -> gap.kind != GapKind.OUTAGE || gap.senderId != VENUE && !meters(gap.senderId));
+if (isOutage(nowNs)) {
+outages.add(new Gap(0, GapKind.OUTAGE, VENUE, gatewaysPresentNs, nowNs, 0));
+}
+long startNs = dueNs;
+for (Gap outage : outages) {
+if (venue.clock.venueTimeNs(outage.fromNs) <= startNs + RESTART_NS) {
+startNs = Math.max(startNs, venue.clock.venueTimeNs(outage.toNs) + RESTART_NS);
+}
+}
+return startNs;
+}
+
+private boolean meters(int senderId) {
+PrivilegeSet granted = venue.senders.grants().of(senderId);
+return granted != null && granted.contains(Privilege.METER_DELIVERY);
+}
+
+/** A private copy has no gateways, and its deadlines must not wait for them. */
+void dropGateways() {
+gatewaysPresentNs = 0;
+}
+
+private void skipNumbers(long lostNs, long nowNs) {
         venue.orders.skipSequences(GapRules.skippedOrders(lostNs, venue.orders.lastSequence()));
         long lastTrade = GapRules.lastTradeNumber(nowNs);
         venue.trading.restoreLastTradeId(Math.max(venue.trading.lastTradeId(), lastTrade));
@@ -123,12 +175,12 @@ final class GapDesk {
                     .findFirst()
                     .orElse(gaps.getFirst()));
         }
-        gaps.add(new Gap(id, kind, senderId, fromNs, toNs));
+        gaps.add(new Gap(id, kind, senderId, fromNs, toNs, lastAccountId));
         emit(gaps.getLast());
     }
 
     private void emit(Gap gap) {
-        venue.events.gapRecorded(gap.id, gap.kind, gap.senderId, gap.fromNs, gap.toNs, lastAccountId, skippedAccounts);
+        venue.events.gapRecorded(gap.id, gap.kind, gap.senderId, gap.fromNs, gap.toNs, gap.lastAccountId, skippedAccounts);
     }
 
     /** Emits the gaps again, and returns their number. */
@@ -156,6 +208,7 @@ final class GapDesk {
             writer.writeInt(gap.senderId);
             writer.writeLong(gap.fromNs);
             writer.writeLong(gap.toNs);
+writer.writeInt(gap.lastAccountId);
         }
     }
 
@@ -172,8 +225,7 @@ final class GapDesk {
                     reader.readLong(),
                     GapKind.of(reader.readInt()),
                     reader.readInt(),
-                    reader.readLong(),
-                    reader.readLong()));
+                    reader.readLong(), reader.readLong(), reader.readInt()));
         }
     }
 

@@ -144,7 +144,7 @@ final class OperatorDesk {
             case CancelPortfolioAuction c -> auctions.cancel(c.accountId());
             case CollateralOrder c -> venue.house.backing.carryOut(c, nowNs);
             case ClearingOrder.StepSettlement c -> settle(c.instrumentId(), c.businessDay(), nowNs, true);
-            case ClearingOrder c -> venue.house.carryOut(c);
+            case ClearingOrder c -> venue.house.carryOut(c, nowNs);
             case SetMarginCallTime c -> venue.calls.setTime(c.durationNs());
             case SetInterestRate c -> venue.interest.setRate(c.currency(), c.rateMillionths());
             case PayInterest c -> venue.interest.pay(c);

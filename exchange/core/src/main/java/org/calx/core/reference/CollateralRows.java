@@ -1,5 +1,6 @@
 package org.calx.core.reference;
 
+import org.calx.model.CollateralOrder.BookLostPayout;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.CollateralOrder;
@@ -25,6 +26,7 @@ public final class CollateralRows {
     private static final int CONTRACT_HEDGE = 7;
     private static final int STRESS_CALL = 8;
     private static final int ALLOWANCE = 9;
+    private static final int LOST_PAYOUT = 10;
 
     private CollateralRows() {}
 
@@ -62,7 +64,11 @@ public final class CollateralRows {
                 writer.writeLong(c.securityMicros());
                 writer.writeLong(c.fixingMicros());
             }
-            case RaiseAllowance c -> {
+            case BookLostPayout c -> {
+ write(writer, LOST_PAYOUT, c.accountId(), c.currency().ordinal(), c.amountMicros());
+ writer.writeLong(c.withdrawalId());
+}
+case RaiseAllowance c -> {
                 writer.writeInt(ALLOWANCE);
                 writer.writeInt(c.accountId());
                 writer.writeInt(c.agentSenderId());
@@ -101,7 +107,8 @@ public final class CollateralRows {
                         reader.readLong(),
                         reader.readLong(),
                         reader.readLong());
-            case ALLOWANCE ->
+            case LOST_PAYOUT -> new BookLostPayout(reader.readInt(), Currency.of(reader.readInt()), reader.readLong(), reader.readLong());
+case ALLOWANCE ->
                 new RaiseAllowance(
                         reader.readInt(), reader.readInt(), Currency.of(reader.readInt()), reader.readLong());
             case STRESS_CALL ->

@@ -8,7 +8,7 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.PaymentShape;
 import org.calx.model.Currency;
-import org.calx.model.PaymentReference;
+
 import org.calx.model.ProtocolVersion;
 import org.calx.view.Transaction;
 import org.calx.view.WithdrawalView;
@@ -139,7 +139,7 @@ final class PaymentMethods {
     private CompletionStage<ObjectNode> address(Call call) {
         Currency currency = currency(call);
         return context.readAccount(call.identity(), account -> Json.object()
-                .put(ADDRESS, PaymentReference.ofDeposit(account.accountId))
+                .put(ADDRESS, context.mirror().venue().depositReference(account.accountId))
                 .put(CURRENCY, currency.name())
                 .put("type", "deposit"));
     }

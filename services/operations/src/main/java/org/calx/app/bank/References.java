@@ -1,5 +1,6 @@
 package org.calx.app.bank;
 
+import org.calx.view.VenueView;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Set;
@@ -14,12 +15,13 @@ import org.calx.model.PaymentReference;
  *
  * @param accounts ids of the accounts whose deposit references it carries
  * @param withdrawals ids of the withdrawals whose references it carries
+ * @param losses the losses of history that its deposit references name
  */
-record References(Set<Integer> accounts, Set<Long> withdrawals) {
+record References(Set<Integer> accounts, Set<Long> withdrawals, Set<Long> losses) {
     private static final Pattern START = Pattern.compile("(?=R ?F(?: ?[0-9]){2} ?C ?A ?L ?X)");
 
     static References of(BankEntry entry) {
-        References found = new References(new TreeSet<>(), new TreeSet<>());
+        References found = new References(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
         // Banks wrap a remittance text into several elements, in the middle of a reference too.
         String text = String.join(" ", entry.texts())
                 .replaceAll("[^\\p{Alnum}]+", " ")
@@ -28,6 +30,7 @@ record References(Set<Integer> accounts, Set<Long> withdrawals) {
         for (String part : START.split(text)) {
             PaymentReference.accountIn(part).ifPresent(found.accounts::add);
             PaymentReference.withdrawalIn(part).ifPresent(found.withdrawals::add);
+PaymentReference.lossIn(part).ifPresent(found.losses::add);
         }
         return found;
     }
@@ -37,7 +40,12 @@ record References(Set<Integer> accounts, Set<Long> withdrawals) {
         return text.replaceAll("[^\\p{Alnum}]", "").toUpperCase(Locale.ROOT);
     }
 
-    boolean isEmpty() {
+    /** Whether it names one account, by a reference that was given out in a history which this venue has lost. */
+boolean isOfLostHistory(VenueView venue) {
+return accounts.size() == 1 && accounts.stream().anyMatch(id -> losses.stream().anyMatch(loss -> !PaymentReference.ofDeposit(id, loss).equals(venue.depositReference(id))));
+}
+
+boolean isEmpty() {
         return accounts.isEmpty() && withdrawals.isEmpty();
     }
 

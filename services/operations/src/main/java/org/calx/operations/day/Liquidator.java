@@ -32,6 +32,7 @@ public final class Liquidator {
     private final ExchangeClient client;
     private final VenueMirror venue;
     private final long graceNs;
+private final GatewayWatch gateways;
     private final Consumer<AccountView> listener;
     private final Map<AccountView, Long> lackingSinceNs = new LinkedHashMap<>();
     private final Map<AccountView, Long> nextStepNs = new LinkedHashMap<>();
@@ -50,6 +51,7 @@ public final class Liquidator {
         this.venue = venue;
         this.graceNs = graceNs;
         this.listener = listener;
+gateways = new GatewayWatch(client, venue);
     }
 
     /** Sends the steps that are due. @param nanoTime a clock that never goes back; @return steps sent */
@@ -57,7 +59,11 @@ public final class Liquidator {
         if (!venue.isReady() || lookedNs != Long.MIN_VALUE && nanoTime - lookedNs < LOOK_NS && !DueWork.isPrompted()) {
             return 0;
         }
-        lookedNs = nanoTime;
+        if (graceNs > 0 && !lackingSinceNs.isEmpty() && gateways.isOutage(nanoTime)) {
+// Nobody can reduce a position without a gateway.
+lackingSinceNs.replaceAll((_, sinceNs) -> sinceNs + nanoTime - lookedNs);
+}
+lookedNs = nanoTime;
         int steps = 0;
         for (AccountView account : venue.accounts().all()) {
             CompletableFuture<CommandOutcome> last = sent.get(account);

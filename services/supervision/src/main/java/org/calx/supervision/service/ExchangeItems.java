@@ -1,5 +1,6 @@
 package org.calx.supervision.service;
 
+import org.calx.model.CollateralOrder.BookLostPayout;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -35,14 +36,16 @@ final class ExchangeItems {
     private static final String BANK = "bank";
     private static final String ACCOUNT = "account";
 
-    private final Enforcement enforcement;
+    private final ServiceRuntime runtime;
+private final Enforcement enforcement;
 
     /** Whether the present command is about a statement's entry or a customer's withdrawal. */
     private boolean isExplained;
 
     ExchangeItems(ServiceRuntime runtime, ServiceApi api, Enforcement enforcement) {
         Recovery recovery = runtime.recovery();
-        this.enforcement = enforcement;
+        this.runtime = runtime;
+this.enforcement = enforcement;
         recovery.offer(api);
         recovery.onLostNote(
                 TailNotes.BANK, (sql, note) -> report(sql, ApiJson.MAPPER.readValue(note.rest(1), BankTransfer.class)));
@@ -124,7 +127,7 @@ final class ExchangeItems {
         items.reportOnce(isKnown ? difference : difference.withUnknownOwner());
         items.find(BANK, transfer.key())
                 .filter(_ -> isKnown && isPayout)
-                .ifPresent(item -> enforcement.demand(sql, accountId, source(item), AccountStatus.RESTRICTED));
+                .ifPresent(item -> restrict(sql, accountId, item));
     }
 
     private static String source(OpenItem item) {
@@ -141,8 +144,11 @@ final class ExchangeItems {
         if (!Accounts.exists(sql, accountId)) {
             throw ApiException.invalid("account_id", "is no account");
         }
-        if (transfer.amountMicros() < 0) {
-            // The exchange debits no restricted account.
+        if (transfer.amountMicros() < 0 && hasLoggedLoss()) {
+enforcement.release(sql, source(item), List.of(accountId));
+restrict(sql, accountId, item);
+} else if (transfer.amountMicros() < 0) {
+// Before protocol 14 the exchange debits no restricted account.
             new OpenItems(sql)
                     .open(BANK).stream()
                             .filter(other -> ownerOf(other) == accountId)
@@ -152,9 +158,23 @@ final class ExchangeItems {
         return Optional.empty();
     }
 
-    private static OperatorCommand booking(BankTransfer transfer, int accountId) {
+    private void restrict(Transaction sql, int accountId, OpenItem item) {
+if (!Accounts.isClosed(sql, accountId)) {
+enforcement.demand(sql, accountId, source(item), AccountStatus.RESTRICTED);
+}
+}
+
+private boolean hasLoggedLoss() {
+return runtime.venue().venue().gaps().stream().anyMatch(gap -> gap.kind().losesEvents());
+}
+
+private OperatorCommand booking(BankTransfer transfer, int accountId) {
         Currency currency = Currency.valueOf(transfer.currency());
-        if (transfer.pendingId() != 0) {
+        boolean settlesByEntry = transfer.pendingId() != 0 && !transfer.bankReference().isEmpty();
+if (transfer.amountMicros() < 0 && !settlesByEntry && hasLoggedLoss()) {
+return new BookLostPayout(accountId, currency, -transfer.amountMicros(), transfer.pendingId());
+}
+if (transfer.pendingId() != 0) {
             return new OperatorCommand.SettleWithdrawal(
                     accountId, transfer.pendingId(), true, transfer.bookingDay(), transfer.bankReference());
         }
@@ -243,7 +263,7 @@ final class ExchangeItems {
                                                     .amountMicros()
                                             < 0)
                             .forEach(other ->
-                                    enforcement.demand(sql, ownerOf(other), source(other), AccountStatus.RESTRICTED));
+                                    restrict(sql, ownerOf(other), other));
                 });
     }
 }

@@ -248,7 +248,9 @@ public final class Cards {
     public CardCreditView setTopUp(Caller caller, Optional<TopUpRule> rule) {
         int accountId = caller.accountId();
         topUps.set(accountId, rule);
-        rule.ifPresent(_ -> host.runtime().makers().record(host.sql(), caller, TOP_UP, accountId));
+        // If the store loses this change, the earlier rule must not charge the card again.
+host.runtime().makers().revoke(host.sql(), TOP_UP, accountId);
+rule.ifPresent(_ -> host.runtime().makers().record(host.sql(), caller, TOP_UP, accountId));
         hasNewWork = true;
         return view(accountId);
     }
