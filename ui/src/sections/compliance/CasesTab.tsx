@@ -89,7 +89,7 @@ function CaseDetail({ caseId, decides }: { caseId: number; decides: boolean }) {
   const call = useSupervision();
   const { value: detail, error } = usePolled<Detail>('private/supervision.get_case', { case_id: caseId });
   const { run, fault } = useAction();
-  const [chosenOrder, setOrder] = useState<number>();
+  const [chosenOrder, setOrder] = useState<number | string>();
   const order = chosenOrder ?? detail?.alerts.at(-1)?.order_ids.at(-1);
   const exportCase = async () => saveJson(`case-${caseId}.json`, await call('export_case', { case_id: caseId }));
   const actions = (

@@ -28,20 +28,20 @@ export function OrdersTab() {
               label={texts.orderNumber}
               hint={texts.pick}
               number="whole"
-              maxLength={15}
+              maxLength={19}
               value={text}
               onChange={(typed) => setText(typed.trim())}
             />
           </Row>
         </Body>
       </Panel>
-      {/^\d+$/.test(text) && <OrderReplay key={text} orderId={Number(text)} />}
+      {/^\d+$/.test(text) && <OrderReplay key={text} orderId={Number.isSafeInteger(+text) ? +text : text} />}
     </>
   );
 }
 
 /** Steps through an order's events, with the book after each and the control group's part of it. */
-export function OrderReplay({ orderId }: { orderId: number }) {
+export function OrderReplay({ orderId }: { orderId: number | string }) {
   const texts = useTexts();
   const { value: data = [], error } = usePolled<Moment[]>(
     'private/supervision.get_order_life',

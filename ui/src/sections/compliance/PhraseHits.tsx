@@ -35,7 +35,7 @@ interface Message {
 interface OrderEvent {
   time_ms: number;
   account_id: number;
-  order_id: number;
+  order_id: number | string;
   kind: 'new' | 'amended' | 'cancelled' | 'rejected' | 'fill' | 'block';
   instrument_name: string;
   side: 'buy' | 'sell' | '';
@@ -52,7 +52,7 @@ interface Excerpt {
 }
 
 /** The messages with a listed phrase, of one case or of all, and what surrounds the chosen one. */
-export function PhraseHits({ caseId, onOrder }: { caseId?: number; onOrder?: (orderId: number) => void }) {
+export function PhraseHits({ caseId, onOrder }: { caseId?: number; onOrder?: (orderId: number | string) => void }) {
   const texts = useChatTexts();
   const { answer, buttons } = usePages('get_phrase_hits', (page: { messages: Message[] }) => page.messages, {
     case_id: caseId,
@@ -88,7 +88,7 @@ export function PhraseHits({ caseId, onOrder }: { caseId?: number; onOrder?: (or
   );
 }
 
-function Conversation({ around, onOrder }: { around: Message; onOrder?: (orderId: number) => void }) {
+function Conversation({ around, onOrder }: { around: Message; onOrder?: (orderId: number | string) => void }) {
   const texts = useChatTexts();
   const call = useSupervision();
   const { run, fault } = useAction();
@@ -163,14 +163,14 @@ function Said({ message }: { message: Message }) {
   );
 }
 
-function Ordered({ event, onOrder }: { event: OrderEvent; onOrder?: (orderId: number) => void }) {
+function Ordered({ event, onOrder }: { event: OrderEvent; onOrder?: (orderId: number | string) => void }) {
   const texts = useChatTexts();
   const name = `${texts.order} ${event.order_id}`;
   return (
     <span>
       <Badge tone="info">{texts.kinds[event.kind]}</Badge> {texts.account} {event.account_id} ·{' '}
       {texts.sides[event.side]} {event.lots} {event.instrument_name} @ {event.price ?? texts.market}{' '}
-      {event.order_id > 0 &&
+      {Number(event.order_id) > 0 &&
         (onOrder ? (
           <Button small onClick={() => onOrder(event.order_id)}>
             {name}

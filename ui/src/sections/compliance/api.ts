@@ -20,7 +20,7 @@ export interface Alert {
   time_ms: number;
   instrument_name: string;
   summary: string;
-  order_ids: number[];
+  order_ids: (number | string)[];
 }
 
 export interface Note {

@@ -1,6 +1,5 @@
 package org.calx.app.bank;
 
-import org.calx.model.internal.GapRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.calx.app.bank.Reconciliation.Match;
 import org.calx.model.Currency;
 import org.calx.model.GapKind;
+import org.calx.model.internal.GapRules;
 import org.calx.service.internal.recovery.TailNotes;
 import org.calx.service.internal.recovery.TailNotes.BankTransfer;
 import org.calx.service.method.ApiJson;
@@ -36,10 +36,10 @@ final class LostTransfers {
     static Optional<BankTransfer> of(BankEntry entry, Currency currency, VenueMirror venue) {
         References named = References.of(entry);
         if (entry.amountMicros() > 0 && named.isOfLostHistory(venue.venue())) {
-// Its number may now be a stranger's.
-return Optional.of(transfer("deposit " + entry.reference(), 0, currency, entry));
-}
-if (entry.amountMicros() > 0) {
+            // Its number may now be a stranger's.
+            return Optional.of(transfer("deposit " + entry.reference(), 0, currency, entry));
+        }
+        if (entry.amountMicros() > 0) {
             return named.accounts().stream()
                     .filter(id -> id <= venue.venue().lastSkippedAccountId()
                             && venue.accounts().find(id).isEmpty())
@@ -56,7 +56,8 @@ if (entry.amountMicros() > 0) {
     private static boolean isInLoss(long withdrawalId, BankEntry entry, VenueMirror venue) {
         return venue.venue().gaps().stream()
                 .anyMatch(gap -> gap.senderId() == 0
-                        && gap.kind() != GapKind.OUTAGE && withdrawalId <= GapRules.lastRareNumber(gap.toNs())
+                        && gap.kind() != GapKind.OUTAGE
+                        && withdrawalId <= GapRules.lastRareNumber(gap.toNs())
                         && entry.bookingDay()
                                 >= TimeUnit.NANOSECONDS.toDays(venue.venue().venueTimeNs(gap.fromNs())) - 1
                         && entry.bookingDay()

@@ -18,7 +18,6 @@ import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.model.FeeTier;
 import org.calx.model.OperatorCommand;
-
 import org.calx.model.Privilege;
 import org.calx.model.Rating;
 import org.calx.operations.manual.OperatorClient;

@@ -18,34 +18,39 @@ import org.junit.jupiter.api.Test;
 
 /** The bank's entries at a restored venue, which has skipped the accounts up to 9. */
 class LostTransfersTest {
-private static final int DAY = 20_800;
+    private static final int DAY = 20_800;
 
-private final VenueMirror venue = restoredAt(10);
+    private final VenueMirror venue = restoredAt(10);
 
-private static VenueMirror restoredAt(int hour) {
-VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
-long backupNs = TimeUnit.DAYS.toNanos(DAY);
-mirror.onEvent(1, 1, true, new ExchangeEvent.VenueOpened(1, new VenueLimits(16, 16, 64, 8, 8, 64, 16)));
-mirror.onEvent(2, 1, true, new ExchangeEvent.GapRecorded(1, GapKind.RESTORE, 0, backupNs, backupNs + TimeUnit.HOURS.toNanos(hour), 9, 8));
-mirror.onEvent(3, 1, true, new ExchangeEvent.AccountOpened(10, "new"));
-return mirror;
-}
+    private static VenueMirror restoredAt(int hour) {
+        VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
+        long backupNs = TimeUnit.DAYS.toNanos(DAY);
+        mirror.onEvent(1, 1, true, new ExchangeEvent.VenueOpened(1, new VenueLimits(16, 16, 64, 8, 8, 64, 16)));
+        mirror.onEvent(
+                2,
+                1,
+                true,
+                new ExchangeEvent.GapRecorded(
+                        1, GapKind.RESTORE, 0, backupNs, backupNs + TimeUnit.HOURS.toNanos(hour), 9, 8));
+        mirror.onEvent(3, 1, true, new ExchangeEvent.AccountOpened(10, "new"));
+        return mirror;
+    }
 
-private Optional<Integer> ownerOfItem(long micros, String text) {
-BankEntry entry = new BankEntry("line 1", DAY, micros, micros, "B7", List.of(text), false, Set.of(), "");
-return LostTransfers.of(entry, Currency.USD, venue).map(BankTransfer::accountId);
-}
+    private Optional<Integer> ownerOfItem(long micros, String text) {
+        BankEntry entry = new BankEntry("line 1", DAY, micros, micros, "B7", List.of(text), false, Set.of(), "");
+        return LostTransfers.of(entry, Currency.USD, venue).map(BankTransfer::accountId);
+    }
 
-@Test
-void aDepositOfALostAccountIsAnItemEvenIfAStrangerHasItsNumber() {
-assertThat(ownerOfItem(1, PaymentReference.ofDeposit(3))).contains(3);
-assertThat(ownerOfItem(1, restoredAt(1).venue().depositReference(10))).contains(0);
-assertThat(ownerOfItem(1, venue.venue().depositReference(10))).isEmpty();
-}
+    @Test
+    void aDepositOfALostAccountIsAnItemEvenIfAStrangerHasItsNumber() {
+        assertThat(ownerOfItem(1, PaymentReference.ofDeposit(3))).contains(3);
+        assertThat(ownerOfItem(1, restoredAt(1).venue().depositReference(10))).contains(0);
+        assertThat(ownerOfItem(1, venue.venue().depositReference(10))).isEmpty();
+    }
 
-@Test
-void onlyAPayoutFromBeforeTheRestoreIsAnItem() {
-assertThat(ownerOfItem(-1, PaymentReference.ofWithdrawal(4))).contains(0);
-assertThat(ownerOfItem(-1, PaymentReference.ofWithdrawal(300_000_000))).isEmpty();
-}
+    @Test
+    void onlyAPayoutFromBeforeTheRestoreIsAnItem() {
+        assertThat(ownerOfItem(-1, PaymentReference.ofWithdrawal(4))).contains(0);
+        assertThat(ownerOfItem(-1, PaymentReference.ofWithdrawal(300_000_000))).isEmpty();
+    }
 }

@@ -21,11 +21,11 @@ public final class PaymentReference {
     private static final Pattern WITHDRAWAL = pattern("CALXW", 9);
 
     /** Nine digits of a loss, and seven of an account. */
-private static final Pattern AFTER_LOSS = pattern("CALXG", 16);
+    private static final Pattern AFTER_LOSS = pattern("CALXG", 16);
 
-private static final long ACCOUNT_NUMBERS = 10_000_000;
+    private static final long ACCOUNT_NUMBERS = 10_000_000;
 
-private PaymentReference() {}
+    private PaymentReference() {}
 
     /** The reference by which an account pays in. */
     public static String ofDeposit(int accountId) {
@@ -37,20 +37,22 @@ private PaymentReference() {}
      *
      * @param lossNumber identifies that loss, in at most nine digits; 0 for none
      */
-public static String ofDeposit(int accountId, long lossNumber) {
-return lossNumber == 0 ? ofDeposit(accountId) : afterLoss(lossNumber * ACCOUNT_NUMBERS + accountId);
-}
+    public static String ofDeposit(int accountId, long lossNumber) {
+        return lossNumber == 0 ? ofDeposit(accountId) : afterLoss(lossNumber * ACCOUNT_NUMBERS + accountId);
+    }
 
-private static String afterLoss(long number) {
-return withCheckDigits(String.format(Locale.ROOT, "CALXG%016d", number));
-}
+    private static String afterLoss(long number) {
+        return withCheckDigits(String.format(Locale.ROOT, "CALXG%016d", number));
+    }
 
-/** The loss that a text's first such reference names; empty if it has none. */
-public static OptionalLong lossIn(String text) {
-return find(AFTER_LOSS, text, PaymentReference::afterLoss).map(number -> number / ACCOUNT_NUMBERS).findFirst();
-}
+    /** The loss that a text's first such reference names; empty if it has none. */
+    public static OptionalLong lossIn(String text) {
+        return find(AFTER_LOSS, text, PaymentReference::afterLoss)
+                .map(number -> number / ACCOUNT_NUMBERS)
+                .findFirst();
+    }
 
-/** The reference by which a withdrawal is paid. */
+    /** The reference by which a withdrawal is paid. */
     public static String ofWithdrawal(long withdrawalId) {
         return withCheckDigits(String.format(Locale.ROOT, "CALXW%09d", withdrawalId));
     }
@@ -72,8 +74,10 @@ return find(AFTER_LOSS, text, PaymentReference::afterLoss).map(number -> number 
 
     /** The account that a text names by its reference, in any case of letters and with blanks anywhere; empty if none or several. */
     public static OptionalInt accountIn(String text) {
-        long[] found = LongStream.concat(DEPOSITS.stream()
-                .flatMapToLong(pattern -> find(pattern, text, number -> ofDeposit((int) number))), find(AFTER_LOSS, text, PaymentReference::afterLoss).map(number -> number % ACCOUNT_NUMBERS))
+        long[] found = LongStream.concat(
+                        DEPOSITS.stream()
+                                .flatMapToLong(pattern -> find(pattern, text, number -> ofDeposit((int) number))),
+                        find(AFTER_LOSS, text, PaymentReference::afterLoss).map(number -> number % ACCOUNT_NUMBERS))
                 .distinct()
                 .toArray();
         return found.length == 1 ? OptionalInt.of((int) found[0]) : OptionalInt.empty();

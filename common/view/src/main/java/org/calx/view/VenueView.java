@@ -1,6 +1,5 @@
 package org.calx.view;
 
-import org.calx.model.PaymentReference;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.GapRecorded;
 import org.calx.model.ClockRate;
 import org.calx.model.Currency;
+import org.calx.model.PaymentReference;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.VenueLimits;
 import org.calx.model.internal.GapRules;
@@ -124,10 +124,14 @@ public final class VenueView {
         return gaps.isEmpty() ? 0 : gaps.getLast().skippedAccounts();
     }
 
-/** The reference by which an account pays in. It names the last loss before the account was opened. Any thread may ask. */
-public String depositReference(int accountId) {
-return PaymentReference.ofDeposit(accountId, gaps.stream()
-.filter(gap -> gap.kind().losesEvents() && gap.lastAccountId() < accountId)
-.mapToLong(gap -> GapRules.lastRareNumber(gap.toNs())).max().orElse(0));
-}
+    /** The reference by which an account pays in. It names the last loss before the account was opened. Any thread may ask. */
+    public String depositReference(int accountId) {
+        return PaymentReference.ofDeposit(
+                accountId,
+                gaps.stream()
+                        .filter(gap -> gap.kind().losesEvents() && gap.lastAccountId() < accountId)
+                        .mapToLong(gap -> GapRules.lastRareNumber(gap.toNs()))
+                        .max()
+                        .orElse(0));
+    }
 }

@@ -1,6 +1,5 @@
 package org.calx.grid;
 
-import tools.jackson.databind.JsonNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The log and the store return to their start, while Stripe, the stored files and the providers remember what came after. */
 class LostOwnersTest {
@@ -227,52 +227,63 @@ class LostOwnersTest {
     }
 
     @Test
-void aTopUpStaysOffAfterTheStoreHasLostThat() throws IOException {
-cards.pay(ALICE, "50", true);
-BigDecimal twenty = BigDecimal.valueOf(20);
-cards.market.call(ALICE, "set_top_up", new SetTopUp(Optional.of(new TopUpRule(twenty, twenty, twenty))), CardCreditView.class);
+    void aTopUpStaysOffAfterTheStoreHasLostThat() throws IOException {
+        cards.pay(ALICE, "50", true);
+        BigDecimal twenty = BigDecimal.valueOf(20);
+        cards.market.call(
+                ALICE,
+                "set_top_up",
+                new SetTopUp(Optional.of(new TopUpRule(twenty, twenty, twenty))),
+                CardCreditView.class);
 
-cards.market.loseCommitsOf(() -> cards.market.call(ALICE, "set_top_up", new SetTopUp(Optional.empty()), CardCreditView.class));
+        cards.market.loseCommitsOf(
+                () -> cards.market.call(ALICE, "set_top_up", new SetTopUp(Optional.empty()), CardCreditView.class));
 
-assertThat(cards.view(ALICE).topUp()).isEmpty();
-}
+        assertThat(cards.view(ALICE).topUp()).isEmpty();
+    }
 
-@Test
-void aVolumeThatIsGoneIsAnItemUntilItIsBooked() throws IOException {
-save("volume-data", "first", 400);
-noteLoss();
-Files.delete(folder.resolve("job-files/1/volume-data").resolve(volumeArchive()));
-noteLoss();
-cards.pass(1);
+    @Test
+    void aVolumeThatIsGoneIsAnItemUntilItIsBooked() throws IOException {
+        save("volume-data", "first", 400);
+        noteLoss();
+        Files.delete(folder.resolve("job-files/1/volume-data").resolve(volumeArchive()));
+        noteLoss();
+        cards.pass(1);
 
-book("no longer has its contents");
-cards.market.restart();
+        book("no longer has its contents");
+        cards.market.restart();
 
-assertThat(problems()).isEmpty();
-}
+        assertThat(problems()).isEmpty();
+    }
 
-@Test
-void aDiskThatIsGoneIsAnItemUntilItIsBooked() {
-InstanceHost host = new InstanceHost(cards.market, 1);
-cards.market.call(ALICE, "start_instance", Map.of("name", "box", "request_id", "a", "image", "example/torch", "model", "H100", "disk_gb", 10), JsonNode.class);
-host.tick();
-cards.market.call(ALICE, "stop_instance", InstanceTestBase.BOX, JsonNode.class);
-host.tick();
-host.disks.clear();
-noteLoss();
-host.tick();
+    @Test
+    void aDiskThatIsGoneIsAnItemUntilItIsBooked() {
+        InstanceHost host = new InstanceHost(cards.market, 1);
+        cards.market.call(
+                ALICE,
+                "start_instance",
+                Map.of("name", "box", "request_id", "a", "image", "example/torch", "model", "H100", "disk_gb", 10),
+                JsonNode.class);
+        host.tick();
+        cards.market.call(ALICE, "stop_instance", InstanceTestBase.BOX, JsonNode.class);
+        host.tick();
+        host.disks.clear();
+        noteLoss();
+        host.tick();
 
-book("no longer has its disk");
+        book("no longer has its disk");
 
-assertThat(unclaimed()).isEmpty();
-assertThat(service().<Boolean>transact(grid -> grid.instances.open().stream().anyMatch(each -> each.isKept()))).isFalse();
-}
+        assertThat(unclaimed()).isEmpty();
+        assertThat(service().<Boolean>transact(grid -> grid.instances.open().stream()
+                        .anyMatch(each -> each.isKept())))
+                .isFalse();
+    }
 
-private void book(String text) {
-cards.market.unlisted("decide_open_item", Map.of("item_id", item(text), "decision", "book"));
-}
+    private void book(String text) {
+        cards.market.unlisted("decide_open_item", Map.of("item_id", item(text), "decision", "book"));
+    }
 
-/** Even the name is the same each time. */
+    /** Even the name is the same each time. */
     private void signUp() {
         cards.market.venue.done(cards.market.venue.operator.openAccount(REUSED, "customer"));
         cards.work();

@@ -107,20 +107,20 @@ final class Market implements AutoCloseable {
     }
 
     /** Does something, and then returns the store to where it was. The log keeps everything. */
-void loseCommitsOf(Runnable lost) throws IOException {
-Path store = keyFile.resolveSibling("grid.db");
-work();
-grid.close();
-byte[] kept = Files.readAllBytes(store);
-restart();
-lost.run();
-work();
-grid.close();
-Files.write(store, kept);
-restart();
-}
+    void loseCommitsOf(Runnable lost) throws IOException {
+        Path store = keyFile.resolveSibling("grid.db");
+        work();
+        grid.close();
+        byte[] kept = Files.readAllBytes(store);
+        restart();
+        lost.run();
+        work();
+        grid.close();
+        Files.write(store, kept);
+        restart();
+    }
 
-/** The same, in the middle of what it has begun. */
+    /** The same, in the middle of what it has begun. */
     void crashAfter(int cycles) {
         for (int cycle = 0; cycle < cycles; cycle++) {
             grid.cycle();

@@ -267,24 +267,29 @@ class TaxTest extends TaxTestBase {
         assertThat(market.bill(ALICE)).anyMatch(row -> "VAT at 19 %".equals(row.get("ChargeDescription")));
     }
 
-/** Two hours cost 38.08, of which 6.08 are tax. */
-@Test
-void rentThatTheStoreHasLostIsChargedAndTaxedOnce() throws IOException {
-open("principal");
-register(ALICE, "DE", GERMAN);
-cards.pay(ALICE, "200", false);
-market.rent(ALICE, h100(8, 2, Tier.STANDARD));
-market.pass(2 * HOUR);
-market.loseCommitsOf(() -> market.skip(2 * HOUR));
+    /** Two hours cost 38.08, of which 6.08 are tax. */
+    @Test
+    void rentThatTheStoreHasLostIsChargedAndTaxedOnce() throws IOException {
+        open("principal");
+        register(ALICE, "DE", GERMAN);
+        cards.pay(ALICE, "200", false);
+        market.rent(ALICE, h100(8, 2, Tier.STANDARD));
+        market.pass(2 * HOUR);
+        market.loseCommitsOf(() -> market.skip(2 * HOUR));
 
-assertThat(market.unlisted("get_open_items", Map.of())).isNotEmpty();
-market.unlisted("get_open_items", Map.of()).forEach(item -> market.unlisted("decide_open_item", Map.of("item_id", item.get("item_id"), "decision", "book")));
-market.settle();
-market.restart();
-beginFebruary();
+        assertThat(market.unlisted("get_open_items", Map.of())).isNotEmpty();
+        market.unlisted("get_open_items", Map.of())
+                .forEach(item -> market.unlisted(
+                        "decide_open_item", Map.of("item_id", item.get("item_id"), "decision", "book")));
+        market.settle();
+        market.restart();
+        beginFebruary();
 
-assertThat(market.unlisted("get_open_items", Map.of())).isEmpty();
-assertThat(cards.credit(ALICE)).isEqualByComparingTo("161.92");
-assertThat(balances(january("close_books"))).containsEntry("Liabilities:Tax:Output", -6.08).containsEntry("Income:Rent", -32.0).doesNotContainKeys("Income:Commissions", "Assets:UnsettledRent");
-}
+        assertThat(market.unlisted("get_open_items", Map.of())).isEmpty();
+        assertThat(cards.credit(ALICE)).isEqualByComparingTo("161.92");
+        assertThat(balances(january("close_books")))
+                .containsEntry("Liabilities:Tax:Output", -6.08)
+                .containsEntry("Income:Rent", -32.0)
+                .doesNotContainKeys("Income:Commissions", "Assets:UnsettledRent");
+    }
 }

@@ -69,16 +69,18 @@ class UrlAccessTest extends RelayTestBase {
     }
 
     @Test
-void aCallerStaysRevokedAfterTheStoreHasLostThat() throws IOException {
-run(ALICE, "name: web\nports: [80]");
-bearerOf("shop");
+    void aCallerStaysRevokedAfterTheStoreHasLostThat() throws IOException {
+        run(ALICE, "name: web\nports: [80]");
+        bearerOf("shop");
 
-market.loseCommitsOf(() -> change("revoke_caller", "shop"));
+        market.loseCommitsOf(() -> change("revoke_caller", "shop"));
 
-assertThat(change("add_caller", "lab").get("callers")).extracting(JsonNode::asString).containsExactly("lab");
-}
+        assertThat(change("add_caller", "lab").get("callers"))
+                .extracting(JsonNode::asString)
+                .containsExactly("lab");
+    }
 
-@Test
+    @Test
     void onlyTheNamedPortOfThisJobIsPublic() throws IOException {
         EndpointView web = serve();
         assertThatThrownBy(() -> change("is_public", true)).hasMessageContaining("one of its ports");

@@ -5,6 +5,7 @@ import static org.calx.cluster.OrdersToRecord.refused;
 
 import org.calx.model.ApiKey;
 import org.calx.model.Currency;
+import org.calx.model.GapKind;
 import org.calx.model.KeyKind;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
@@ -27,5 +28,7 @@ final class KeptPromisesToRecord {
         refused(day.first, c -> c.settleDefault(1, Currency.USD, 0, true), RejectReason.NOTHING_OWED);
         day.both(c -> c.declareDefault(1, false));
         done(day.first, c -> c.settleDefault(1, Currency.USD, 0, true));
+        done(day.gateway, c -> c.reportPresence(0));
+        done(day.gateway, c -> c.recordLoss(GapKind.TAKEOVER, Long.MAX_VALUE));
     }
 }

@@ -74,7 +74,7 @@ final class AccountVerbs {
             default -> {
                 return new HoldWords(names).say(verb, speaker, words, exchange, header)
                         || new GapWords(names).say(verb, words, exchange, header)
-|| new ClearingWords(names).say(verb, speaker, words, exchange, header);
+                        || new ClearingWords(names).say(verb, speaker, words, exchange, header);
             }
         }
         return true;

@@ -15,26 +15,27 @@ record GapWords(ScenarioDictionary names) {
     /** Sends the verb's command, and returns false if the verb is not one of these. */
     boolean say(String verb, Words words, Exchange exchange, CommandHeader header) {
         AccountDesk desk = exchange.accountDesk();
-        Runnable command = switch (verb) {
-            case "presence" -> {
-                long servedNs = TimeUnit.SECONDS.toNanos(words.nextLong("the served seconds"));
-                yield () -> desk.reportPresence(header, servedNs);
-            }
-            case "loss" -> {
-                GapKind kind = words.nextConstant(GapKind.class, "a kind of loss");
-                long lostNs = TimeUnit.SECONDS.toNanos(words.nextLong("the lost seconds"));
-                yield () -> desk.recordLoss(header, kind, header.timestampNs - lostNs);
-            }
-            case "log-note" -> {
-                String note = words.next("a word");
-                yield () -> desk.logNote(header, note);
-            }
-            case "raise-allowance", "lost-payout" -> {
-                OperatorCommand order = order(verb, words);
-                yield () -> exchange.operate(header, order);
-            }
-            default -> null;
-        };
+        Runnable command =
+                switch (verb) {
+                    case "presence" -> {
+                        long servedNs = TimeUnit.SECONDS.toNanos(words.nextLong("the served seconds"));
+                        yield () -> desk.reportPresence(header, servedNs);
+                    }
+                    case "loss" -> {
+                        GapKind kind = words.nextConstant(GapKind.class, "a kind of loss");
+                        long lostNs = TimeUnit.SECONDS.toNanos(words.nextLong("the lost seconds"));
+                        yield () -> desk.recordLoss(header, kind, header.timestampNs - lostNs);
+                    }
+                    case "log-note" -> {
+                        String note = words.next("a word");
+                        yield () -> desk.logNote(header, note);
+                    }
+                    case "raise-allowance", "lost-payout" -> {
+                        OperatorCommand order = order(verb, words);
+                        yield () -> exchange.operate(header, order);
+                    }
+                    default -> null;
+                };
         if (command == null) {
             return false;
         }
@@ -52,7 +53,8 @@ record GapWords(ScenarioDictionary names) {
         long micros = words.nextMicros("an amount");
         var currency = new SpecWords(names).currency(words);
         return "lost-payout".equals(verb)
-                ? new BookLostPayout(accountId, currency, micros, words.take("withdrawal") ? words.nextLong("its number") : 0)
+                ? new BookLostPayout(
+                        accountId, currency, micros, words.take("withdrawal") ? words.nextLong("its number") : 0)
                 : new RaiseAllowance(accountId, names.senders.id(words.next("a service")), currency, micros);
     }
 }

@@ -44,43 +44,53 @@ record BridgeRecovery(Bridge bridge) implements DealHooks {
 
     /** Reports an order that a chain has executed and a restored store lacks. */
     static void report(Book chain, Order order) {
-boolean isPayout = order.action() == Order.Action.WITHDRAW;
-Optional<String> bookable = isPayout ? Optional.of("paid out " + new Money(order.amount()))
-: Registry.mintedBy(order).flatMap(registry -> registry.assetIdOf(order).map(id -> "minted a token for " + registry.noun() + " " + id));
-Difference difference = Difference.of(CHAIN, "transfer " + order.id(),
-"chain " + chain.chainId() + " has " + bookable.orElse("executed an order " + order.action()) + ", and the store lacks that");
-if (bookable.isPresent() && chain.on(Book.ALL_CHAINS).find(order.id()).isEmpty()) {
-String booking = isPayout ? "the account pays for it; then resume the bridge"
-: "the token stands if its asset is in custody when you resume the bridge, and is revoked otherwise";
-difference = difference.withRemedies(booking, null).withUnknownOwner().withData(new Executed(chain.chainId(), order));
-}
-new OpenItems(chain.sql()).report(difference);
-}
+        boolean isPayout = order.action() == Order.Action.WITHDRAW;
+        Optional<String> bookable = isPayout
+                ? Optional.of("paid out " + new Money(order.amount()))
+                : Registry.mintedBy(order).flatMap(registry -> registry.assetIdOf(order)
+                        .map(id -> "minted a token for " + registry.noun() + " " + id));
+        Difference difference = Difference.of(
+                CHAIN,
+                "transfer " + order.id(),
+                "chain " + chain.chainId() + " has " + bookable.orElse("executed an order " + order.action())
+                        + ", and the store lacks that");
+        if (bookable.isPresent() && chain.on(Book.ALL_CHAINS).find(order.id()).isEmpty()) {
+            String booking = isPayout
+                    ? "the account pays for it; then resume the bridge"
+                    : "the token stands if its asset is in custody when you resume the bridge, and is revoked otherwise";
+            difference = difference
+                    .withRemedies(booking, null)
+                    .withUnknownOwner()
+                    .withData(new Executed(chain.chainId(), order));
+        }
+        new OpenItems(chain.sql()).report(difference);
+    }
 
-/** Stores the mint again, so that the chain's message locks its asset as usual. */
-private String bookMint(Book chain, Registry registry, Order order, int accountId) {
-if (bridge.runtime.venue().accounts().find(accountId).isEmpty()) {
-throw ApiException.invalid("account_id", "must be the account that gave the asset to the bridge");
-}
-Transfer transfer = sent(chain, registry.kind, order, accountId);
-transfer.assetId = registry.assetIdOf(order).orElseThrow();
-transfer.expiresS = order.time();
-if (chain.on(Book.ALL_CHAINS).open(registry.kind).stream().anyMatch(other -> other.assetId == transfer.assetId)) {
-throw ApiException.invalid("item_id", "names a token whose asset belongs to another open transfer");
-}
-chain.save(transfer);
-return "it is a token of account " + accountId + "; resume the bridge";
-}
+    /** Stores the mint again, so that the chain's message locks its asset as usual. */
+    private String bookMint(Book chain, Registry registry, Order order, int accountId) {
+        if (bridge.runtime.venue().accounts().find(accountId).isEmpty()) {
+            throw ApiException.invalid("account_id", "must be the account that gave the asset to the bridge");
+        }
+        Transfer transfer = sent(chain, registry.kind, order, accountId);
+        transfer.assetId = registry.assetIdOf(order).orElseThrow();
+        transfer.expiresS = order.time();
+        if (chain.on(Book.ALL_CHAINS).open(registry.kind).stream()
+                .anyMatch(other -> other.assetId == transfer.assetId)) {
+            throw ApiException.invalid("item_id", "names a token whose asset belongs to another open transfer");
+        }
+        chain.save(transfer);
+        return "it is a token of account " + accountId + "; resume the bridge";
+    }
 
-private static Transfer sent(Book chain, Kind kind, Order order, int accountId) {
-Transfer transfer = new Transfer(kind, State.SENDING, accountId);
-transfer.id = order.id();
-transfer.chainId = chain.chainId();
-transfer.createdS = chain.nowS();
-transfer.order = order;
-transfer.address = order.to();
-return transfer;
-}
+    private static Transfer sent(Book chain, Kind kind, Order order, int accountId) {
+        Transfer transfer = new Transfer(kind, State.SENDING, accountId);
+        transfer.id = order.id();
+        transfer.chainId = chain.chainId();
+        transfer.createdS = chain.nowS();
+        transfer.order = order;
+        transfer.address = order.to();
+        return transfer;
+    }
 
     /** Stores the transfer again, so that the chain's message settles it as usual. */
     private Optional<String> decide(Transaction sql, OpenItem item, DecideItem decision) {
@@ -90,11 +100,11 @@ return transfer;
         Executed executed = item.difference.dataAs(Executed.class);
         int accountId = decision.accountId().orElseThrow();
         Book chain = new Book(sql, bridge.nowS()).on(executed.chainId);
-Optional<Registry> minter = Registry.mintedBy(executed.order);
-if (minter.isPresent()) {
-return Optional.of(bookMint(chain, minter.get(), executed.order, accountId));
-}
-long micros = executed.order.amount();
+        Optional<Registry> minter = Registry.mintedBy(executed.order);
+        if (minter.isPresent()) {
+            return Optional.of(bookMint(chain, minter.get(), executed.order, accountId));
+        }
+        long micros = executed.order.amount();
         Currency currency = bridge.settings.currency();
         boolean isOwn = accountId == bridge.settings.accountId();
         if (!isOwn

@@ -1,18 +1,17 @@
 package org.calx.bridge;
 
-import tools.jackson.core.JacksonException;
-import org.calx.bridge.chain.Order;
-import java.util.Locale;
-import java.util.Optional;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.bridge.api.Shapes.Kind;
+import org.calx.bridge.chain.Order;
 import org.calx.bridge.chain.Order.Action;
 import org.calx.grid.api.Transferring.ReceivedLease;
 import org.calx.grid.api.Transferring.TransferLease;
@@ -20,6 +19,7 @@ import org.calx.grid.client.Rpc;
 import org.calx.grid.state.Amounts;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.NoParams;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /** A service that keeps assets, which the bridge's own account takes into custody like any customer. Calls block. */
@@ -98,7 +98,7 @@ enum Registry {
 
     private static final String METADATA_PREFIX = "data:application/json;base64,";
 
-final Kind kind;
+    final Kind kind;
     final Action mint;
 
     /** @param reference what its sender wrote, which should be an address @param endS 0 if it does not end @param units tokens to mint */
@@ -116,26 +116,28 @@ final Kind kind;
     abstract void handOver(Rpc venue, long assetId, int toAccountId, String requestId);
 
     /** The registry whose tokens an order mints; empty for another order. */
-static Optional<Registry> mintedBy(Order order) {
-return Stream.of(values()).filter(each -> each.mint == order.action()).findFirst();
-}
+    static Optional<Registry> mintedBy(Order order) {
+        return Stream.of(values()).filter(each -> each.mint == order.action()).findFirst();
+    }
 
-/** The lease or title that a mint's metadata names; empty if it has another form than the bridge gives it. */
-Optional<Long> assetIdOf(Order order) {
-try {
-JsonNode id = ApiJson.MAPPER.readTree(Base64.getDecoder().decode(order.text().replace(METADATA_PREFIX, "")))
-.path("properties").path(noun() + "_id");
-return Optional.of(id).filter(JsonNode::isIntegralNumber).map(JsonNode::asLong);
-} catch (IllegalArgumentException | JacksonException _) {
-return Optional.empty();
-}
-}
+    /** The lease or title that a mint's metadata names; empty if it has another form than the bridge gives it. */
+    Optional<Long> assetIdOf(Order order) {
+        try {
+            JsonNode id = ApiJson.MAPPER
+                    .readTree(Base64.getDecoder().decode(order.text().replace(METADATA_PREFIX, "")))
+                    .path("properties")
+                    .path(noun() + "_id");
+            return Optional.of(id).filter(JsonNode::isIntegralNumber).map(JsonNode::asLong);
+        } catch (IllegalArgumentException | JacksonException _) {
+            return Optional.empty();
+        }
+    }
 
-String noun() {
-return kind.name().toLowerCase(Locale.ROOT);
-}
+    String noun() {
+        return kind.name().toLowerCase(Locale.ROOT);
+    }
 
-/** A token's metadata as a URI that needs no server. */
+    /** A token's metadata as a URI that needs no server. */
     private static String metadata(String name, Map<String, Object> properties) {
         return METADATA_PREFIX
                 + Base64.getEncoder()

@@ -111,51 +111,60 @@ class RestoreTest extends BridgeTestBase {
     }
 
     @Test
-void aLostPayoutIsPaidByItsAccountOnceItIsBooked() {
-world.deposit(world.alice, ALICE, 500);
-world.finalise();
-restore();
-execute(new Order(Action.WITHDRAW, 100, world.bob.wallet().address(), "0x0", 30 * DOLLAR, 0, world.nowS + 3_600, ""));
+    void aLostPayoutIsPaidByItsAccountOnceItIsBooked() {
+        world.deposit(world.alice, ALICE, 500);
+        world.finalise();
+        restore();
+        execute(new Order(
+                Action.WITHDRAW, 100, world.bob.wallet().address(), "0x0", 30 * DOLLAR, 0, world.nowS + 3_600, ""));
 
-bookAndResume("paid out 30.00");
+        bookAndResume("paid out 30.00");
 
-assertThat(List.of(world.gain(ALICE), world.gain(world.bob))).containsExactly(470.0, 30.0);
-assertThat(world.heldMicros(ALICE)).isZero();
-}
+        assertThat(List.of(world.gain(ALICE), world.gain(world.bob))).containsExactly(470.0, 30.0);
+        assertThat(world.heldMicros(ALICE)).isZero();
+    }
 
-@Test
-void aLostMintIsBookedAndItsBuyerRedeemsIt() throws IOException {
-world.startGrid();
-world.configure("leases = true");
-world.stop();
-Files.copy(folder.resolve("bridge.db"), folder.resolve("backup.db"));
-world.restart();
-long token = tokeniseLease(world.alice.wallet().address());
-world.settle();
-sell(token, 80);
-world.stop();
-Files.copy(folder.resolve("backup.db"), folder.resolve("bridge.db"), StandardCopyOption.REPLACE_EXISTING);
-restore();
+    @Test
+    void aLostMintIsBookedAndItsBuyerRedeemsIt() throws IOException {
+        world.startGrid();
+        world.configure("leases = true");
+        world.stop();
+        Files.copy(folder.resolve("bridge.db"), folder.resolve("backup.db"));
+        world.restart();
+        long token = tokeniseLease(world.alice.wallet().address());
+        world.settle();
+        sell(token, 80);
+        world.stop();
+        Files.copy(folder.resolve("backup.db"), folder.resolve("bridge.db"), StandardCopyOption.REPLACE_EXISTING);
+        restore();
 
-bookAndResume("minted a token for lease 1");
-world.bob.send(world.portal.address(), "redeemLease(uint64,uint32)", token, BridgedVenue.BOB);
-world.finalise();
+        bookAndResume("minted a token for lease 1");
+        world.bob.send(world.portal.address(), "redeemLease(uint64,uint32)", token, BridgedVenue.BOB);
+        world.finalise();
 
-assertThat(received(BridgedVenue.BOB)).hasSize(1);
-}
+        assertThat(received(BridgedVenue.BOB)).hasSize(1);
+    }
 
-private void bookAndResume(String description) {
-JsonNode item = world.call(0, "bridge.get_open_items").path(0);
-assertThat(item.toString()).contains(description);
-world.call(0, "bridge.decide_open_item", "item_id", item.get("item_id").asLong(), "decision", "book", "account_id", ALICE);
-world.work();
-world.call(0, "bridge.resume");
-world.settle();
-assertThat(health()).isEqualTo("running");
-assertThat(world.call(0, "bridge.get_open_items")).isEmpty();
-}
+    private void bookAndResume(String description) {
+        JsonNode item = world.call(0, "bridge.get_open_items").path(0);
+        assertThat(item.toString()).contains(description);
+        world.call(
+                0,
+                "bridge.decide_open_item",
+                "item_id",
+                item.get("item_id").asLong(),
+                "decision",
+                "book",
+                "account_id",
+                ALICE);
+        world.work();
+        world.call(0, "bridge.resume");
+        world.settle();
+        assertThat(health()).isEqualTo("running");
+        assertThat(world.call(0, "bridge.get_open_items")).isEmpty();
+    }
 
-@Test
+    @Test
     void anUnknownAnchorHaltsAStoreThatWasNeverRestored() {
         execute(anchor(1, 5));
         assertThat(world.info().path("halted").asString()).contains("order 1", "has not issued");

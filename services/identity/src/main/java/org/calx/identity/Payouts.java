@@ -169,8 +169,8 @@ record Payouts(Context context, BankAccounts bankAccounts) {
 
     private void delete(Transaction sql, String id) {
         if (sql.update("DELETE FROM payout_schedule WHERE id = ?", id) > 0) {
-context.runtime.makers().revoke(sql, KIND, id);
-}
+            context.runtime.makers().revoke(sql, KIND, id);
+        }
     }
 
     /** Ends the schedules that pay to a bank account which is being removed. */

@@ -158,7 +158,8 @@ final class SignUps {
                         "Says how to pay money into the account.",
                         new NoParams(),
                         new PayIn(PaymentReference.ofDeposit(1), List.of(bank))),
-                (caller, _) -> new PayIn(context.runtime.venue().venue().depositReference(caller.accountId()), settings.banks()));
+                (caller, _) -> new PayIn(
+                        context.runtime.venue().venue().depositReference(caller.accountId()), settings.banks()));
         methods.inMemory(
                 list(
                         "get_consents",

@@ -162,6 +162,7 @@ final class UserAdmin {
         sessions.endAll(transaction, id);
         existing.ifPresent(user -> standings.update(transaction, user.accountId()));
         String token = users.invite(transaction, id, username, roles, invite.accountId(), caller);
+        existing.ifPresent(user -> new Revocations(context).credentialsReplaced(transaction, user.holderId()));
         existing.ifPresent(user -> standings.update(transaction, user.accountId()));
         standings.update(transaction, invite.accountId());
         return new Invitation(

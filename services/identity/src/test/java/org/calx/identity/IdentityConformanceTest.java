@@ -1,6 +1,7 @@
 package org.calx.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.testkit.service.ServiceVenue.CUSTOMER;
 
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import org.calx.service.ServiceProvider;
+import org.calx.service.method.Caller;
 import org.calx.testkit.service.ServiceConformance;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -73,16 +75,39 @@ class IdentityConformanceTest extends ServiceConformance {
                 .isEqualTo(banks);
     }
 
-@Test
-void aPayoutScheduleStaysEndedAfterTheStoreHasLostThat() throws IOException {
-begin();
-venue.call(CUSTOMER, "private/identity.set_payout_schedule", "{'currency': 'USD', 'every': 'day', 'address': '%s 4401'}", PERSONAL);
-Path backup = backUp();
-venue.call(CUSTOMER, "private/identity.end_payout_schedule", "{'currency': 'USD'}");
+    @Test
+    void aPayoutScheduleStaysEndedAfterTheStoreHasLostThat() throws IOException {
+        begin();
+        venue.call(
+                CUSTOMER,
+                "private/identity.set_payout_schedule",
+                "{'currency': 'USD', 'every': 'day', 'address': '%s 4401'}",
+                PERSONAL);
+        Path backup = backUp();
+        venue.call(CUSTOMER, "private/identity.end_payout_schedule", "{'currency': 'USD'}");
 
-Files.move(backup, loseStore());
-venue.hosted().restart();
+        Files.move(backup, loseStore());
+        venue.hosted().restart();
 
-assertThat(venue.call(CUSTOMER, "private/identity.get_payout_schedules", "{}")).isEmpty();
-}
+        assertThat(venue.call(CUSTOMER, "private/identity.get_payout_schedules", "{}"))
+                .isEmpty();
+    }
+
+    @Test
+    void credentialsThatWereResetStayUnusableAfterTheStoreHasLostThat() throws IOException {
+        String invite = "{'username': 'quintana', 'role': 'trader', 'account_id': %d, 'reset': true}";
+        JsonNode token = venue.call(OPERATOR, "private/identity.invite", invite, CUSTOMER)
+                .get("token");
+        Runnable use = () -> venue.call(Caller.ANONYMOUS, "public/identity.get_invitation", "{'token': %s}", token);
+        use.run();
+        Path backup = backUp();
+        venue.call(OPERATOR, "private/identity.invite", invite, CUSTOMER);
+
+        Files.move(backup, loseStore());
+        venue.hosted().restart();
+
+        assertThatThrownBy(use::run).hasMessageContaining("invitation");
+        assertThat(venue.call(OPERATOR, "private/identity.get_open_items", "{}").toString())
+                .contains("invite the person again");
+    }
 }

@@ -204,16 +204,16 @@ public final class Payments {
     }
 
     /** The same without a bank's entry, if the withdrawal is of this amount. */
-public RejectReason pay(int accountId, long withdrawalId, Currency currency, long amountMicros) {
-Withdrawal waiting = withdrawals.find(accountId, withdrawalId);
-if (waiting == null || waiting.currency() != currency || waiting.amountMicros() != amountMicros) {
-return RejectReason.UNKNOWN_WITHDRAWAL;
-}
-pay(waiting, 0, "");
-return RejectReason.NONE;
-}
+    public RejectReason pay(int accountId, long withdrawalId, Currency currency, long amountMicros) {
+        Withdrawal waiting = withdrawals.find(accountId, withdrawalId);
+        if (waiting == null || waiting.currency() != currency || waiting.amountMicros() != amountMicros) {
+            return RejectReason.UNKNOWN_WITHDRAWAL;
+        }
+        pay(waiting, 0, "");
+        return RejectReason.NONE;
+    }
 
-private void pay(Withdrawal waiting, int bookingDay, String reference) {
+    private void pay(Withdrawal waiting, int bookingDay, String reference) {
         Currency currency = waiting.currency();
         long amount = waiting.amountMicros();
         withdrawals.end(waiting, WithdrawalStatus.PAID);

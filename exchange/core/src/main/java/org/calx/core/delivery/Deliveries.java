@@ -1,10 +1,10 @@
 package org.calx.core.delivery;
 
-import java.util.function.LongUnaryOperator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.calx.core.clearing.ClearingTables;
 import org.calx.core.clearing.Holds;
 import org.calx.core.contract.NumericBounds;

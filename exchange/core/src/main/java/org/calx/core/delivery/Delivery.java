@@ -1,7 +1,7 @@
 package org.calx.core.delivery;
 
-import java.util.function.LongUnaryOperator;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 import org.calx.core.clearing.ClearingTables;
 import org.calx.core.contract.NumericBounds;
 import org.calx.core.contract.PhysicalForward;
@@ -113,13 +113,13 @@ final class Delivery {
     }
 
     /** The part of an hour in which the venue kept the delivery from beginning. Neither side pays for what is missing of it. */
-private long excusedGpuHours(int hour, LongUnaryOperator possibleStartNs) {
-long dueNs = (long) forward.firstFixingDay() * HOURS_A_DAY * HOUR_NS;
-long lateNs = possibleStartNs.applyAsLong(dueNs) - dueNs;
-return WideMath.multiplyDivideUp(gpus, Math.clamp(lateNs - hour * HOUR_NS, 0, HOUR_NS), HOUR_NS);
-}
+    private long excusedGpuHours(int hour, LongUnaryOperator possibleStartNs) {
+        long dueNs = (long) forward.firstFixingDay() * HOURS_A_DAY * HOUR_NS;
+        long lateNs = possibleStartNs.applyAsLong(dueNs) - dueNs;
+        return WideMath.multiplyDivideUp(gpus, Math.clamp(lateNs - hour * HOUR_NS, 0, HOUR_NS), HOUR_NS);
+    }
 
-private boolean isOver(int hour) {
+    private boolean isOver(int hour) {
         return Math.floorDiv(tables.venueNowNs().getAsLong(), HOUR_NS)
                 > (long) forward.firstFixingDay() * HOURS_A_DAY + hour;
     }

@@ -1,6 +1,5 @@
 package org.calx.core.engine;
 
-import org.calx.model.CollateralOrder.BookLostPayout;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.margin.internal.Backing;
 import org.calx.model.CollateralOrder;
+import org.calx.model.CollateralOrder.BookLostPayout;
 import org.calx.model.CollateralOrder.RaiseAllowance;
 import org.calx.model.CollateralOrder.SetContractHedge;
 import org.calx.model.CollateralOrder.SetGuarantee;
@@ -41,7 +41,7 @@ final class BackingDesk {
     RejectReason carryOut(CollateralOrder order, long nowNs) {
         return switch (order) {
             case RaiseAllowance c -> raise(c);
-case BookLostPayout c -> venue.house.gaps.bookLostPayout(c);
+            case BookLostPayout c -> venue.house.gaps.bookLostPayout(c);
             case SetGuarantee c -> guarantees.set(c);
             case SetContractHedge c -> set(c);
             case SetStressCall c -> set(c, nowNs);

@@ -1,8 +1,5 @@
 package org.calx.core.engine;
 
-import org.calx.model.PrivilegeSet;
-import org.calx.model.Privilege;
-import org.calx.model.CollateralOrder.BookLostPayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +7,10 @@ import java.util.TreeMap;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.ClearingOrder.RaiseLimits;
+import org.calx.model.CollateralOrder.BookLostPayout;
 import org.calx.model.GapKind;
+import org.calx.model.Privilege;
+import org.calx.model.PrivilegeSet;
 import org.calx.model.RejectReason;
 import org.calx.model.SenderRole;
 import org.calx.model.VenueLimits;
@@ -22,9 +22,9 @@ final class GapDesk {
     private static final int VENUE = 0;
 
     /** A provider's agent needs this long to reconnect and prepare a lease. */
-private static final long RESTART_NS = 300_000_000_000L;
+    private static final long RESTART_NS = 300_000_000_000L;
 
-private record Gap(long id, GapKind kind, int senderId, long fromNs, long toNs, int lastAccountId) {}
+    private record Gap(long id, GapKind kind, int senderId, long fromNs, long toNs, int lastAccountId) {}
 
     private final Venue venue;
     private final List<Gap> gaps = new ArrayList<>();
@@ -49,9 +49,9 @@ private record Gap(long id, GapKind kind, int senderId, long fromNs, long toNs, 
 
     RejectReason reportPresence(Sender sender, long servedNs, long nowNs) {
         if (!mayReport(sender)) {
-return RejectReason.NOT_AUTHORISED;
-}
-if (servedNs < 0) {
+            return RejectReason.NOT_AUTHORISED;
+        }
+        if (servedNs < 0) {
             return RejectReason.INVALID_PARAMETER;
         }
         int senderId = sender.role() == SenderRole.GATEWAY ? VENUE : sender.senderId();
@@ -74,9 +74,9 @@ if (servedNs < 0) {
     /** Several parts notice the same loss of the log, and only the first report counts. */
     RejectReason recordLoss(Sender sender, GapKind kind, long fromNs, long nowNs) {
         if (!mayReport(sender)) {
-return RejectReason.NOT_AUTHORISED;
-}
-if (kind == null || kind == GapKind.OUTAGE || fromNs < 0) {
+            return RejectReason.NOT_AUTHORISED;
+        }
+        if (kind == null || kind == GapKind.OUTAGE || fromNs < 0) {
             return RejectReason.INVALID_PARAMETER;
         }
         long startNs = Math.min(fromNs, nowNs - 1);
@@ -91,46 +91,48 @@ if (kind == null || kind == GapKind.OUTAGE || fromNs < 0) {
     }
 
     /** The keys that only publish marks or halt markets must not use up numbers, or push gaps out of the record. */
-private static boolean mayReport(Sender sender) {
-return sender.role() == SenderRole.GATEWAY || sender.role() == SenderRole.SERVICE || sender.isOperator();
-}
+    private static boolean mayReport(Sender sender) {
+        return sender.role() == SenderRole.GATEWAY || sender.role() == SenderRole.SERVICE || sender.isOperator();
+    }
 
-RejectReason bookLostPayout(BookLostPayout order) {
-if (gaps.stream().noneMatch(gap -> gap.kind.losesEvents())) {
-return RejectReason.INVALID_PARAMETER;
-}
-return order.withdrawalId() == 0
-? venue.clearing.withdraw(order.accountId(), order.currency(), order.amountMicros())
-: venue.clearing.payments().pay(order.accountId(), order.withdrawalId(), order.currency(), order.amountMicros());
-}
+    RejectReason bookLostPayout(BookLostPayout order) {
+        if (gaps.stream().noneMatch(gap -> gap.kind.losesEvents())) {
+            return RejectReason.INVALID_PARAMETER;
+        }
+        return order.withdrawalId() == 0
+                ? venue.clearing.withdraw(order.accountId(), order.currency(), order.amountMicros())
+                : venue.clearing
+                        .payments()
+                        .pay(order.accountId(), order.withdrawalId(), order.currency(), order.amountMicros());
+    }
 
-/** When a delivery that was due at a venue time could begin, after the outages of the gateways and of the service that meters. */
-long possibleStartNs(long dueNs, long nowNs) {
-List<Gap> outages = new ArrayList<>(gaps);
-outages.removeIf(gap -> gap.kind != GapKind.OUTAGE || gap.senderId != VENUE && !meters(gap.senderId));
-if (isOutage(nowNs)) {
-outages.add(new Gap(0, GapKind.OUTAGE, VENUE, gatewaysPresentNs, nowNs, 0));
-}
-long startNs = dueNs;
-for (Gap outage : outages) {
-if (venue.clock.venueTimeNs(outage.fromNs) <= startNs + RESTART_NS) {
-startNs = Math.max(startNs, venue.clock.venueTimeNs(outage.toNs) + RESTART_NS);
-}
-}
-return startNs;
-}
+    /** When a delivery that was due at a venue time could begin, after the outages of the gateways and of the service that meters. */
+    long possibleStartNs(long dueNs, long nowNs) {
+        List<Gap> outages = new ArrayList<>(gaps);
+        outages.removeIf(gap -> gap.kind != GapKind.OUTAGE || gap.senderId != VENUE && !meters(gap.senderId));
+        if (isOutage(nowNs)) {
+            outages.add(new Gap(0, GapKind.OUTAGE, VENUE, gatewaysPresentNs, nowNs, 0));
+        }
+        long startNs = dueNs;
+        for (Gap outage : outages) {
+            if (venue.clock.venueTimeNs(outage.fromNs) <= startNs + RESTART_NS) {
+                startNs = Math.max(startNs, venue.clock.venueTimeNs(outage.toNs) + RESTART_NS);
+            }
+        }
+        return startNs;
+    }
 
-private boolean meters(int senderId) {
-PrivilegeSet granted = venue.senders.grants().of(senderId);
-return granted != null && granted.contains(Privilege.METER_DELIVERY);
-}
+    private boolean meters(int senderId) {
+        PrivilegeSet granted = venue.senders.grants().of(senderId);
+        return granted != null && granted.contains(Privilege.METER_DELIVERY);
+    }
 
-/** A private copy has no gateways, and its deadlines must not wait for them. */
-void dropGateways() {
-gatewaysPresentNs = 0;
-}
+    /** A private copy has no gateways, and its deadlines must not wait for them. */
+    void dropGateways() {
+        gatewaysPresentNs = 0;
+    }
 
-private void skipNumbers(long lostNs, long nowNs) {
+    private void skipNumbers(long lostNs, long nowNs) {
         venue.orders.skipSequences(GapRules.skippedOrders(lostNs, venue.orders.lastSequence()));
         long lastTrade = GapRules.lastTradeNumber(nowNs);
         venue.trading.restoreLastTradeId(Math.max(venue.trading.lastTradeId(), lastTrade));
@@ -180,7 +182,8 @@ private void skipNumbers(long lostNs, long nowNs) {
     }
 
     private void emit(Gap gap) {
-        venue.events.gapRecorded(gap.id, gap.kind, gap.senderId, gap.fromNs, gap.toNs, gap.lastAccountId, skippedAccounts);
+        venue.events.gapRecorded(
+                gap.id, gap.kind, gap.senderId, gap.fromNs, gap.toNs, gap.lastAccountId, skippedAccounts);
     }
 
     /** Emits the gaps again, and returns their number. */
@@ -208,7 +211,7 @@ private void skipNumbers(long lostNs, long nowNs) {
             writer.writeInt(gap.senderId);
             writer.writeLong(gap.fromNs);
             writer.writeLong(gap.toNs);
-writer.writeInt(gap.lastAccountId);
+            writer.writeInt(gap.lastAccountId);
         }
     }
 
@@ -225,7 +228,9 @@ writer.writeInt(gap.lastAccountId);
                     reader.readLong(),
                     GapKind.of(reader.readInt()),
                     reader.readInt(),
-                    reader.readLong(), reader.readLong(), reader.readInt()));
+                    reader.readLong(),
+                    reader.readLong(),
+                    reader.readInt()));
         }
     }
 

@@ -22,7 +22,7 @@ public record TwinAccess(int operatorId, int gatewayId, long nowNs) {
         }
         venue.senders.dropOperators();
         venue.governance.drop();
-venue.house.gaps.dropGateways();
+        venue.house.gaps.dropGateways();
         return new TwinAccess(
                 register(venue.senders, SenderRole.OPERATOR),
                 register(venue.senders, SenderRole.GATEWAY),

@@ -1,9 +1,9 @@
 package org.calx.core.reference;
 
-import org.calx.model.CollateralOrder.BookLostPayout;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.CollateralOrder;
+import org.calx.model.CollateralOrder.BookLostPayout;
 import org.calx.model.CollateralOrder.DepositCollateral;
 import org.calx.model.CollateralOrder.RaiseAllowance;
 import org.calx.model.CollateralOrder.SetCollateralExclusion;
@@ -65,10 +65,10 @@ public final class CollateralRows {
                 writer.writeLong(c.fixingMicros());
             }
             case BookLostPayout c -> {
- write(writer, LOST_PAYOUT, c.accountId(), c.currency().ordinal(), c.amountMicros());
- writer.writeLong(c.withdrawalId());
-}
-case RaiseAllowance c -> {
+                write(writer, LOST_PAYOUT, c.accountId(), c.currency().ordinal(), c.amountMicros());
+                writer.writeLong(c.withdrawalId());
+            }
+            case RaiseAllowance c -> {
                 writer.writeInt(ALLOWANCE);
                 writer.writeInt(c.accountId());
                 writer.writeInt(c.agentSenderId());
@@ -107,8 +107,10 @@ case RaiseAllowance c -> {
                         reader.readLong(),
                         reader.readLong(),
                         reader.readLong());
-            case LOST_PAYOUT -> new BookLostPayout(reader.readInt(), Currency.of(reader.readInt()), reader.readLong(), reader.readLong());
-case ALLOWANCE ->
+            case LOST_PAYOUT ->
+                new BookLostPayout(
+                        reader.readInt(), Currency.of(reader.readInt()), reader.readLong(), reader.readLong());
+            case ALLOWANCE ->
                 new RaiseAllowance(
                         reader.readInt(), reader.readInt(), Currency.of(reader.readInt()), reader.readLong());
             case STRESS_CALL ->

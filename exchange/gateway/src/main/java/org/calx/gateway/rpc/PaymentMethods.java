@@ -8,7 +8,6 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.PaymentShape;
 import org.calx.model.Currency;
-
 import org.calx.model.ProtocolVersion;
 import org.calx.view.Transaction;
 import org.calx.view.WithdrawalView;

@@ -167,9 +167,9 @@ public final class Reconciliation {
             return unmatched(entry, named.isEmpty() ? "carries no account's reference" : "carries several references");
         }
         int accountId = named.iterator().next();
-if (References.of(entry).isOfLostHistory(venue.venue())) {
-return unmatched(entry, "is for an account " + accountId + " that the venue has lost; see calx recover");
-}
+        if (References.of(entry).isOfLostHistory(venue.venue())) {
+            return unmatched(entry, "is for an account " + accountId + " that the venue has lost; see calx recover");
+        }
         return venue.accounts().find(accountId).isPresent()
                 ? new Match(entry, Kind.DEPOSIT, accountId, 0, "")
                 : unmatched(entry, "there is no account " + accountId);

@@ -1,6 +1,5 @@
 package org.calx.app.bank;
 
-import org.calx.view.VenueView;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Set;
@@ -9,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.model.PaymentReference;
+import org.calx.view.VenueView;
 
 /**
  * The payment references that a bank entry carries.
@@ -30,7 +30,7 @@ record References(Set<Integer> accounts, Set<Long> withdrawals, Set<Long> losses
         for (String part : START.split(text)) {
             PaymentReference.accountIn(part).ifPresent(found.accounts::add);
             PaymentReference.withdrawalIn(part).ifPresent(found.withdrawals::add);
-PaymentReference.lossIn(part).ifPresent(found.losses::add);
+            PaymentReference.lossIn(part).ifPresent(found.losses::add);
         }
         return found;
     }
@@ -41,11 +41,13 @@ PaymentReference.lossIn(part).ifPresent(found.losses::add);
     }
 
     /** Whether it names one account, by a reference that was given out in a history which this venue has lost. */
-boolean isOfLostHistory(VenueView venue) {
-return accounts.size() == 1 && accounts.stream().anyMatch(id -> losses.stream().anyMatch(loss -> !PaymentReference.ofDeposit(id, loss).equals(venue.depositReference(id))));
-}
+    boolean isOfLostHistory(VenueView venue) {
+        return accounts.size() == 1
+                && accounts.stream().anyMatch(id -> losses.stream()
+                        .anyMatch(loss -> !PaymentReference.ofDeposit(id, loss).equals(venue.depositReference(id))));
+    }
 
-boolean isEmpty() {
+    boolean isEmpty() {
         return accounts.isEmpty() && withdrawals.isEmpty();
     }
 

@@ -1,9 +1,9 @@
 package org.calx.operations.day;
 
 import java.util.concurrent.CompletableFuture;
+import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.internal.Presence;
-import org.calx.api.client.CommandOutcome;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.internal.GapRules;
 import org.calx.view.VenueMirror;
@@ -25,8 +25,10 @@ final class GatewayWatch {
     /** It takes two answers, since after a jump of the clock the first may overtake the gateway's report. */
     boolean isOutage(long nanoTime) {
         if (answer != null && answer.isDone()) {
-            long reportedNs = answer.isCompletedExceptionally() ? 0 : answer.join().reference();
-            isOutage = reportedNs != 0 && reportedNs == presentNs && venue.logNowNs() - presentNs > GapRules.MIN_OUTAGE_NS;
+            long reportedNs =
+                    answer.isCompletedExceptionally() ? 0 : answer.join().reference();
+            isOutage =
+                    reportedNs != 0 && reportedNs == presentNs && venue.logNowNs() - presentNs > GapRules.MIN_OUTAGE_NS;
             presentNs = reportedNs;
             answer = null;
         }

@@ -32,7 +32,7 @@ public final class Liquidator {
     private final ExchangeClient client;
     private final VenueMirror venue;
     private final long graceNs;
-private final GatewayWatch gateways;
+    private final GatewayWatch gateways;
     private final Consumer<AccountView> listener;
     private final Map<AccountView, Long> lackingSinceNs = new LinkedHashMap<>();
     private final Map<AccountView, Long> nextStepNs = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ private final GatewayWatch gateways;
         this.venue = venue;
         this.graceNs = graceNs;
         this.listener = listener;
-gateways = new GatewayWatch(client, venue);
+        gateways = new GatewayWatch(client, venue);
     }
 
     /** Sends the steps that are due. @param nanoTime a clock that never goes back; @return steps sent */
@@ -60,10 +60,10 @@ gateways = new GatewayWatch(client, venue);
             return 0;
         }
         if (graceNs > 0 && !lackingSinceNs.isEmpty() && gateways.isOutage(nanoTime)) {
-// Nobody can reduce a position without a gateway.
-lackingSinceNs.replaceAll((_, sinceNs) -> sinceNs + nanoTime - lookedNs);
-}
-lookedNs = nanoTime;
+            // Nobody can reduce a position without a gateway.
+            lackingSinceNs.replaceAll((_, sinceNs) -> sinceNs + nanoTime - lookedNs);
+        }
+        lookedNs = nanoTime;
         int steps = 0;
         for (AccountView account : venue.accounts().all()) {
             CompletableFuture<CommandOutcome> last = sent.get(account);

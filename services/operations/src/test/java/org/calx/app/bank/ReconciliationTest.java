@@ -1,7 +1,5 @@
 package org.calx.app.bank;
 
-import org.calx.model.PaymentReference;
-import org.calx.model.GapKind;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +14,8 @@ import java.util.Random;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.UserError;
 import org.calx.model.Currency;
+import org.calx.model.GapKind;
+import org.calx.model.PaymentReference;
 import org.calx.model.VenueLimits;
 import org.calx.model.WithdrawalStatus;
 import org.calx.report.Seeds;
@@ -191,18 +191,19 @@ class ReconciliationTest {
         return Files.writeString(folder.resolve("statement"), text, encoding);
     }
 
-@Test
-void aReferenceFromAnotherRestoreDoesNotReachTheAccountWithItsNumber() throws IOException {
-// 1,000 seconds after the start of 2020.
-tell(new ExchangeEvent.GapRecorded(1, GapKind.RESTORE, 0, 1, 1_577_837_800_000_000_000L, 9, 7));
-tell(new ExchangeEvent.AccountOpened(10, "new"));
-String own = venue.venue().depositReference(10);
-Path file = Files.writeString(folder.resolve("restored.xml"), Files.readString(STATEMENT).replace("RF46CALX00001", own));
+    @Test
+    void aReferenceFromAnotherRestoreDoesNotReachTheAccountWithItsNumber() throws IOException {
+        // 1,000 seconds after the start of 2020.
+        tell(new ExchangeEvent.GapRecorded(1, GapKind.RESTORE, 0, 1, 1_577_837_800_000_000_000L, 9, 7));
+        tell(new ExchangeEvent.AccountOpened(10, "new"));
+        String own = venue.venue().depositReference(10);
+        Path file = Files.writeString(
+                folder.resolve("restored.xml"), Files.readString(STATEMENT).replace("rf46 calx 0000 1", own));
 
-assertThat(own).hasSize(25).endsWith("CALXG0000010000000010");
-assertThat(venue.venue().depositReference(1)).isEqualTo("RF46CALX00001");
-assertThat(matches(CamtReader.read(file).getFirst())).startsWith("DEPOSIT 10 2500.00");
-Files.writeString(file, Files.readString(file).replace(own, PaymentReference.ofDeposit(10, 999)));
-assertThat(matches(CamtReader.read(file).getFirst())).startsWith("UNMATCHED 0 2500.00");
-}
+        assertThat(own).hasSize(25).endsWith("CALXG0000010000000010");
+        assertThat(venue.venue().depositReference(1)).isEqualTo("RF46CALX00001");
+        assertThat(matches(CamtReader.read(file).getFirst())).startsWith("DEPOSIT 10 2500.00");
+        Files.writeString(file, Files.readString(file).replace(own, PaymentReference.ofDeposit(10, 999)));
+        assertThat(matches(CamtReader.read(file).getFirst())).startsWith("UNMATCHED 0 2500.00");
+    }
 }

@@ -121,30 +121,30 @@ class LiquidatorTest {
     }
 
     @Test
-void theGraceWaitsWhileNoGatewayServes() {
-trade();
-venue.done(venue.operator.registerSender(50, SenderRole.GATEWAY, 0));
-ExchangeClient gateway = venue.exchange.client(50, 1);
-VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
-venue.exchange.feed(0).poll(mirror, Integer.MAX_VALUE);
-venue.operator.addReader(mirror);
-Liquidator liquidator = new Liquidator(venue.operator, mirror, GRACE_NS, _ -> {});
+    void theGraceWaitsWhileNoGatewayServes() {
+        trade();
+        venue.done(venue.operator.registerSender(50, SenderRole.GATEWAY, 0));
+        ExchangeClient gateway = venue.exchange.client(50, 1);
+        VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
+        venue.exchange.feed(0).poll(mirror, Integer.MAX_VALUE);
+        venue.operator.addReader(mirror);
+        Liquidator liquidator = new Liquidator(venue.operator, mirror, GRACE_NS, _ -> {});
 
-long nowS = 0;
-for (; nowS < 3_600 && liquidator.doWork(nowS * SECOND_NS) == 0; nowS += 15) {
-if (nowS == 0 || nowS >= 1_800) {
-gateway.reportPresence(0);
-gateway.poll();
-}
-venue.steps();
-venue.pass(Duration.ofSeconds(15));
-}
+        long nowS = 0;
+        for (; nowS < 3_600 && liquidator.doWork(nowS * SECOND_NS) == 0; nowS += 15) {
+            if (nowS == 0 || nowS >= 1_800) {
+                gateway.reportPresence(0);
+                gateway.poll();
+            }
+            venue.steps();
+            venue.pass(Duration.ofSeconds(15));
+        }
 
-// Half an hour and ten minutes, less what it takes to notice an outage.
-assertThat(nowS).isBetween(2_300L, 2_400L);
-}
+        // Half an hour and ten minutes, less what it takes to notice an outage.
+        assertThat(nowS).isBetween(2_300L, 2_400L);
+    }
 
-@Test
+    @Test
     void aMissedCallWithoutABidIsAProblemUntilABidComes() {
         tradeWithoutBid();
         venue.done(venue.operator.setMarginCallTime(SECOND_NS));

@@ -1,11 +1,11 @@
 package org.calx.supervision.service;
 
-import org.calx.model.CollateralOrder.BookLostPayout;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.AccountStatus;
+import org.calx.model.CollateralOrder.BookLostPayout;
 import org.calx.model.Currency;
 import org.calx.model.JournalKind;
 import org.calx.model.OperatorCommand;
@@ -37,7 +37,7 @@ final class ExchangeItems {
     private static final String ACCOUNT = "account";
 
     private final ServiceRuntime runtime;
-private final Enforcement enforcement;
+    private final Enforcement enforcement;
 
     /** Whether the present command is about a statement's entry or a customer's withdrawal. */
     private boolean isExplained;
@@ -45,7 +45,7 @@ private final Enforcement enforcement;
     ExchangeItems(ServiceRuntime runtime, ServiceApi api, Enforcement enforcement) {
         Recovery recovery = runtime.recovery();
         this.runtime = runtime;
-this.enforcement = enforcement;
+        this.enforcement = enforcement;
         recovery.offer(api);
         recovery.onLostNote(
                 TailNotes.BANK, (sql, note) -> report(sql, ApiJson.MAPPER.readValue(note.rest(1), BankTransfer.class)));
@@ -145,10 +145,10 @@ this.enforcement = enforcement;
             throw ApiException.invalid("account_id", "is no account");
         }
         if (transfer.amountMicros() < 0 && hasLoggedLoss()) {
-enforcement.release(sql, source(item), List.of(accountId));
-restrict(sql, accountId, item);
-} else if (transfer.amountMicros() < 0) {
-// Before protocol 14 the exchange debits no restricted account.
+            enforcement.release(sql, source(item), List.of(accountId));
+            restrict(sql, accountId, item);
+        } else if (transfer.amountMicros() < 0) {
+            // Before protocol 14 the exchange debits no restricted account.
             new OpenItems(sql)
                     .open(BANK).stream()
                             .filter(other -> ownerOf(other) == accountId)
@@ -159,22 +159,24 @@ restrict(sql, accountId, item);
     }
 
     private void restrict(Transaction sql, int accountId, OpenItem item) {
-if (!Accounts.isClosed(sql, accountId)) {
-enforcement.demand(sql, accountId, source(item), AccountStatus.RESTRICTED);
-}
-}
+        if (!Accounts.isClosed(sql, accountId)) {
+            enforcement.demand(sql, accountId, source(item), AccountStatus.RESTRICTED);
+        }
+    }
 
-private boolean hasLoggedLoss() {
-return runtime.venue().venue().gaps().stream().anyMatch(gap -> gap.kind().losesEvents());
-}
+    private boolean hasLoggedLoss() {
+        return runtime.venue().venue().gaps().stream()
+                .anyMatch(gap -> gap.kind().losesEvents());
+    }
 
-private OperatorCommand booking(BankTransfer transfer, int accountId) {
+    private OperatorCommand booking(BankTransfer transfer, int accountId) {
         Currency currency = Currency.valueOf(transfer.currency());
-        boolean settlesByEntry = transfer.pendingId() != 0 && !transfer.bankReference().isEmpty();
-if (transfer.amountMicros() < 0 && !settlesByEntry && hasLoggedLoss()) {
-return new BookLostPayout(accountId, currency, -transfer.amountMicros(), transfer.pendingId());
-}
-if (transfer.pendingId() != 0) {
+        boolean settlesByEntry =
+                transfer.pendingId() != 0 && !transfer.bankReference().isEmpty();
+        if (transfer.amountMicros() < 0 && !settlesByEntry && hasLoggedLoss()) {
+            return new BookLostPayout(accountId, currency, -transfer.amountMicros(), transfer.pendingId());
+        }
+        if (transfer.pendingId() != 0) {
             return new OperatorCommand.SettleWithdrawal(
                     accountId, transfer.pendingId(), true, transfer.bookingDay(), transfer.bankReference());
         }
@@ -262,8 +264,7 @@ if (transfer.pendingId() != 0) {
                                                     .dataAs(BankTransfer.class)
                                                     .amountMicros()
                                             < 0)
-                            .forEach(other ->
-                                    restrict(sql, ownerOf(other), other));
+                            .forEach(other -> restrict(sql, ownerOf(other), other));
                 });
     }
 }

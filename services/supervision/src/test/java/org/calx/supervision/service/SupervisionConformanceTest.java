@@ -1,22 +1,22 @@
 package org.calx.supervision.service;
 
-import org.calx.model.CollateralOrder.BookLostPayout;
-import tools.jackson.databind.json.JsonMapper;
-import org.calx.service.internal.recovery.TailNotes;
-import org.calx.model.AccountStatus;
-import org.calx.model.GapKind;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.calx.testkit.service.ServiceVenue.CUSTOMER;
 
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
+import org.calx.model.AccountStatus;
+import org.calx.model.CollateralOrder.BookLostPayout;
+import org.calx.model.GapKind;
 import org.calx.service.ServiceProvider;
+import org.calx.service.internal.recovery.TailNotes;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.testkit.service.ServiceConformance;
+import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The customer applies, and an officer approves. */
 class SupervisionConformanceTest extends ServiceConformance {
@@ -59,18 +59,31 @@ class SupervisionConformanceTest extends ServiceConformance {
                 .contains("approved", PERSONAL);
     }
 
-@Test
-void anAccountStaysRestrictedUntilItsForgottenPayoutIsDebited() {
-venue.done(venue.gateway.recordLoss(GapKind.RESTORE, venue.mirror.logNowNs()));
-venue.call(OPERATOR, "private/supervision." + TailNotes.REPORT_TRANSFER, ApiJson.MAPPER.valueToTree(new TailNotes.BankTransfer("withdrawal 4", 0, "USD", -70_000_000, 0, 1, "B7")));
-JsonNode item = venue.call(OPERATOR, "private/supervision.get_open_items", "{}").get(0);
-JsonNode step = venue.call(OPERATOR, "private/supervision.decide_open_item", "{'item_id': %s, 'decision': 'book', 'account_id': %d}", item.get("item_id"), CUSTOMER).get("step");
-assertThat(venue.mirror.accounts().get(CUSTOMER).status()).isEqualTo(AccountStatus.RESTRICTED);
+    @Test
+    void anAccountStaysRestrictedUntilItsForgottenPayoutIsDebited() {
+        venue.done(venue.gateway.recordLoss(GapKind.RESTORE, venue.mirror.logNowNs()));
+        venue.call(
+                OPERATOR,
+                "private/supervision." + TailNotes.REPORT_TRANSFER,
+                ApiJson.MAPPER.valueToTree(
+                        new TailNotes.BankTransfer("withdrawal 4", 0, "USD", -70_000_000, 0, 1, "B7")));
+        JsonNode item =
+                venue.call(OPERATOR, "private/supervision.get_open_items", "{}").get(0);
+        JsonNode step = venue.call(
+                        OPERATOR,
+                        "private/supervision.decide_open_item",
+                        "{'item_id': %s, 'decision': 'book', 'account_id': %d}",
+                        item.get("item_id"),
+                        CUSTOMER)
+                .get("step");
+        assertThat(venue.mirror.accounts().get(CUSTOMER).status()).isEqualTo(AccountStatus.RESTRICTED);
 
-venue.done(venue.clocked.operator.order(JsonMapper.shared().readValue(step.get("fields").asString(), BookLostPayout.class)));
+        venue.done(venue.clocked.operator.order(
+                JsonMapper.shared().readValue(step.get("fields").asString(), BookLostPayout.class)));
 
-assertThat(venue.call(OPERATOR, "private/supervision.get_open_items", "{}")).isEmpty();
-assertThat(venue.gain(CUSTOMER)).isEqualByComparingTo("-70");
-assertThat(venue.mirror.accounts().get(CUSTOMER).status()).isEqualTo(AccountStatus.ACTIVE);
-}
+        assertThat(venue.call(OPERATOR, "private/supervision.get_open_items", "{}"))
+                .isEmpty();
+        assertThat(venue.gain(CUSTOMER)).isEqualByComparingTo("-70");
+        assertThat(venue.mirror.accounts().get(CUSTOMER).status()).isEqualTo(AccountStatus.ACTIVE);
+    }
 }

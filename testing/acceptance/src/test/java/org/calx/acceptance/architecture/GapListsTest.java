@@ -29,7 +29,7 @@ class GapListsTest {
 
     /** Papers begin a new series. The others are places in an order, and name nothing outside. */
     private static final String OTHER_COUNTERS = """
-            Papers.serial Chats.id Commission.id Journal.last_day LeaseBook.lastSequence MailQueue.place Outbox.id RowEntries.leaf
+            Papers.serial Chats.id Commission.id Journal.last_day LeaseBook.lastSequence LostNote.place MailQueue.place Outbox.id RowEntries.leaf
             TaxLedger.id TaxLedger.last_day
             """;
 

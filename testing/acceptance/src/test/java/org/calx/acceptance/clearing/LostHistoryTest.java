@@ -1,7 +1,5 @@
 package org.calx.acceptance.clearing;
 
-import org.calx.cluster.InProcessExchange;
-import org.calx.model.SenderRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -12,8 +10,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.calx.api.client.EventFeed;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.cluster.InProcessExchange;
 import org.calx.model.Currency;
 import org.calx.model.GapKind;
+import org.calx.model.SenderRole;
 import org.calx.model.internal.GapRules;
 import org.calx.testkit.venue.ClockedVenue;
 import org.calx.view.Detail;
@@ -70,25 +70,25 @@ class LostHistoryTest {
     }
 
     @Test
-void aDrillsCopyDoesNotWaitForTheVenuesGateways() {
-ClockedVenue venue = new ClockedVenue(BACKUP, LocalDate.of(2027, 1, 15));
-venue.done(venue.operator.registerSender(50, SenderRole.GATEWAY, 0));
-var gateway = venue.exchange.client(50, 1);
-gateway.reportPresence(0);
-gateway.poll();
-venue.exchange.poll();
+    void aDrillsCopyDoesNotWaitForTheVenuesGateways() {
+        ClockedVenue venue = new ClockedVenue(BACKUP, LocalDate.of(2027, 1, 15));
+        venue.done(venue.operator.registerSender(50, SenderRole.GATEWAY, 0));
+        var gateway = venue.exchange.client(50, 1);
+        gateway.reportPresence(0);
+        gateway.poll();
+        venue.exchange.poll();
 
-InProcessExchange copy = new InProcessExchange(() -> BACKUP_NS);
-var operator = copy.client(copy.copy(venue.exchange::writeTo).operatorId(), 1);
-var answer = operator.reportPresence(0);
-operator.poll();
-copy.poll();
-operator.poll();
+        InProcessExchange copy = new InProcessExchange(() -> BACKUP_NS);
+        var operator = copy.client(copy.copy(venue.exchange::writeTo).operatorId(), 1);
+        var answer = operator.reportPresence(0);
+        operator.poll();
+        copy.poll();
+        operator.poll();
 
-assertThat(answer).isCompletedWithValueMatching(outcome -> outcome.accepted() && outcome.reference() == 0);
-}
+        assertThat(answer).isCompletedWithValueMatching(outcome -> outcome.accepted() && outcome.reference() == 0);
+    }
 
-@Test
+    @Test
     void numbersFitTheirFieldsIn2050() {
         long nowNs =
                 TimeUnit.SECONDS.toNanos(Instant.parse("2050-12-31T00:00:00Z").getEpochSecond());

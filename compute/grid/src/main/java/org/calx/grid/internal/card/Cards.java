@@ -249,8 +249,8 @@ public final class Cards {
         int accountId = caller.accountId();
         topUps.set(accountId, rule);
         // If the store loses this change, the earlier rule must not charge the card again.
-host.runtime().makers().revoke(host.sql(), TOP_UP, accountId);
-rule.ifPresent(_ -> host.runtime().makers().record(host.sql(), caller, TOP_UP, accountId));
+        host.runtime().makers().revoke(host.sql(), TOP_UP, accountId);
+        rule.ifPresent(_ -> host.runtime().makers().record(host.sql(), caller, TOP_UP, accountId));
         hasNewWork = true;
         return view(accountId);
     }
