@@ -4,16 +4,15 @@
 #
 #   instance.sh [SHOTDIR]
 #
-# Needs what rig.sh and stock-image.sh do, nginx, Chromium, the built page, and a $PYTHON with pip and the Python SDK's dependencies.
+# Needs what rig.sh and internet.sh do, nginx, Chromium, the built page, and a $PYTHON with pip and the Python SDK's dependencies.
+# shellcheck source=testing/compute/internet.sh
+. "$(dirname "$0")/internet.sh"
 shots=${1:+$(realpath "$1")}
 # shellcheck source=testing/compute/rig.sh
 . "$(dirname "$0")/rig.sh"
 
 python=${PYTHON:-python3}
-wheels=/var/cache/calx-tests/wheels
-# Instances cannot reach a private package mirror, so the packages are copied in.
-[ -e $wheels ] || $python -m pip -q download --only-binary=:all: --python-version 3.12 -d $wheels jupyterlab tqdm
-front=$((port + 2)) relay=$((port + 3)) image=$registry/stock:1
+front=$((port + 2)) relay=$((port + 3)) image=docker.io/pytorch/pytorch
 say() { echo "$SECONDS s: $*"; }
 
 mkdir bin
@@ -24,7 +23,7 @@ printf '#!/bin/sh\nexec env -u CLIENT_ID -u CLIENT_SECRET -u CALX_URL %s "$@"\n'
 printf '#!/bin/sh\nexec %s -F %s "$@"\n' "$(type -P ssh)" "$dir/ssh.conf" >bin/ssh
 printf 'Host *\n  ServerAliveInterval 60\n' >ssh.conf
 chmod +x bin/*
-start registry "$root/testing/compute/stock-image.sh" $((port + 1))
+start_internet
 
 calx init venue --http "$port" --port $((port + 10)) >init.log
 # The manual's settings for a proxy.
@@ -48,13 +47,12 @@ open_account seller
 seller_id=$CLIENT_ID seller_secret=$CLIENT_SECRET
 open_account buyer
 ssh-keygen -q -t ed25519 -N '' -f key
-await curl -f "http://$registry/v2/stock/tags/list"
-start_provider --cores 2 --
+start_provider --cores 2 --outbound --
 agent=${daemons[0]}
 say "the provider has joined"
 
 link=$(calx operate user invite --name buyer@example.com --role admin --account "$account" --dir venue | grep -o '#[^ ]*')
-node "$root/ui/e2e/instance.mjs" "$CALX_URL/$link" "$image" $wheels ${shots:+"$shots"}
+node "$root/ui/e2e/instance.mjs" "$CALX_URL/$link" "$image" ${shots:+"$shots"}
 [ "$(stat -c %a config/calx/login.json)" = 600 ]
 python-buyer ssh-config box -i key >python.conf
 java-buyer ssh-config box -i key >java.conf

@@ -2,7 +2,7 @@
  * A buyer accepts an invitation, logs the commands in, starts an instance on the page, installs packages, works in Jupyter, stops, starts,
  * and finds everything. testing/compute/instance.sh sets the stage, and its commands `java-buyer` and `python-buyer` are on the path.
  *
- *   node e2e/instance.mjs INVITATION_LINK IMAGE WHEELS [SHOTDIR]     with SHOTDIR, it checks both languages and themes at three widths
+ *   node e2e/instance.mjs INVITATION_LINK IMAGE [SHOTDIR]     with SHOTDIR, it checks both languages and themes at three widths
  */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -12,7 +12,7 @@ import { createUser } from './forms/user.mjs';
 
 const SLOW_MS = 300_000;
 
-const [link, image, wheels, shots] = process.argv.slice(2);
+const [link, image, shots] = process.argv.slice(2);
 const { origin } = new URL(link);
 const context = await openBrowser({ door: '' });
 const page = await context.newPage();
@@ -65,22 +65,9 @@ async function story() {
   await becomes('running');
   console.log('started on the page');
 
-  buyer('python', ['cp', '-i', 'key', wheels, 'box:wheels']);
-  ssh('java', 'pip install -q --no-compile --no-index -f wheels jupyterlab tqdm && echo kept >/etc/note');
+  ssh('java', 'pip install -q tqdm && echo kept >/etc/note');
   buyer('python', ['stop', 'box']);
-  console.log(
-    buyer('python', [
-      'start',
-      'box',
-      '--template',
-      'jupyter',
-      '--image',
-      image,
-      '--needs',
-      'unchecked',
-      '--yes',
-    ]).trim(),
-  );
+  console.log(buyer('python', ['start', 'box', '--template', 'jupyter', '--yes']).trim());
   const first = await runInJupyter('open("answer", "w").write(str(6 * 7)); print("saved", 40 + 2)', 'saved 42');
   await user.look('running-instance');
   console.log('worked in Jupyter');

@@ -50,6 +50,8 @@ export function createUser(page, url, { matrix, shots }) {
       await page.goto(`${url}/favicon.svg`);
       const stored = key && JSON.stringify({ clientId: key.client_id, secret: key.client_secret });
       await page.evaluate((text) => (text ? sessionStorage.setItem('calx.key', text) : sessionStorage.clear()), stored);
+      // A new tab would take the session of another.
+      await page.evaluate(() => sessionStorage.setItem('calx.seen', 'yes'));
       await user.go(fragment);
       await page.getByTestId(key ? 'account' : 'log-in').waitFor();
     },

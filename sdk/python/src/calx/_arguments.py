@@ -33,7 +33,9 @@ def build(program: str) -> tuple[argparse.ArgumentParser, list[str]]:
     login = commands.add_parser("login", help="log in to a venue by confirming a code in the browser").add_argument
     login("url")
     login("--with-key", action="store_true", help="ask for an API key instead")
-    commands.add_parser("logout", help="remove a login from this machine").add_argument("url", nargs="?")
+    logout = commands.add_parser("logout", help="remove a login from this machine").add_argument
+    logout("url", nargs="?")
+    logout("--revoke", action="store_true", help="also revoke its key; what that has started then stops renewing")
     _add_commands(add)
     return parser, list(commands.choices)
 

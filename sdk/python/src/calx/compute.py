@@ -40,7 +40,7 @@ def main(arguments: list[str] | None = None, program: str = "calx-compute") -> i
             print(login.log_in(options.url, options.with_key))
             return 0
         if options.command == "logout":
-            print(login.log_out(options.url))
+            print(login.log_out(options.url, options.revoke))
             return 0
         options.url = options.url or login.default_url()
         client_id, secret = login.key(options.url)

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from calx import _browser_login
-from calx.api import grid
+from calx.api import exchange, grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
 
@@ -52,17 +52,25 @@ def log_in(url: str, with_key: bool = False) -> str:
     return f"Logged in to {venue}. The key is in {_file()}, which only you can read."
 
 
-def log_out(url: str | None) -> str:
-    """Removes the key of a venue, or of the latest login. Returns what to tell the user."""
+def log_out(url: str | None, revoke: bool = False) -> str:
+    """Removes the key of a venue, or of the latest login, and with `revoke` ends it too. Returns a message."""
     logins = _read()
     venue = _normal(url or logins.get("url") or "")
     if venue not in logins["keys"]:
         others = ", ".join(logins["keys"])
         raise CalxError(f"name one of your logins: {others}" if others else "you are not logged in")
-    del logins["keys"][venue]
+    stored = logins["keys"].pop(venue)
+    if revoke:
+        try:
+            with Client(venue, stored["client_id"], stored["client_secret"]) as client:
+                client.send(exchange.remove_api_key(id=stored["client_id"]))
+        except CalxError as error:
+            raise CalxError(f"cannot revoke the key: {error}; try again, or log out without --revoke") from error
     if logins.get("url") == venue:
         del logins["url"]
     _write(logins)
+    if revoke:
+        return "Logged out. The key is revoked."
     return f"Logged out. The key stays valid until you revoke it at {venue}/#security/keys"
 
 

@@ -119,7 +119,9 @@ def _is_configured(host: str) -> bool:
         log = subprocess.run(["ssh", "-vG", "--", host], capture_output=True, check=False).stderr
     except OSError:
         return False
-    return any(re.search(rb": Applying options for (?!\*$|calx-)", line) for line in log.splitlines())
+    # OpenSSH names the pattern that matched, so only its file shows that a section is ours.
+    others = [line for line in log.splitlines() if f"calx-{host}.conf line ".encode() not in line]
+    return any(re.search(rb": Applying options for (?!\*$|calx-)", line) for line in others)
 
 
 def _on_host(host: str, path: str) -> str:

@@ -103,7 +103,7 @@ export type Methods = {
   /** Lists the account's people to one of them; an API key sees none. */ 'private/identity.get_team': { params: Record<string, never>; result: Team };
   /** Mails a link that joins the account. */ 'private/identity.invite_colleague': { params: { email: string; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter">; language?: "en" | "zh"; budget?: Decimal | number }; result: string };
   /** Ends an invitation that has not been followed. */ 'private/identity.withdraw_invitation': { params: { email: string }; result: string };
-  /** Replaces another user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */ 'private/identity.set_colleague_roles': { params: { user_id: number; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter"> }; result: string };
+  /** Replaces a user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */ 'private/identity.set_colleague_roles': { params: { user_id: number; roles: Array<"trader" | "viewer" | "provider" | "operator" | "compliance" | "regulator" | "admin" | "member" | "renter"> }; result: string };
   /** Erases another user, ends their sessions and revokes the keys that they created. */ 'private/identity.remove_colleague': { params: { user_id: number }; result: string };
   /** Sets a user's monthly budget for leases. */ 'private/identity.set_colleague_budget': { params: { user_id: number; amount?: Decimal | number }; result: string };
   /** Removes the caller from this account, as `remove_colleague` does. */ 'private/identity.leave_team': { params: Record<string, never>; result: string };

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { Badge, Body, Code, Form, Note, Panel } from '../../kit';
 import { agentLine, venueUrl } from '../shared/GetCalx';
+import { BecomeProvider } from './BecomeProvider';
 import css from './compute.module.css';
 import type { Cluster } from './types';
 import { useGrid } from './useGrid';
@@ -10,6 +11,7 @@ export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currenc
   const { t, call, mayProvide } = useGrid();
   const [joining, setJoining] = useState<{ name: string; command: string }>();
   const [isOutbound, setOutbound] = useState(true);
+  const [hasOwnKernel, setOwnKernel] = useState(false);
   const create = async ({ name, region, price }: Record<'name' | 'region' | 'price', string>) => {
     const { token } = await call<{ token: string }>('create_join_token');
     const options = `--token ${token} --name ${name} --region ${region.toUpperCase()} --price ${price}`;
@@ -36,7 +38,7 @@ export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currenc
           </li>
           <li>
             <h3>{t.join.join}</h3>
-            {!mayProvide && <Note>{t.join.needsRole}</Note>}
+            {!mayProvide && <BecomeProvider />}
             <Form
               fields={[
                 { name: 'name', label: t.join.name, placeholder: 'rack-7', pattern: '[\\w.\\-]+' },
@@ -50,6 +52,15 @@ export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currenc
                   wide: true,
                   checked: isOutbound,
                   onChange: () => setOutbound(!isOutbound),
+                },
+                {
+                  name: 'kernel',
+                  label: t.join.ownKernel,
+                  type: 'checkbox',
+                  required: false,
+                  wide: true,
+                  checked: hasOwnKernel,
+                  onChange: () => setOwnKernel(!hasOwnKernel),
                 },
               ]}
               submit={t.token}
@@ -69,7 +80,7 @@ export function JoinGuide({ clusters, currency }: { clusters: Cluster[]; currenc
               </span>
             </h3>
             <Note>{t.join.runNote}</Note>
-            <Code>sudo calx provider run</Code>
+            <Code>{`sudo calx provider run${hasOwnKernel ? ' --own-kernel' : ''}`}</Code>
           </li>
         </ol>
       </Body>

@@ -32,7 +32,7 @@ export function LoginDialog({ onClose }: { onClose: () => void }) {
   return (
     <dialog ref={dialog} className={css.dialog} aria-labelledby="login-title" onClose={onClose}>
       <form onSubmit={(event) => void submit(event)}>
-        <h2 id="login-title">{t('session.title')}</h2>
+        <h2 id="login-title">{t(hasPeople ? 'session.logIn' : 'session.title')}</h2>
         {hasPeople && (
           <a href="#signin" className={button.primary} onClick={() => dialog.current?.close()}>
             {t('session.asPerson')}

@@ -43,7 +43,7 @@ const STORED_AS = 'calx.key';
 const RENEW_AT = 0.8;
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
-/** Signs the connection in, and again after each reconnection. The key lives in sessionStorage: one tab, no longer. */
+/** Signs the connection in, and again after each reconnection. The key lives in sessionStorage: one tab, no longer. See also tabs.ts. */
 export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () => void) {
   const store = createStore<SessionState>(() => ({
     status: storedKey() ? 'signingIn' : 'signedOut',
@@ -51,6 +51,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
     scopes: [],
     error: null,
   }));
+  let isLinkOpen = false;
   let renewal: ReturnType<typeof setTimeout> | undefined;
 
   const authenticate = async (key: Key): Promise<void> => {
@@ -94,6 +95,18 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
       sessionStorage.setItem(STORED_AS, JSON.stringify(key));
       return authenticate(key);
     },
+    /** The key for a new tab, if this one has a customer's session. API keys and staff's sessions stay in their tab. */
+    lend(): Key | null {
+      const key = storedKey();
+      return key && isPersonal(key.clientId) && store.getState().scopes.includes('read') ? key : null;
+    },
+    /** Goes on with another tab's session, unless this one has a key. */
+    borrow(key: Key): void {
+      if (storedKey()) return;
+      sessionStorage.setItem(STORED_AS, JSON.stringify(key));
+      store.setState({ status: 'signingIn' });
+      if (isLinkOpen) void authenticate(key);
+    },
     /** Goes on with the same person's session in another account. The page reloads, so nothing of this account stays on it. */
     switchTo(key: Key): void {
       const id = store.getState().clientId;
@@ -113,10 +126,12 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
     },
     /** Called when the link is open: signs in with the key of this tab, if it has one. */
     resume(): void {
+      isLinkOpen = true;
       const key = storedKey();
       if (key) void authenticate(key);
     },
     suspend(): void {
+      isLinkOpen = false;
       clearTimeout(renewal);
       if (store.getState().status === 'signedIn') store.setState({ status: 'signingIn' });
     },

@@ -109,7 +109,7 @@ def switch_team(*, account_id: int) -> Request[Credentials]: "Starts a session i
 def get_team() -> Request[Team]: "Lists the account's people to one of them; an API key sees none."; return Request("private/identity.get_team", locals())
 def invite_colleague(*, email: str, roles: Sequence[str], language: str | None = None, budget: Price | None = None) -> Request[str]: "Mails a link that joins the account."; return Request("private/identity.invite_colleague", locals())
 def withdraw_invitation(*, email: str) -> Request[str]: "Ends an invitation that has not been followed."; return Request("private/identity.withdraw_invitation", locals())
-def set_colleague_roles(*, user_id: int, roles: Sequence[str]) -> Request[str]: "Replaces another user's roles, ends their sessions, and revokes those of their keys that exceed the roles."; return Request("private/identity.set_colleague_roles", locals())
+def set_colleague_roles(*, user_id: int, roles: Sequence[str]) -> Request[str]: "Replaces a user's roles, ends their sessions, and revokes those of their keys that exceed the roles."; return Request("private/identity.set_colleague_roles", locals())
 def remove_colleague(*, user_id: int) -> Request[str]: "Erases another user, ends their sessions and revokes the keys that they created."; return Request("private/identity.remove_colleague", locals())
 def set_colleague_budget(*, user_id: int, amount: Price | None = None) -> Request[str]: "Sets a user's monthly budget for leases."; return Request("private/identity.set_colleague_budget", locals())
 def leave_team() -> Request[str]: "Removes the caller from this account, as `remove_colleague` does."; return Request("private/identity.leave_team", locals())

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -126,6 +127,12 @@ final class LoginCommands {
         @Parameters(paramLabel = "URL", arity = "0..1", description = "The venue (default: that of the latest login).")
         private String url;
 
+        @Option(
+                names = "--revoke",
+                description =
+                        "Also revoke the key. What it has started stops renewing after a day, unless an admin keeps it.")
+        private boolean revoke;
+
         @Override
         public void run() {
             Logins logins = Logins.read();
@@ -139,8 +146,25 @@ final class LoginCommands {
                                     ? "you are not logged in"
                                     : "name one of your logins: "
                                             + String.join(", ", logins.keys().keySet())));
+            if (revoke) {
+                revokeAt(venue, logins.key(venue).orElseThrow());
+            }
             logins.remove(venue);
-            System.out.println("Logged out. The key stays valid until you revoke it at " + venue + "/#security/keys");
+            System.out.println(
+                    revoke
+                            ? "Logged out. The key is revoked."
+                            : "Logged out. The key stays valid until you revoke it at " + venue + "/#security/keys");
+        }
+
+        private static void revokeAt(String venue, Logins.Key key) {
+            try (HttpRpc own = new HttpRpc(venue, key.clientId(), key.clientSecret())) {
+                own.call("private/remove_api_key", Map.of("id", key.clientId()), JsonNode.class);
+            } catch (RpcException e) {
+                throw new UserError(
+                        e.isTransient() ? ExitCode.UNAVAILABLE : ExitCode.FAILED,
+                        "cannot revoke the key: " + e.getMessage() + "; try again, or log out without --revoke",
+                        e);
+            }
         }
     }
 }

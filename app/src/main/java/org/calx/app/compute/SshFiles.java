@@ -43,7 +43,10 @@ final class SshFiles {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             String log = new String(ssh.getErrorStream().readAllBytes(), UTF_8);
-            return log.lines().anyMatch(line -> line.matches(".*: Applying options for (?!\\*$|calx-).*"));
+            // OpenSSH names the pattern that matched, so only its file shows that a section is ours.
+            return log.lines()
+                    .filter(line -> !line.contains("calx-" + host + ".conf line "))
+                    .anyMatch(line -> line.matches(".*: Applying options for (?!\\*$|calx-).*"));
         } catch (IOException noOpenSsh) {
             return false;
         }

@@ -14,25 +14,41 @@ import org.calx.testkit.process.Launcher;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code testing/compute/instance.sh}, with a stock image, nginx, Chromium and JupyterLab. */
+/** {@code testing/compute/newcomers.sh} and {@code instance.sh}, with a stock image, nginx, Chromium and JupyterLab. */
 @Tag("long")
 class InstanceStoryTest {
-    @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES)
-    void aProviderAndABuyerWithoutACheckoutFollowThePage() {
-        Tools tools = new Tools(System.getenv(), Duration.ofMinutes(15));
+    @ParameterizedTest
+    @CsvSource({"podman, --sweep 100", "dockerd, --sweep 100 --docker", "runsc, --sweep 2 --own-kernel"})
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void aProviderAndABuyerWithoutACheckoutFollowThePage(String engine, String options) {
+        Tools tools = new Tools(System.getenv(), Duration.ofMinutes(30));
         assumeTrue(
                 Machine.isRoot()
-                        && Stream.of("docker-registry", "podman", "jq", "busybox", "chromium", "node")
+                        && Stream.of(
+                                        engine,
+                                        "micromamba",
+                                        "debootstrap",
+                                        "docker-registry",
+                                        "podman",
+                                        "slirp4netns",
+                                        "jq",
+                                        "chromium",
+                                        "node")
                                 .allMatch(program -> tools.find(program).isPresent()),
-                "needs root, Node, and: apt-get install docker-registry podman jq busybox-static chromium");
+                "needs root, micromamba, Node, " + engine
+                        + ", and: apt-get install debootstrap docker-registry podman slirp4netns jq chromium");
         assumeTrue(Files.exists(Launcher.root().resolve("ui/dist/index.html")), "needs the built page");
+        String script = Launcher.root().resolve("testing/compute/newcomers.sh").toString();
 
         Tools.Result result = tools.attempt(
-                List.of(Launcher.root().resolve("testing/compute/newcomers.sh").toString()), "");
+                Stream.concat(Stream.of(script), Stream.of(options.split(" "))).toList(), "");
 
+        System.out.println(result.text());
         assertThat(result.status()).as("%s%s", result.text(), result.errors()).isZero();
+        assertThat(result.text()).contains("has pulled once", "a cell has run");
     }
 
     @Test

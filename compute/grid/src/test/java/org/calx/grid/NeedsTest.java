@@ -89,8 +89,19 @@ class NeedsTest extends InstanceTestBase {
     }
 
     @Test
+    void aTemplateNeedsNoNetworkInAnImageOfTheBuyersOwn() {
+        host.features.add(Syncing.PORTS);
+        host.tick();
+        assertThatThrownBy(() -> create("template", "jupyter", "image", "pytorch/pytorch:latest"))
+                .hasMessageContaining("no internet access");
+        create("template", "jupyter", "image", "registry.example/lab/notebook:3");
+        assertThat(market.held(ALICE)).isPositive();
+    }
+
+    @Test
     void whatNoOfferMeetsIsRefusedBeforeMoneyIsHeld() {
-        assertThatThrownBy(() -> create("template", "jupyter")).hasMessageContaining("no internet access");
+        assertThatThrownBy(() -> start(pairs("template", "jupyter", "model", "H100")))
+                .hasMessageContaining("no internet access");
         assertThatThrownBy(() -> create("image", "rocm/pytorch")).hasMessageContaining("built for amd");
         assertThatThrownBy(() -> rent("own-kernel")).hasMessageContaining("no kernel of their own");
         assertThatThrownBy(() -> rent("cuda>=12")).hasMessageContaining("reports none");

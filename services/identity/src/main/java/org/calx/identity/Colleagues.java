@@ -19,7 +19,7 @@ import org.calx.service.method.ServiceApi;
 import org.calx.service.method.ServiceErrors;
 import org.calx.service.store.Transaction;
 
-/** What an account's admins do with its people. No admin changes their own standing, so an account always keeps one. */
+/** What an account's admins do with its people. No admin gives up their own role, so an account always keeps one. */
 final class Colleagues {
     /** Their sessions must fit among an account's keys. */
     private static final int MAX_PEOPLE = 50;
@@ -144,19 +144,12 @@ final class Colleagues {
                 command(
                                 "set_colleague_roles",
                                 Access.MANAGE,
-                                "Replaces another user's roles, ends their sessions, and revokes those of their keys that exceed the roles.",
+                                "Replaces a user's roles, ends their sessions, and revokes those of their keys that exceed the roles. "
+                                        + "Admins who add to their own roles keep their sessions, and get the new rights by `switch_team`.",
                                 new UserAdmin.UserRoles(8, List.of(Role.TRADER)),
                                 "ok")
                         .errors(Errors.ADMIN_NEEDED, Errors.NOT_FOUND),
-                (transaction, caller, change) -> {
-                    Users.User user = other(transaction, caller, change.userId());
-                    UserAdmin.requireFit(context, "roles", change.roles(), user.accountId());
-                    standings.change(
-                            transaction,
-                            user.accountId(),
-                            () -> users.setRoles(transaction, user.id(), change.roles()));
-                    return sessions.endAll(transaction, user.id());
-                });
+                this::setRoles);
         methods.stored(
                 command(
                                 "remove_colleague",
@@ -179,6 +172,17 @@ final class Colleagues {
                                 "ok")
                         .errors(Errors.ADMIN_NEEDED, Errors.NOT_FOUND, Errors.NOT_OFFERED),
                 this::setBudget);
+    }
+
+    private String setRoles(Transaction transaction, Caller caller, UserAdmin.UserRoles change) {
+        Users.User user = colleague(transaction, caller, change.userId());
+        boolean isOwn = user.id() == caller.personId();
+        if (isOwn && !change.roles().contains(Role.ADMIN)) {
+            throw ApiException.invalid("user_id", "is your own; only another admin can take the role admin from you");
+        }
+        UserAdmin.requireFit(context, "roles", change.roles(), user.accountId());
+        standings.change(transaction, user.accountId(), () -> users.setRoles(transaction, user.id(), change.roles()));
+        return isOwn && change.roles().containsAll(user.roles()) ? "ok" : sessions.endAll(transaction, user.id());
     }
 
     private Team team(Transaction transaction, Caller caller) {

@@ -191,6 +191,25 @@ class SignUpTest {
     }
 
     @Test
+    void theOnlyAdminBecomesAProviderButStaysAnAdmin() {
+        User admin = finish(link("boss@rack.example"), ",'name':'Rack'");
+        String method = "private/identity.set_colleague_roles";
+
+        assertThat(admin.client
+                        .call(method, json("'user_id':%d,'roles':['provider']", admin.id))
+                        .toString())
+                .contains("only another admin");
+        admin.client.call(method, json("'user_id':%d,'roles':['admin','provider']", admin.id));
+
+        assertThat(admin.client.call("private/identity.get_teams", "{}").toString())
+                .contains("\"admin\"", "\"provider\"");
+        assertThat(admin.client
+                        .call("private/identity.switch_team", json("'account_id':%d", admin.accountId))
+                        .toString())
+                .contains("client_secret");
+    }
+
+    @Test
     void anAdminManagesOnlyTheOwnAccountsPeopleAndRemovalEndsTheirKeys() {
         User admin = finish(link("boss@org.example"), ",'name':'Org'");
         User outsider = finish(link("boss@rival.example"), ",'name':'Rival'");

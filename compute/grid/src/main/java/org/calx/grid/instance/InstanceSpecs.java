@@ -47,7 +47,7 @@ record InstanceSpecs(Grid grid, Hours hours) {
         wanted.needs().ifPresent(needs -> draft.needs = List.copyOf(Needs.read(needs)));
         draft.storage.volumes = wanted.volumes().orElse(draft.storage.volumes);
         spec.template().map(this::template).ifPresent(template -> {
-            draft.templateNeeds = template.needs().orElse(List.of());
+            draft.templateNeeds = templateNeeds(template, draft, known);
             boolean keepsImage = known.filter(old -> old.model.equals(draft.model) && isFrom(template, old.image))
                     .isPresent();
             draft.imageChoices = keepsImage ? draft.imageChoices : template.choices();
@@ -149,6 +149,19 @@ record InstanceSpecs(Grid grid, Hours hours) {
         return draft;
     }
 
+    /** A buyer's own image may have what the template would download, and so may a disk that has served its ports without a network. */
+    private static List<String> templateNeeds(Needing.Template template, Instance draft, Optional<Instance> known) {
+        boolean hasServedOffline = known.filter(old -> old.image.equals(draft.image)
+                        && !old.ports.isEmpty()
+                        && old.ports.equals(draft.ports)
+                        && !old.templateNeeds.contains(Syncing.NETWORK))
+                .isPresent();
+        boolean mustDownload = isFrom(template, draft.image) && !hasServedOffline;
+        return template.needs().orElse(List.of()).stream()
+                .filter(need -> mustDownload || !Syncing.NETWORK.equals(need))
+                .toList();
+    }
+
     /** Tags do not count, so a disk keeps its image when its template gets a newer one. */
     private static boolean isFrom(Needing.Template template, String image) {
         return template.choices().stream()
@@ -156,7 +169,7 @@ record InstanceSpecs(Grid grid, Hours hours) {
     }
 
     private static String repository(String image) {
-        return image.replaceFirst("[:@][^/]*$", "");
+        return image.replaceFirst("[:@][^/]*$", "").replaceFirst("^docker\\.io/", "");
     }
 
     private Needing.Template template(String name) {

@@ -20,6 +20,7 @@ import org.calx.grid.internal.FileVisits;
 import org.calx.grid.internal.InstanceFit;
 import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.internal.serve.Endpoints;
+import org.calx.grid.internal.serve.UrlGrants;
 import org.calx.grid.job.Jobs;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
@@ -162,7 +163,9 @@ public final class Instances {
         Map<String, String> secret = new TreeMap<>(secrets.open(draft).orElse(Map.of()));
         secret.keySet().removeAll(request.spec().env().orElse(Map.of()).keySet());
         secret.putAll(request.spec().secrets().orElse(Map.of()));
+        Optional<Instance> before = find(accountId, draft.name);
         Instance instance = draft.id == 0 ? create(draft, place) : grid.changed(draft);
+        before.ifPresent(old -> new UrlGrants(grid).onRestart(old, instance));
         boolean mayLaunch = changes.prepareStart(instance, place);
         grid.ownership.noteMaker(instance);
         secrets.seal(instance, Jobs.environment(secret));

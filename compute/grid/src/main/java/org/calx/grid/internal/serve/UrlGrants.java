@@ -22,7 +22,7 @@ import org.calx.service.Secrets;
 import org.calx.service.method.ApiException;
 
 /** Keeps public ports and callers' tokens. They are stored with their workload, so a later one of the same name starts private. */
-record UrlGrants(Grid grid) {
+public record UrlGrants(Grid grid) {
     private static final int MAX_CALLERS = 100;
     private static final int TOKEN_BYTES = 24;
 
@@ -96,6 +96,12 @@ record UrlGrants(Grid grid) {
                 .caller()
                 .ifPresent(maker -> grid.runtime.makers().record(grid.sql(), maker, UrlGrant.KIND, grant.digest()));
         return token;
+    }
+
+    /** A port was made public for one server, and the next one there may be a notebook. It needs an open transaction. */
+    public void onRestart(Instance before, Instance now) {
+        boolean isSame = before.command.equals(now.command) && before.image.equals(now.image);
+        remove(now, grant -> grant.port() != 0 && !(isSame && now.ports.contains(grant.port())));
     }
 
     /** Ends the grant of a person or key that has gone. */

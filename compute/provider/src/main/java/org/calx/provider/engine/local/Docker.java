@@ -54,6 +54,11 @@ record Docker(Tools tools, Path store) implements Containers {
             ! docker image inspect "$image" >/dev/null 2>&1 || had=1
             """;
 
+    /** Docker gives a layer that it has to any image that names it, so no other pull runs until a private image has left it again. */
+    private static final String TAKE_DAEMON = """
+            exec 7>"$1/locks/daemon"; flock %s 7
+            """;
+
     /** Docker calls its own registry by an older name. The login's folder replaces the provider's configuration. */
     private static final String PULL = BEGIN + """
             (umask 077; sed 's|"docker.io"|"https://index.docker.io/v1/"|' "$4" >"${4%/*}/config.json")
@@ -78,7 +83,7 @@ record Docker(Tools tools, Path store) implements Containers {
 
     @Override
     public List<String> pull(String image, Path login, Optional<String> owner) {
-        return script(PULL, image, login);
+        return script(TAKE_DAEMON.formatted(owner.isPresent() ? "--exclusive" : "--shared") + PULL, image, login);
     }
 
     @Override

@@ -346,7 +346,7 @@ public final class IdentityApi {
         return Request.of("private/identity.withdraw_invitation", String.class).with("email", email);
     }
 
-    /** Replaces another user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */
+    /** Replaces a user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */
     public static Request<String> setColleagueRoles(long userId, List<String> roles) {
         return Request.of("private/identity.set_colleague_roles", String.class)
                 .with("user_id", userId)
