@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.model.OperatorCommand;
+import org.calx.model.PublicKey;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.ServiceProvider;
 import org.calx.service.internal.recovery.RecoveryApi;
@@ -32,7 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The open items of all services of a venue. A failure of one service or item does not keep the others from their turn. */
 final class RecoveryDesk {
-    /** What an item may ask an operator to sign. */
+    /** What an item may ask an operator to sign, beside the revocation of a signing key. */
     private static final Set<String> STEPS =
             Set.of("RaiseAllowance", "BookLostPayout", "Deposit", "BookDeposit", "Withdraw", "SettleWithdrawal");
 
@@ -126,13 +128,15 @@ final class RecoveryDesk {
     }
 
     private void sign(OperatorStep step) {
-        if (!STEPS.contains(step.command())) {
+        OperatorCommand command = CommandJson.read(step.command(), step.fields());
+        boolean isRevocation =
+                command instanceof OperatorCommand.SetOperatorKey set && PublicKey.NONE.equals(set.key());
+        if (!STEPS.contains(step.command()) && !isRevocation) {
             throw new UserError(
                     ExitCode.FAILED, "it asks for " + step.command() + ", which calx recover does not sign");
         }
         OperatorOptions.Reply done = new OperatorOptions.Reply("", "");
-        OperatorOptions.Reply reply =
-                OperatorOptions.submit(operator, CommandJson.read(step.command(), step.fields()), done);
+        OperatorOptions.Reply reply = OperatorOptions.submit(operator, command, done);
         if (!reply.equals(done)) {
             throw new UserError(ExitCode.FAILED, reply.text());
         }

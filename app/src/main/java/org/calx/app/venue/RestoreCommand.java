@@ -62,6 +62,7 @@ public final class RestoreCommand implements Callable<Integer> {
         Restore.Verified restored;
         try (SourceOptions opened = options) {
             BackupSource source = opened.open(place);
+            source.allowKeyOfArchive();
             if (database != null) {
                 source.setEdit(Move.toDatabase(database, System.getenv()));
             }
@@ -74,9 +75,6 @@ public final class RestoreCommand implements Callable<Integer> {
                 + VenueFolder.quoted(folder));
         System.err.printf("""
                 calx: once it runs, settle what was lost: calx recover %1$s
-                calx: without an archive, keys, users and bank accounts that were removed since the backup are back, and freezes since then are lifted.
-                  To repeat those commands before customers can connect: calx up --no-gateway %1$s
-                  If you do not know which keys were revoked: calx operate key revoke-all --everyone --dir %1$s
                 calx: closings, explained items, sweeps and invoices since the backup are lost. Invoice numbers start a new series.
                 """, VenueFolder.quoted(folder));
         BackupCommand.warnOfFilesLeftOut(folder);

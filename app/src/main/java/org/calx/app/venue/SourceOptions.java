@@ -1,11 +1,11 @@
 package org.calx.app.venue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
 import org.agrona.CloseHelper;
 import org.calx.api.internal.env.Environment;
@@ -97,28 +97,45 @@ final class SourceOptions implements AutoCloseable {
         }
     }
 
-    /** Saves what the archive has after a restored point. The restore stands if that fails. */
+    /** Saves what the archive has after a restored point. If that fails, the restore stands, and an open item says so. */
     void saveAbandoned(VenueFolder folder, Restore.Verified point) {
+        List<String> doubts;
         try {
-            if (archive == null) {
-                Optional<ArchiveSettings> settings = ArchiveSettings.read(folder);
-                if (settings.isEmpty()) {
-                    return;
-                }
-                if (key == null) {
-                    throw new IOException("it is encrypted; to lose less, restore the archive itself with --key");
-                }
-                archive = ArchiveReader.open(settings.get(), key);
-            }
-            archive.saveAbandoned(folder, point)
-                    .ifPresent(count -> System.out.println("the archive has " + count
-                            + " later commands; they and the later stores are in " + RestorePoint.abandoned(folder)));
-            if (Files.exists(RestorePoint.abandoned(folder))) {
-                AbandonedTail.handOver(folder, RestorePoint.abandoned(folder));
-            }
+            doubts = handOver(folder, point);
         } catch (IOException | UserError | DamagedFileException | StoreException e) {
-            System.err.println("calx: what the archive has after this point cannot be listed: " + e.getMessage());
+            doubts = List.of("the archive cannot be read: " + e.getMessage());
         }
+        if (!doubts.isEmpty()) {
+            String cause = String.join("; ", doubts);
+            AbandonedTail.reportUnknown(folder, Instant.parse(point.manifest().created()), cause);
+            System.err.printf("""
+                    calx: %2$s.
+                      So keys, users and bank accounts that were removed since the backup are back, and freezes since then are lifted.
+                      To repeat those commands before customers can connect: calx up --no-gateway %1$s
+                      If you do not know which keys were revoked: calx operate key revoke-all --everyone --dir %1$s
+                    """, VenueFolder.quoted(folder.path()), cause);
+        }
+    }
+
+    /** Returns why some later history is unknown. */
+    private List<String> handOver(VenueFolder folder, Restore.Verified point) throws IOException {
+        if (archive == null) {
+            Optional<ArchiveSettings> settings = ArchiveSettings.read(folder);
+            if (settings.isEmpty()) {
+                return List.of("the venue has no archive that shows what it did after the backup");
+            }
+            if (key == null) {
+                return List.of("the archive was not read, because calx restore got no --key");
+            }
+            archive = ArchiveReader.open(settings.get(), key);
+        }
+        ArchiveReader.Abandoned abandoned = archive.saveAbandoned(folder, point);
+        if (abandoned.commands().isPresent()) {
+            System.out.println("the archive has " + abandoned.commands().getAsLong()
+                    + " later commands; they and the later stores are in " + RestorePoint.abandoned(folder));
+            AbandonedTail.handOver(folder, RestorePoint.abandoned(folder));
+        }
+        return abandoned.doubts();
     }
 
     @Override

@@ -145,7 +145,10 @@ public final class UpCommand implements Callable<Integer> {
         LocalVenue venue = isUpgrade
                 ? LocalVenue.upgrading(folder, Main.class.getName(), UpCommand::notice, true)
                 : new LocalVenue(folder, Main.class.getName(), UpCommand::notice);
-        Ending ending = Ending.on(venue::stop);
+        Ending ending = Ending.on(() -> {
+            ArchiveProcess.awaitPoint(folder);
+            venue.stop();
+        });
         host.onStarting(venue::stop);
         Runnable stopBackups = () -> {};
         try (venue;

@@ -52,15 +52,18 @@ public final class VenueStatusCommand implements Callable<Integer> {
         Instant now = Environment.now();
         List<String> notes = new ArrayList<>(LocalState.notes(folder));
         notes.addAll(health.running() ? DatabaseFacts.notes(folder) : List.of());
+        List<RecentGap> gaps = RecentGap.of(health, now);
         if (json) {
             ObjectNode fields = JsonMapper.shared().valueToTree(health);
             archive.filter(state -> state.event() > 0).ifPresent(state -> fields.put("archiveLagMs", state.lagMs(now)));
+            fields.set("gaps", JsonMapper.shared().valueToTree(gaps));
             notes.forEach(fields.putArray("notes")::add);
             System.out.println(fields.put("version", version.orElse(null)).put("copy", LiveMark.isCopy(folder)));
         } else if (health.running()) {
             version.ifPresent(text -> System.out.println("calx " + text));
             health.lines().forEach(System.out::println);
             archive.ifPresent(state -> System.out.println(state.summary(now)));
+            gaps.forEach(gap -> System.out.println(gap.line()));
             notes.forEach(note -> System.out.println("note: " + note));
         } else {
             System.out.println("The venue is not running; start it with: calx up " + VenueFolder.quoted(path));

@@ -1,8 +1,10 @@
 package org.calx.service;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.calx.api.event.ExchangeEvent.GapRecorded;
 
 /** What a service's process shows in {@code /status} and {@code /metrics}. */
 final class RuntimeStatus {
@@ -31,6 +33,10 @@ final class RuntimeStatus {
         }
         if (runtime.isWorking()) {
             status.putAll(service.status(nowNs));
+            List<GapRecorded> gaps = runtime.venue().venue().gaps();
+            if (!gaps.isEmpty()) {
+                status.put("historyGaps", gaps);
+            }
         }
         ProblemStatus.add(status, runtime.problems());
         return status;

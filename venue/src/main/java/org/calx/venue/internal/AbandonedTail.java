@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ import org.calx.api.event.ExchangeEvent.BlockTraded;
 import org.calx.api.event.ExchangeEvent.CommandResult;
 import org.calx.api.event.ExchangeEvent.HoldChanged;
 import org.calx.api.event.ExchangeEvent.NoteLogged;
+import org.calx.api.event.ExchangeEvent.OperatorKeySet;
 import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.api.event.ExchangeEvent.Trade;
 import org.calx.api.event.ExchangeEvent.WithdrawalChanged;
@@ -52,6 +55,7 @@ public final class AbandonedTail {
             Posted.class,
             NoteLogged.class,
             ApiKeyRegistered.class,
+            OperatorKeySet.class,
             AccountStatusSet.class,
             AccountOpened.class,
             BankEntryBooked.class,
@@ -61,6 +65,8 @@ public final class AbandonedTail {
 
     private final List<Map.Entry<Integer, LostNote>> notes = new ArrayList<>();
     private final Map<Integer, AccountStatus> statuses = new TreeMap<>();
+    private final Map<Integer, String> signingKeys = new TreeMap<>();
+    private final Set<String> revokedKeyIds = new TreeSet<>();
 
     /** By account, how often each kind of thing has happened. */
     private final Map<Integer, Map<String, Long>> undone = new TreeMap<>();
@@ -95,6 +101,7 @@ public final class AbandonedTail {
     public static void handOver(VenueFolder folder, Path abandoned) throws IOException {
         AbandonedTail tail = new AbandonedTail();
         tail.readCommands(abandoned.resolve("commands.jsonl"));
+        LossMark.addRevokedKeys(folder, tail.revokedKeyIds);
         for (RegisteredService service : VenueFile.read(folder).services()) {
             service.store()
                     .filter(location -> Store.holdsData(location, service.name()))
@@ -106,6 +113,30 @@ public final class AbandonedTail {
                             tail.writeTo(Isolation.provider(service), store);
                         }
                     });
+        }
+    }
+
+    /**
+     * Has one service open an item for history that no archive shows. Stores of an earlier release stay as they are, for a rollback.
+     *
+     * @param since the restored point
+     * @param cause the item's first sentence
+     */
+    public static void reportUnknown(VenueFolder folder, Instant since, String cause) {
+        LostNote note = LostNote.of(ChronoUnit.NANOS.between(Instant.EPOCH, since), TailNotes.UNKNOWN, cause);
+        Map<String, String> stores = Inventory.stores(VenueFile.read(folder).services());
+        for (String service : stores.keySet().stream()
+                .sorted(Comparator.comparing(name -> !"supervision".equals(name)))
+                .toList()) {
+            try (Store store = Store.at(stores.get(service), service)) {
+                if (store.transact(sql -> sql.hasTable("calx_lost_note"))) {
+                    store.transact(sql -> {
+                        note.store(sql, LostNote.ANY_SERVICE);
+                        return null;
+                    });
+                    return;
+                }
+            }
         }
     }
 
@@ -129,7 +160,9 @@ public final class AbandonedTail {
         switch (event) {
             case NoteLogged logged -> notes.add(Map.entry(logged.senderId(), new LostNote(nowNs, logged.note())));
             case ApiKeyRegistered(var key)
-            when key.isRevoked() -> add(TailNotes.KEY_REVOKED, key.accountId(), key.keyId());
+            when key.isRevoked() && revokedKeyIds.add(key.keyId()) ->
+                add(TailNotes.KEY_REVOKED, key.accountId(), key.keyId());
+            case OperatorKeySet set -> signingKeys.put(set.senderId(), set.key().hex());
             case AccountStatusSet set -> statuses.put(set.accountId(), set.status());
             case AccountOpened account
             when opened.add(account.accountId()) -> add(TailNotes.ACCOUNT, account.accountId());
@@ -223,6 +256,8 @@ public final class AbandonedTail {
         store.transact(sql -> {
             statuses.forEach((accountId, status) ->
                     LostNote.of(nowNs, TailNotes.STATUS, accountId, status).store(sql, LostNote.ANY_SERVICE));
+            signingKeys.forEach((senderId, key) ->
+                    LostNote.of(nowNs, TailNotes.SIGNING_KEY, senderId, key).store(sql, LostNote.ANY_SERVICE));
             notes.forEach(note -> note.getValue().store(sql, note.getKey()));
             undone.forEach((accountId, counts) -> LostNote.of(
                             nowNs,

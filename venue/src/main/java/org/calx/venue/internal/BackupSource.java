@@ -23,6 +23,7 @@ public final class BackupSource {
     private final Optional<Path> keyFile;
     private String version = "";
     private long cutMs;
+    private boolean isKeyForArchive;
     private Step content;
     private Step edit = _ -> {};
 
@@ -35,6 +36,11 @@ public final class BackupSource {
     public BackupSource withContent(Step unpacker) {
         content = unpacker;
         return this;
+    }
+
+    /** Accepts a key although the file is not encrypted, since the venue's archive may be. */
+    public void allowKeyOfArchive() {
+        isKeyForArchive = true;
     }
 
     /** Empty for a backup file. */
@@ -73,7 +79,7 @@ public final class BackupSource {
                     keyFile.orElseThrow(() -> new UserError(
                             ExitCode.USAGE, file + " is encrypted; give the file of its private key with --key")));
         }
-        if (keyFile.isPresent()) {
+        if (keyFile.isPresent() && !isKeyForArchive) {
             throw new UserError(ExitCode.USAGE, "--key: " + file + " is not encrypted");
         }
         return in;

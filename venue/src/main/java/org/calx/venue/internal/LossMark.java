@@ -5,12 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.calx.api.client.ExchangeClient;
 import org.calx.cluster.IdleMode;
 import org.calx.cluster.LogEnd;
+import org.calx.model.ApiKey;
 import org.calx.model.GapKind;
 import org.calx.model.ProtocolVersion;
 import org.calx.operations.OperatorError;
@@ -25,7 +28,7 @@ import org.calx.view.VenueMirror;
 
 /** A file that says that a folder's log has lost its end, until the log has recorded that itself. */
 public final class LossMark {
-    record Mark(GapKind kind, long fromNs) {}
+    record Mark(GapKind kind, long fromNs, List<String> revokedKeyIds) {}
 
     private LossMark() {}
 
@@ -34,8 +37,14 @@ public final class LossMark {
         folder.allNodeData().stream()
                 .flatMap(node -> LogEnd.time(node).stream())
                 .max(Comparator.naturalOrder())
-                .ifPresent(end ->
-                        JsonFile.write(file(folder), new Mark(kind, ChronoUnit.NANOS.between(Instant.EPOCH, end))));
+                .ifPresent(end -> JsonFile.write(
+                        file(folder), new Mark(kind, ChronoUnit.NANOS.between(Instant.EPOCH, end), List.of())));
+    }
+
+    /** Adds the API keys that the lost end had revoked, so that no gateway ever accepts them again. */
+    static void addRevokedKeys(VenueFolder folder, Collection<String> keyIds) {
+        JsonFile.read(file(folder), Mark.class)
+                .ifPresent(mark -> JsonFile.write(file(folder), new Mark(mark.kind, mark.fromNs, List.copyOf(keyIds))));
     }
 
     /**
@@ -52,12 +61,30 @@ public final class LossMark {
             try (ClusterConnection connection = ClusterConnection.open(
                             deployment.nodes(), deployment.clientHost(), IdleMode.BACKOFF, isCancelled);
                     ExchangeClient client = connection.client(senderId, null, connection.recentEvent())) {
-                notices.accept(send(OperatorClient.open(client, new VenueMirror(Detail.LISTINGS)), mark));
+                OperatorClient operator = OperatorClient.open(client, new VenueMirror(Detail.LISTINGS));
+                mark.revokedKeyIds.forEach(keyId -> revoke(operator, keyId, notices));
+                notices.accept(send(operator, mark));
                 Files.delete(file(folder));
             } catch (IOException | OperatorError e) {
                 notices.accept("the gap in the venue's history is left to the services to log: " + e.getMessage());
             }
         });
+    }
+
+    /** A gateway may not revoke staff keys, which are left to the identity service. */
+    private static void revoke(OperatorClient operator, String keyId, Consumer<String> notices) {
+        operator.venue()
+                .keys()
+                .find(keyId)
+                .filter(key -> key.accountId() != ApiKey.STAFF_ACCOUNT)
+                .ifPresent(key -> {
+                    try {
+                        operator.send("key " + keyId, operator.client().revokeApiKey(key.accountId(), false, keyId));
+                        operator.finish();
+                    } catch (OperatorError e) {
+                        notices.accept("a revoked key may work again; run calx operate key revoke: " + e.getMessage());
+                    }
+                });
     }
 
     private static String send(OperatorClient operator, Mark mark) {

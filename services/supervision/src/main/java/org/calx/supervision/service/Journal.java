@@ -36,6 +36,7 @@ final class Journal {
     private final SavedState saved;
     private long thinnedSize = -1;
     private long eventNs;
+    private long ownEntries;
     private BiConsumer<Transaction, Alert> alerts;
     private Transaction checked;
     private AuditLog log;
@@ -72,7 +73,13 @@ final class Journal {
 
     /** Appends an event of supervision's own. @return its leaf */
     long record(Transaction transaction, Record event) {
+        ownEntries++;
         return append(transaction, 0, eventNs == 0 ? nowNs() : eventNs, event);
+    }
+
+    /** How many of those this instance has appended. */
+    long ownEntries() {
+        return ownEntries;
     }
 
     long append(Transaction transaction, long sequence, long timeNs, Record event) {

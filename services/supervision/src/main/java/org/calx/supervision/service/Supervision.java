@@ -41,6 +41,7 @@ final class Supervision implements Service {
     private final PayeeCheck payees;
     private final Disputes disputes;
     private final ExchangeItems lostItems;
+    private final AuditForks forks;
     private final Witnesses witnesses;
     private final ListWatcher lists;
     private final Screening screening;
@@ -100,6 +101,8 @@ final class Supervision implements Service {
         new CredentialMethods(desk, credentials).declare();
         Enforcement.declare(desk);
         lostItems = new ExchangeItems(runtime, api, enforcement);
+        new SigningKeyItems(runtime).declare();
+        forks = new AuditForks(runtime.recovery(), journal);
         api.allowWhileRestricted("open_dispute", "report_client_order");
     }
 
@@ -141,7 +144,8 @@ final class Supervision implements Service {
         return event instanceof CommandResult
                 || event instanceof TimerFired
                 || event instanceof EventsRetained
-                || event instanceof BatchNoted;
+                || event instanceof BatchNoted
+                || AuditForks.isNote(event);
     }
 
     @Override
@@ -221,6 +225,7 @@ final class Supervision implements Service {
             signedSize = runtime.transact(transaction -> {
                 payees.retry(transaction);
                 Checkpoint checkpoint = journal.checkpoint(transaction);
+                forks.onSigned(transaction, checkpoint);
                 witnesses.work(transaction, checkpoint);
                 coldSegments.ifPresent(cold -> cold.work(transaction, journal.coldEnd(transaction), nowNs));
                 return checkpoint.size();

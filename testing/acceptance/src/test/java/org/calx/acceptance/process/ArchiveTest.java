@@ -45,6 +45,7 @@ class ArchiveTest {
             Files.delete(live.resolve("early.txt"));
             Files.writeString(live.resolve("large.txt"), large);
             awaitPoint(live);
+            Calx.output("backup", live, "--out", temp.resolve("plain.zip"));
             beforeMistake = Instant.now();
             venue.operate("deposit", "--account", 1, "--amount", 4_321);
             awaitPoint(live);
@@ -64,6 +65,9 @@ class ArchiveTest {
                 .content()
                 .contains(":4321000000")
                 .doesNotContain(":700000000");
+
+        Calx.output("restore", temp.resolve("plain.zip"), temp.resolve("older"), "--key", key);
+        assertThat(temp.resolve("older/run/abandoned/commands.jsonl")).content().contains(":4321000000");
 
         try (Stream<Path> points = Files.walk(archive.resolve("points"))) {
             Files.delete(points.filter(path -> path.toString().endsWith("-0.age"))

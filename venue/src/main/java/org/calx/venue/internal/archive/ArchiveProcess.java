@@ -38,6 +38,8 @@ public final class ArchiveProcess {
 
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LAST_POINT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration LAST_POINT_CHECK = Duration.ofMillis(50);
     private static final long HEAP_BYTES = 512L << 20;
 
     private ArchiveProcess() {}
@@ -73,6 +75,18 @@ public final class ArchiveProcess {
                 Thread.currentThread().interrupt();
             }
         };
+    }
+
+    /** Waits a few seconds at most until a working archive has all that has happened so far. Call it before the venue stops. */
+    public static void awaitPoint(VenueFolder folder) {
+        long askedMs = Environment.currentTimeMillis();
+        long deadlineNs = Environment.nanoTime() + LAST_POINT_TIMEOUT.toNanos();
+        while (Environment.nanoTime() - deadlineNs < 0
+                && ArchiveState.read(folder)
+                        .filter(state -> state.event() > 0 && state.error().isEmpty() && state.asOfMs() < askedMs)
+                        .isPresent()) {
+            Waits.parkNanos(LAST_POINT_CHECK.toNanos());
+        }
     }
 
     private static void runOnce(VenueFolder folder, String mainClass, Consumer<String> notices)

@@ -1,10 +1,10 @@
 package org.calx.venue.internal.archive;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,20 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import org.calx.api.internal.file.DurableFiles;
+import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
-import org.calx.cluster.StoppedNode;
-import org.calx.service.PrivateFiles;
 import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
-import org.calx.venue.backup.Scratch;
 import org.calx.venue.internal.ArchiveSettings;
 import org.calx.venue.internal.BackupSource;
 import org.calx.venue.internal.RestorePoint;
-import org.calx.venue.site.LostCommands;
 
 /** Finds a point of an archive, and offers it as a backup. It changes nothing in the archive. */
 public final class ArchiveReader implements AutoCloseable {
@@ -136,42 +132,48 @@ public final class ArchiveReader implements AutoCloseable {
     }
 
     /**
-     * Writes what the restored timeline has after the restored point to {@link RestorePoint#abandoned}.
+     * What the archive has after a restored point.
      *
-     * @return the number of commands; empty if the archive has no later point
-     * @throws UserError if its log is pruned beyond that point, or is another history
+     * @param commands how many have been saved; empty if it has no later point
+     * @param doubts why some history is not among them, a sentence each
      */
-    public OptionalLong saveAbandoned(VenueFolder restored, Restore.Verified point) throws IOException {
-        long pointMs = Instant.parse(point.manifest().created()).toEpochMilli();
-        Optional<Chain.Link> start = chosen == null ? find(pointMs, Optional.empty()) : Optional.of(chosen);
-        Optional<Chain.Link> end =
-                find(Long.MAX_VALUE, start.map(link -> link.chain().timeline()));
-        if (end.isEmpty() || end.get().timeMs() <= pointMs) {
-            return OptionalLong.empty();
+    public record Abandoned(OptionalLong commands, List<String> doubts) {}
+
+    /**
+     * Writes the history after the restored point to {@link RestorePoint#abandoned}: the rest of its timeline, and of each later one
+     * that went on from that one's end. One that branched off earlier may have booked the same payments again, so it is only named.
+     */
+    public Abandoned saveAbandoned(VenueFolder restored, Restore.Verified point) throws IOException {
+        long reachedMs = Instant.parse(point.manifest().created()).toEpochMilli();
+        List<String> doubts = new ArrayList<>();
+        Optional<Chain.Link> start = chosen == null ? find(reachedMs, Optional.empty()) : Optional.of(chosen);
+        List<Chain.Link> ends = new ArrayList<>();
+        for (String timeline : Stream.concat(
+                        start.map(Chain.Link::chain).stream(), Chain.in(shelf, Chain.BASES).stream())
+                .map(Chain::timeline)
+                .distinct()
+                .toList()) {
+            find(Long.MAX_VALUE, Optional.of(timeline)).ifPresent(ends::add);
         }
-        long[] count = {0};
-        try (Scratch scratch = Scratch.in(restored.run())) {
-            Unpacking.run(shelf, end.get(), keyFile, scratch.path(), false);
-            Path tail = PrivateFiles.createFolder(scratch.path().resolve("tail"));
-            try (StoppedNode node = StoppedNode.open(scratch.path().resolve(Point.NODE));
-                    PrintWriter out = new PrintWriter(Files.newBufferedWriter(tail.resolve("commands.jsonl")))) {
-                if (!Restore.digestsAt(node, point.manifest().event())
-                        .contains(point.manifest().digest())) {
-                    throw new UserError(ExitCode.CONFLICT, "the archive has another history than the backup");
-                }
-                node.commandsAfter(point.lastEvent(), LostCommands.filter(Long.MAX_VALUE, lost -> {
-                    out.println(lost.json());
-                    count[0]++;
-                }));
-                if (out.checkError()) {
-                    throw new IOException(tail + " cannot be written");
+        try (LaterHistory later = new LaterHistory(restored, point)) {
+            for (Chain.Link end : ends) {
+                // Another host's timeline that ends at about the same time is the same history.
+                if (end.timeMs() > reachedMs + (end.equals(ends.getFirst()) ? 0 : FIRST_HOST_LEAD_MS)) {
+                    try {
+                        later.extend(folder -> Unpacking.run(shelf, end, keyFile, folder, false));
+                        reachedMs = end.timeMs();
+                    } catch (UserError e) {
+                        doubts.add("the archive's timeline " + end.chain().timeline() + " is not compared: "
+                                + e.getMessage());
+                    }
                 }
             }
-            DurableFiles.move(
-                    Files.createDirectories(scratch.path().resolve(Point.STORES)), tail.resolve(Point.STORES));
-            DurableFiles.publish(tail, RestorePoint.abandoned(restored));
+            OptionalLong commands = later.publish();
+            if (commands.isEmpty() && chosen == null && doubts.isEmpty()) {
+                doubts.add("the archive has nothing after the backup");
+            }
+            return new Abandoned(commands, doubts);
         }
-        return OptionalLong.of(count[0]);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.calx.venue.internal.archive;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,7 +11,12 @@ import java.nio.file.Path;
 import java.util.Enumeration;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.support.internal.s3.S3Client;
@@ -73,6 +79,11 @@ interface Shelf extends AutoCloseable {
 
     /** In S3. */
     record Bucket(S3Folder.Session session) implements Shelf {
+        private static final long SMALL_BYTES = 1 << 20;
+
+        /** The client would wait five minutes on a dead connection, and no point would be written meanwhile. */
+        private static final long SMALL_TIMEOUT_S = 10;
+
         @Override
         public SortedMap<String, Long> list(String folder) throws IOException {
             SortedMap<String, Long> sizes = new TreeMap<>();
@@ -82,7 +93,28 @@ interface Shelf extends AutoCloseable {
 
         @Override
         public void put(String name, Path content) throws IOException {
-            session.put(name, content);
+            if (Files.size(content) > SMALL_BYTES) {
+                session.put(name, content);
+                return;
+            }
+            byte[] bytes = Files.readAllBytes(content);
+            FutureTask<Void> write = new FutureTask<>(() -> {
+                session.put(name, bytes);
+                return null;
+            });
+            Environment.start(Thread.ofPlatform().daemon().name("archive-put").unstarted(write));
+            try {
+                Waits.get(write, SMALL_TIMEOUT_S, TimeUnit.SECONDS);
+            } catch (ExecutionException e) {
+                throw new IOException(e.getCause().getMessage(), e);
+            } catch (TimeoutException e) {
+                throw new IOException("the bucket has taken no write for " + SMALL_TIMEOUT_S + " s", e);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException();
+            } finally {
+                write.cancel(true);
+            }
         }
 
         @Override

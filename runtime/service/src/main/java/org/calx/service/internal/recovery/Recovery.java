@@ -84,6 +84,7 @@ public final class Recovery {
     public Recovery(RecoveryHost host) {
         this.host = host;
         transactions = host::transact;
+        noteHandlers.put(TailNotes.UNKNOWN, TailNotes::reportUnknown);
     }
 
     private void bookLogged(Transaction sql) {

@@ -1,11 +1,18 @@
 package org.calx.service.internal.recovery;
 
 import org.calx.service.method.Field;
+import org.calx.service.store.Transaction;
 
 /** The kinds of {@link LostNote} by which a restore passes on what the exchange itself has lost. Each lists its words. */
 public final class TailNotes {
     /** Account, key id. */
     public static final String KEY_REVOKED = "key_revoked";
+
+    /** Sender, and its last signing key in hexadecimal digits. */
+    public static final String SIGNING_KEY = "signing_key";
+
+    /** Why the history after the note's time has no witness. */
+    public static final String UNKNOWN = "unknown_history";
 
     /** Account, status. */
     public static final String STATUS = "account_status";
@@ -26,6 +33,18 @@ public final class TailNotes {
     public static final String REPORT_TRANSFER = "calx_report_transfer";
 
     private TailNotes() {}
+
+    static void reportUnknown(Transaction sql, LostNote note) {
+        new OpenItems(sql)
+                .report(
+                        Difference.of(
+                                "history",
+                                "the history after " + note.time(),
+                                note.rest(1)
+                                        + ". Keys, users, bank accounts and operators that were removed since then work again:"
+                                        + " remove them again, or run calx operate key revoke-all --everyone."
+                                        + " Book the bank's statements since then, and ask customers about their trades and titles"));
+    }
 
     /** A deposit or a payout that the bank has and the log lacks. */
     public record BankTransfer(

@@ -45,7 +45,7 @@ final class ItemOperator implements Check {
             world.venue().runFor(REPEATS);
             decideAll();
         }
-        list().stream().filter(Rows.where("kind", "bank", "access")).forEach(this::dismiss);
+        list().stream().filter(Rows.where("kind", "bank", "access", "audit")).forEach(this::dismiss);
     }
 
     private void decideAll() {
