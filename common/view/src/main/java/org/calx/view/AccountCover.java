@@ -34,6 +34,14 @@ public final class AccountCover {
                 .toList();
     }
 
+    /** The accounts to which it has given a guarantee. */
+    public List<Integer> guaranteedAccountIds() {
+        return guarantees().stream()
+                .filter(each -> each.guarantorId() == account.accountId)
+                .map(Guarantee::accountId)
+                .toList();
+    }
+
     /** The sum of the guarantees that it has given. */
     public long givenMicros(Currency currency) {
         return backing().givenMicros(currency);

@@ -230,10 +230,9 @@ record Closures(OwnAccess access, Proofs proofs, Peers peers) {
     private static List<Obligation> commitments(VenueMirror venue, AccountView account) {
         int accountId = account.accountId;
         List<Obligation> open = new ArrayList<>();
-        account.cover().guarantees().stream()
-                .filter(guarantee -> guarantee.guarantorId() == accountId)
-                .forEach(guarantee ->
-                        open.add(new Obligation(ObligationKind.GUARANTEE, "account " + guarantee.accountId())));
+        account.cover()
+                .guaranteedAccountIds()
+                .forEach(id -> open.add(new Obligation(ObligationKind.GUARANTEE, "account " + id)));
         venue.obligations().deliveries().values().stream()
                 .filter(delivery -> binds(delivery, accountId))
                 .forEach(delivery ->
