@@ -99,7 +99,7 @@ holds "private/grid.get_lease?lease_id=$(api private/grid.get_instances | jq '.[
 
 prints 'done' sky down -y min
 has_state '[]'
-# Used seconds stay held for their dispute window. A core costs 0.001 a second, and 2 GB less than 0.001 an hour.
+# A lease's past stays held until it is billed. A core costs 0.001 a second, and 2 GB less than 0.001 in this run.
 await holds private/grid.get_leases "[.leases[] | select(.lease_id != $own) |
-  .held <= (if .model == \"CPU\" then .used_s * 0.001 else 0 end) + 0.001] | all"
-echo "$SECONDS s: nothing unused is held"
+  .end_s <= now and .held <= (if .model == \"CPU\" then (.end_s - .start_s) * 0.001 else 0 end) + 0.001] | all"
+echo "$SECONDS s: nothing is held for the future"

@@ -43,7 +43,7 @@ class SkyPilotScriptTest {
                 .withTools(ToolCache.python("uv", List.of("uv==0.14.0")))
                 .run(Duration.ofMinutes(40), checkout);
 
-        assertThat(output).contains("nothing unused is held");
+        assertThat(output).contains("nothing is held for the future");
     }
 
     private static Path checkout() {
