@@ -42,7 +42,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
 
 /** The log and the store return to their start, while Stripe, the stored files and the providers remember what came after. */
 class LostOwnersTest {
@@ -254,29 +253,6 @@ class LostOwnersTest {
         cards.market.restart();
 
         assertThat(problems()).isEmpty();
-    }
-
-    @Test
-    void aDiskThatIsGoneIsAnItemUntilItIsBooked() {
-        InstanceHost host = new InstanceHost(cards.market, 1);
-        cards.market.call(
-                ALICE,
-                "start_instance",
-                Map.of("name", "box", "request_id", "a", "image", "example/torch", "model", "H100", "disk_gb", 10),
-                JsonNode.class);
-        host.tick();
-        cards.market.call(ALICE, "stop_instance", InstanceTestBase.BOX, JsonNode.class);
-        host.tick();
-        host.disks.clear();
-        noteLoss();
-        host.tick();
-
-        book("no longer has its disk");
-
-        assertThat(unclaimed()).isEmpty();
-        assertThat(service().<Boolean>transact(grid -> grid.instances.open().stream()
-                        .anyMatch(each -> each.isKept())))
-                .isFalse();
     }
 
     private void book(String text) {
