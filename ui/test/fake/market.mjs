@@ -147,6 +147,7 @@ export class Market {
         volume: this.volume,
       },
       business_day: {
+        turnover: 0,
         high: this.price(this.high),
         low: this.price(this.low),
         price_change: ((this.last - this.open) / this.open) * 100,

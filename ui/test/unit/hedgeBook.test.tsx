@@ -1,6 +1,7 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { AddEntry } from '../../src/screens/hedge/desk/AddEntry';
+import { BillPlan } from '../../src/screens/hedge/desk/BillPlan';
 import { inChinese } from '../../src/screens/hedge/desk/notes';
 import { StoredBook } from '../../src/screens/hedge/desk/StoredBook';
 import { show } from './showWithAnswers';
@@ -53,4 +54,19 @@ it('sends a sold collar with its own terms, and keeps its reference one cell', a
 it('translates a note with what varies in it, and no other text', () => {
   expect(inChinese('Left out: 2.00 USD for g3.4xlarge, whose GPUs are unknown.')).toMatch(/g3\.4xlarge 的 2\.00 USD/);
   expect(inChinese('Something new.')).toBeUndefined();
+});
+
+vi.mock('../../src/screens/hedge/desk/bills', () => ({ readBills: () => Promise.resolve([{}]) }));
+
+it('asks about a doubt in a bill, and plans again with the answer', async () => {
+  const text = 'H100, AWS: the mean use was 2.64 GPUs, and the latest 0. Which will go on?';
+  const questions = [{ topic: 'period', text, taken: 'latest', choices: ['mean', 'latest'] }];
+  const call = show(BillPlan, {
+    plan_hedge: { usage: [], hedges: [], orders: [], notes: [], assumptions: [{ first_day: '2026-11-24' }], questions },
+  });
+  fireEvent.change(document.querySelector('[name=bills]')!, { target: { files: [new File([], 'bill.csv')] } });
+  for (const shown of [text, '2026-11-24', 'Assumed: The latest use']) await screen.findByText(shown);
+  fireEvent.change(screen.getByLabelText('Use to carry forward'), { target: { value: 'mean' } });
+  await waitFor(() => expect(JSON.stringify(call.mock.lastCall)).toContain('"answers":{"period":"mean"}'));
+  expect(inChinese(text)).toContain('2.64 张');
 });

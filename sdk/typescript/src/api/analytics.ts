@@ -2,6 +2,8 @@
 export type Decimal = string;
 export type AnalyticsPrice = { date: string; price: Decimal };
 export type BarometerReading = { date: string; measure: string; scope: string; value?: Decimal; status: "observed" | "proxy" | "estimated" | "not-estimable"; simulated: boolean; note: string };
+export type BillAnswers = { period?: string; currency?: string; price?: string; commitment?: string };
+export type BillExport = { source: string; first_day: string; last_day: string; months: Array<string>; currency_assumed: boolean; uses: Array<ExportedUse> };
 export type BillTicket = { ticket: string };
 export type BilledMonth = { model: string; month: string; currency: string; hours: Decimal; cost: Decimal; price?: Decimal };
 export type BookDay = { date: string; currency: string; value: Decimal; value_at_risk: Decimal; stress_loss: Decimal; cash_need: Decimal; open_hours: Decimal; alerts: Array<string> };
@@ -11,12 +13,13 @@ export type BookMonth = { product: string; month: string; rent: Decimal; hedge_g
 export type BookPart = { product: string; part: "plans" | "leases" | "listed" | "contracts" | "total"; value: Decimal; delta: Decimal; gamma: Decimal; vega: Decimal; theta: Decimal };
 export type BookSize = { entries: number; billed_months: number };
 export type BookStress = { product: string; scenario: string; change: Decimal };
-export type CloudBill = { first_day: string; last_day: string; usage: Array<GpuUsage>; notes: Array<string>; fingerprints?: Array<string> };
+export type CloudBill = { first_day: string; last_day: string; usage: Array<GpuUsage>; notes: Array<string>; fingerprints?: Array<string>; exports?: Array<BillExport> };
 export type CostLine = { product: string; currency: string; month: string; budget_hours: Decimal; budget: Decimal; actual_hours: Decimal; actual: Decimal; volume_variance: Decimal; price_variance: Decimal; hedge_gain: Decimal; premium: Decimal; net_cost: Decimal; offset?: Decimal };
 export type Effectiveness = { product: string; months: number; offset?: Decimal; over_hedge: Decimal; slope?: Decimal; explained?: Decimal; passes_offset?: boolean; passes_regression?: boolean };
+export type ExportedUse = { regular: GpuUsage; one_off: Decimal; committed: boolean; committed_until?: string; daily_hours: Array<Decimal> };
 export type GpuUsage = { model: string; month: string; currency: string; hours: Decimal; cost: Decimal };
 export type HedgeBook = { entries: Array<BookEntry>; values: Array<HoldingValue>; parts: Array<BookPart>; stress: Array<BookStress>; months: Array<BookMonth>; totals: Array<BookDay>; history: Array<BookDay>; limits: BookLimits; pending: boolean; notes: Array<string> };
-export type HedgePlan = { usage: Array<BilledMonth>; hedges: Array<ModelHedge>; orders: Array<PlannedOrder>; notes: Array<string> };
+export type HedgePlan = { usage: Array<BilledMonth>; hedges: Array<ModelHedge>; orders: Array<PlannedOrder>; notes: Array<string>; assumptions: Array<PlanAssumption>; questions: Array<PlanQuestion> };
 export type HedgeReport = { month: string; complete: boolean; lines: Array<CostLine>; effectiveness: Array<Effectiveness>; pending: boolean; notes: Array<string> };
 export type HoldingValue = { name: string; value: Decimal };
 export type Horizon = { steps: number; price: Decimal; low?: Decimal; high?: Decimal; uses_factors: boolean; scored: number; error?: Decimal; last_value_error?: Decimal; factors_error?: Decimal; coverage?: Decimal };
@@ -28,6 +31,8 @@ export type MadeThing = { kind: string; id: string; label: string; user_id?: num
 export type ModelHedge = { model: string; currency: string; product?: string; gpus: Decimal; price: Decimal; ratio: Decimal; observations: number; explained?: Decimal; basis_risk?: Decimal; basis_stress: Decimal };
 export type OrphansDecided = { count: number };
 export type Outlook = { product: string; currency: string; products: Array<string>; fixings: Array<AnalyticsPrice>; curve: Array<AnalyticsPrice>; factors: Array<string>; horizons: Array<Horizon> };
+export type PlanAssumption = { model: string; source: string; first_day: string; last_day: string; days: number; gpus: Decimal; committed_gpus: Decimal; committed_until?: string; currency: string; price?: Decimal; left_out: Decimal };
+export type PlanQuestion = { topic: string; text: string; taken: string; choices: Array<string> };
 export type PlannedOrder = { product: string; month: string; instrument_name?: string; hours: number; lots: number };
 export type RentTracking = { days: number; rent_change: Decimal; index_change: Decimal; recovered?: Decimal; error: Decimal; poor: boolean };
 export type Methods = {
@@ -35,16 +40,16 @@ export type Methods = {
   /** Returns how well an index has followed the venue's rents, and any warning for hedgers. */ 'public/analytics.get_tracking': { params: { product: string }; result: IndexTracking };
   /** Returns how well an index has followed the venue's rents and the account's own. */ 'private/analytics.get_own_tracking': { params: { product: string }; result: IndexTracking };
   /** Returns a ticket for uploading one cloud bill. */ 'private/analytics.get_bill_ticket': { params: Record<string, never>; result: BillTicket };
-  /** Returns the futures that hedge the GPUs of cloud bills. */ 'private/analytics.plan_hedge': { params: { bills: Array<CloudBill>; months: number; cover_percent: number }; result: HedgePlan };
+  /** Returns the futures that hedge the GPUs of cloud bills. */ 'private/analytics.plan_hedge': { params: { bills: Array<CloudBill>; months: number; cover_percent: number; answers?: BillAnswers }; result: HedgePlan };
   /** Returns the account's hedge book with its value, risk and cash needs. */ 'private/analytics.get_book': { params: Record<string, never>; result: HedgeBook };
   /** Returns budget against actual cost, and hedge effectiveness, up to a month. */ 'private/analytics.get_hedge_report': { params: { month: string }; result: HedgeReport };
   /** Lists who made up to 500 of the account's things, first those that wait for an admin. */ 'private/analytics.get_makers': { params: Record<string, never>; result: Array<MadeThing> };
   /** Lets an admin keep or end what a removed person or an ended key has left behind. */ 'private/analytics.decide_orphans': { params: { kind: string; id?: string; keep: boolean }; result: OrphansDecided };
   /** Stores plans and contracts. */ 'private/analytics.add_to_book': { params: { content: string }; result: BookSize };
-  /** Stores the recent use and price of cloud bills as the plan of the coming months. */ 'private/analytics.add_plan_to_book': { params: { bills: Array<CloudBill>; months: number }; result: BookSize };
+  /** Stores the recent use and price of cloud bills as the plan of the coming months. */ 'private/analytics.add_plan_to_book': { params: { bills: Array<CloudBill>; months: number; answers?: BillAnswers }; result: BookSize };
   /** Removes a plan or contract. */ 'private/analytics.remove_from_book': { params: { reference: string }; result: BookSize };
   /** Replaces all of the book's limits. */ 'private/analytics.set_book_limits': { params: { value_at_risk?: Decimal | number; stress_loss?: Decimal | number; cash_need?: Decimal | number; open_hours?: Decimal | number }; result: BookSize };
-  /** Stores actual costs for the report. */ 'private/analytics.add_bills_to_book': { params: { source: string; bills: Array<CloudBill> }; result: BookSize };
+  /** Stores actual costs for the report. */ 'private/analytics.add_bills_to_book': { params: { source: string; bills: Array<CloudBill>; currency?: string }; result: BookSize };
   /** Returns an index, its forward curve and its forecasts. */ 'public/analytics.get_outlook': { params: { product?: string }; result: Outlook };
   /** Lists the indices with their latest fixings. */ 'public/analytics.get_indices': { params: Record<string, never>; result: Array<IndexInfo> };
   /** Downloads an index's history. */ 'public/analytics.get_index_file': { params: { product: string }; result: IndexFile };

@@ -102,6 +102,7 @@ def tick(gateway: str, ticker: Json, book: Json, exchange: Exchange = EXCHANGE) 
         name=ticker["instrument_name"],
         datetime=_time(max(ticker["timestamp"], book["timestamp"])),
         volume=day["volume"],
+        turnover=float(day.get("turnover", 0)),
         open_interest=ticker["open_interest"],
         last_price=float(_last_price(ticker)),
         limit_up=float(min(_known(limits.get("highest"), ticker["max_price"]), default=0)),

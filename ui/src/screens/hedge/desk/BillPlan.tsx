@@ -6,6 +6,7 @@ import css from '../structured/structured.module.css';
 import { wishes } from '../wishStore';
 import { readBills } from './bills';
 import { Figures, Notes, type Figure } from './Figures';
+import { Questions, type Answers, type Question } from './Questions';
 import { TEXTS } from './texts';
 
 interface HedgePlan {
@@ -13,6 +14,8 @@ interface HedgePlan {
   hedges: Figure[];
   orders: { product: string; month: string; hours: number }[];
   notes: string[];
+  assumptions: Figure[];
+  questions: Question[];
 }
 
 const TERMS = [3, 6, 12, 24, 36];
@@ -24,11 +27,25 @@ export function BillPlan() {
   const { run, busy, fault } = useAction();
   const [read, setRead] = useState<{ name: string; bills: object[]; isStored?: boolean; keptMonths?: number }>();
   const [months, setMonths] = useState(6);
-  const params = read ? { bills: read.bills, months, cover_percent: 100 } : null;
+  const [answers, setAnswers] = useState<Answers>({});
+  // A plan drops the questions that are answered, but an answer must stay open to change.
+  const [asked, setAsked] = useState<Question[]>([]);
+  const params = read ? { bills: read.bills, months, cover_percent: 100, answers } : null;
   const { value: plan, error } = usePolled<HedgePlan>('private/analytics.plan_hedge', params, ONCE);
 
+  const questions = [
+    ...asked,
+    ...(plan?.questions ?? []).filter(({ topic }) => !asked.some((old) => old.topic === topic)),
+  ];
+  const answer = (next: Answers) => {
+    setAsked(questions);
+    setAnswers(next);
+    setRead({ name: read!.name, bills: read!.bills });
+  };
   const load = async (files: File[]) => {
     setRead(undefined);
+    setAnswers({});
+    setAsked([]);
     if (files[0]) setRead({ name: files[0].name, bills: await readBills(api, files, t.tooLarge) });
   };
   const price = (product: string) => {
@@ -37,11 +54,15 @@ export function BillPlan() {
     document.getElementById('wish')?.focus();
   };
   const store = async () => {
-    await api.call('private/analytics.add_bills_to_book', { source: 'cloud', bills: read!.bills });
+    await api.call('private/analytics.add_bills_to_book', {
+      source: 'cloud',
+      bills: read!.bills,
+      currency: answers.currency,
+    });
     setRead({ ...read!, isStored: true });
   };
   const keep = async () => {
-    await api.call('private/analytics.add_plan_to_book', { bills: read!.bills, months });
+    await api.call('private/analytics.add_plan_to_book', { bills: read!.bills, months, answers });
     setRead({ ...read!, keptMonths: months });
   };
   const isKept = read?.keptMonths === months;
@@ -68,12 +89,29 @@ export function BillPlan() {
       </label>
       {fault}
       {error && <Failure text={error} />}
+      {read && <Questions questions={questions} answers={answers} onChange={answer} />}
       {plan && (
         <>
           <Figures
             title={t.usage}
             rows={plan.usage}
             columns={['model', 'month', 'hours', 'cost', 'price', 'currency']}
+          />
+          <Figures
+            title={t.assumptions}
+            rows={plan.assumptions}
+            columns={[
+              'model',
+              'source',
+              'first_day',
+              'last_day',
+              'gpus',
+              'committed_gpus',
+              'committed_until',
+              'price',
+              'currency',
+              'left_out',
+            ]}
           />
           <Figures
             title={t.hedges}

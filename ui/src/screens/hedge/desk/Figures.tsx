@@ -13,7 +13,7 @@ type Name = keyof typeof TEXTS.en.columns;
 
 const RATIOS: Name[] = ['price', 'ratio', 'explained', 'offset', 'slope'];
 /** Hours and the like, which need no decimals. */
-const COUNTS = /hours$|^(quantity|gpus|lots|months|delta|gamma)$/;
+const COUNTS = /(hours|gpus)$|^(quantity|lots|months|delta|gamma)$/;
 /** Columns that hold the service's own words, and not the user's. */
 const WORDS: Name[] = ['type', 'part', 'scenario', 'alerts', 'passes_offset', 'passes_regression'];
 

@@ -1,5 +1,34 @@
 /** The service's notes, with `*` for what varies, and their translations. */
 const CHINESE: [string, string][] = [
+  ['*: which currency is the bill in?', '$1：账单使用哪种货币？'],
+  [
+    '*: credits, refunds and corrections came to *. Which price will you pay from now on?',
+    '$1：抵扣、退款和更正共计 $2。今后按哪个价格付费？',
+  ],
+  [
+    '*: * GPUs are prepaid or under a reservation or savings plan, so they are not hedged. Which is its last month?',
+    '$1：$2 张 GPU 已预付，或属于预留实例、节省计划，因此不做套保。承诺到哪个月为止？',
+  ],
+  [
+    '*: the bills end on *, before the others. Does their mean use go on, or only that of the latest bills?',
+    '$1：账单截至 $2，早于其他账单。沿用其平均用量，还是只按最近的账单计？',
+  ],
+  [
+    '*: the mean use was * GPUs, and the latest *. Which will go on?',
+    '$1：平均用量为 $2 张 GPU，最近为 $3 张。今后按哪个计？',
+  ],
+  [
+    '*: the bills cover only * to *. Does that mean use go on, or was it all the use of whole months?',
+    '$1：账单只涵盖 $2 至 $3。沿用这几天的平均用量，还是这已是整月的全部用量？',
+  ],
+  [
+    "The file does not say which credits are promotions, so all lower the price. Google's cost table says it.",
+    '文件未注明哪些抵扣属于促销，因此全部计入价格。Google 的费用表有此信息。',
+  ],
+  [
+    "The file has a commitment's discount but not its fee, so the price is too low and its hours are hedged. Export the whole billing account.",
+    '文件含有承诺折扣但没有承诺费用，因此价格偏低，且这些卡时也被套保。请导出整个结算账号。',
+  ],
   ['The bill has no charges for GPUs.', '账单中没有 GPU 费用。'],
   ['Left out: * for *, whose GPUs are unknown.', '未计入：$2 的 $1，其 GPU 型号未知。'],
   [
@@ -63,7 +92,8 @@ const CHINESE: [string, string][] = [
 ];
 
 const PATTERNS = CHINESE.map(
-  ([english, chinese]) => [new RegExp(`^${english.replaceAll('.', '\\.').replaceAll('*', '(.+)')}$`), chinese] as const,
+  ([english, chinese]) =>
+    [new RegExp(`^${english.replace(/[.?]/g, '\\$&').replaceAll('*', '(.+)')}$`), chinese] as const,
 );
 
 export function inChinese(note: string): string | undefined {

@@ -2,10 +2,15 @@ package org.calx.app.compute;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.calx.analytics.internal.bill.BillReader;
+import org.calx.analytics.internal.bill.CloudBill;
+import org.calx.analytics.internal.bill.HedgePlan;
+import org.calx.analytics.internal.bill.Planner;
 import org.calx.analytics.internal.book.BookShapes;
 import org.calx.analytics.internal.book.BookShapes.BookBills;
 import org.calx.analytics.internal.book.BookShapes.BookLimits;
@@ -22,6 +27,7 @@ import org.calx.grid.client.RpcException;
 import org.calx.service.method.NoParams;
 import org.calx.table.TextFile;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -101,11 +107,18 @@ public final class DeskCommand implements Runnable {
                 description = "Months to plan, from the next (default: ${DEFAULT-VALUE}).")
         private int months;
 
+        @Mixin
+        private final BillQuestions questions = new BillQuestions();
+
         @Override
         void run() {
-            var bill = HedgePlanCommand.read(files);
+            Planner planner = new Planner(List.of(), YearMonth.now(ZoneOffset.UTC), 0, 0);
+            var bill = questions.read(
+                    files, planner, !terminal().json() && !terminal().yes());
+            HedgePlan plan = planner.plan(bill, questions.answers());
+            terminal().err().println(DeskText.assumptions(plan) + "\n" + DeskText.questions(plan));
             bill.notes().forEach(terminal().err()::println);
-            change("add_plan_to_book", new BookPlan(List.of(bill), months));
+            change("add_plan_to_book", new BookPlan(List.of(bill), months, Optional.of(questions.answers())));
         }
     }
 
@@ -185,13 +198,21 @@ public final class DeskCommand implements Runnable {
                 description = "Replace this source's earlier bills of the same days (default: ${DEFAULT-VALUE}).")
         private String source;
 
+        @Option(names = "--currency", paramLabel = "CODE", description = "The currency of the bills that state none.")
+        private String currency;
+
         @Override
         void run() {
-            var bills = HedgePlanCommand.fromFile(() -> BillReader.readPeriods(files));
+            var bills = HedgePlanCommand.fromFile(() -> BillReader.readPeriods(files, Optional.ofNullable(currency)));
             bills.stream()
                     .flatMap(bill -> bill.notes().stream())
                     .forEach(terminal().err()::println);
-            change("add_bills_to_book", new BookBills(source, bills));
+            change(
+                    "add_bills_to_book",
+                    new BookBills(
+                            source,
+                            bills.stream().map(CloudBill::withoutExports).toList(),
+                            Optional.empty()));
         }
     }
 

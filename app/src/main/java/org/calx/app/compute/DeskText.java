@@ -29,6 +29,7 @@ final class DeskText {
                         plan.usage(),
                         row -> List.of(
                                 row.model(), row.month(), plain(row.hours()), row.cost(), row.price(), row.currency())),
+                assumptions(plan),
                 table(
                         "MODEL,GPUS,PRICE,FUTURE,RATIO,VARIANCE REMOVED,BASIS RISK,BASIS +10%",
                         plan.hedges(),
@@ -55,7 +56,35 @@ final class DeskText {
                                 row.venue().map(RentTracking::rentChange),
                                 row.venue().map(RentTracking::indexChange),
                                 row.venue().map(RentTracking::error))),
-                notes(plan.notes()));
+                notes(plan.notes()),
+                questions(plan));
+    }
+
+    static String assumptions(HedgePlan plan) {
+        return table(
+                "MODEL,BILLS,FROM,TO,DAYS,GPUS,COMMITTED,UNTIL,PRICE,CURRENCY,NOT IN PRICE",
+                plan.assumptions(),
+                row -> List.of(
+                        row.model(),
+                        row.source(),
+                        row.firstDay(),
+                        row.lastDay(),
+                        row.days(),
+                        row.gpus(),
+                        row.committedGpus(),
+                        row.committedUntil(),
+                        row.price(),
+                        row.currency(),
+                        row.leftOut()));
+    }
+
+    static String questions(HedgePlan plan) {
+        return notes(plan.questions().stream()
+                .flatMap(question -> Stream.of(
+                        question.text(),
+                        "  Taken: %s. Answer with --%s %s"
+                                .formatted(question.taken(), question.topic(), BillQuestions.choices(question))))
+                .toList());
     }
 
     private static List<BookDay> latestDays(HedgeBook book) {

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.calx.analytics.internal.bill.BillReader;
 import org.calx.analytics.internal.bill.CloudBill;
 import org.calx.analytics.internal.bill.HedgePlan;
 import org.calx.analytics.internal.bill.IndexTracking;
@@ -38,6 +37,7 @@ import org.calx.table.TimeForm;
 import org.calx.table.internal.Accelerators;
 import org.calx.table.internal.Underlying;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -45,6 +45,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "plan", description = "Read cloud bills, and list the futures that hedge their GPUs. Needs no venue.")
 final class HedgePlanCommand implements Runnable {
     private static final List<String> LISTED_MODELS = List.of("A100", "B200", "H100", "H200");
+    private static final List<String> CHINA_MODELS = List.of("ASCEND910B", "H20", "H800");
     private static final int LOT_HOURS = 730;
     private static final int ALL_PERCENT = 100;
 
@@ -86,9 +87,8 @@ final class HedgePlanCommand implements Runnable {
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
-    static CloudBill read(List<Path> files) {
-        return fromFile(() -> BillReader.read(files));
-    }
+    @Mixin
+    private final BillQuestions questions = new BillQuestions();
 
     /** Reports a fault in a user's file as such. */
     static <T> T fromFile(Reading<T> reading) {
@@ -115,12 +115,15 @@ final class HedgePlanCommand implements Runnable {
         }
         Map<String, Futures> products = new LinkedHashMap<>();
         LISTED_MODELS.forEach(model -> products.put(model, futures(model, Underlying.PLAIN_CURRENCY, Map.of())));
+        CHINA_MODELS.forEach(model -> products.put(model, futures(model, "CNY", Map.of())));
         indices.forEach((name, file) -> {
-            String model = Accelerators.builtIn().name(name);
+            String model = Accelerators.builtIn().standardName(name);
             products.put(model, fromFile(() -> readIndex(model, file)));
         });
         YearMonth first = from == null ? YearMonth.now(ZoneOffset.UTC).plusMonths(1) : YearMonth.parse(from);
-        HedgePlan plan = new Planner(List.copyOf(products.values()), first, months, coverPercent).plan(read(files));
+        Planner planner = new Planner(List.copyOf(products.values()), first, months, coverPercent);
+        CloudBill bill = questions.read(files, planner, !json);
+        HedgePlan plan = planner.plan(bill, questions.answers());
         List<IndexTracking> tracking = venueUrl == null ? List.of() : tracking(plan);
         HedgePlan warned = plan.withWarnings(tracking);
         new Terminal(System.out, System.err, System.in, json, false)

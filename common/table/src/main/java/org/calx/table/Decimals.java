@@ -43,7 +43,7 @@ public final class Decimals {
         if (sign == '.' && isPlain(text)) {
             return text;
         }
-        String number = signFirst(text.replace('\u2212', '-'));
+        String number = signFirst(text);
         NumberShape shape = NumberShape.of(number);
         if (shape == NumberShape.NONE) {
             throw new IllegalArgumentException(refusal(text));
@@ -80,7 +80,9 @@ public final class Decimals {
     }
 
     /** Bookkeepers write −50.5 as (50.5), some programs as 50.5-. */
-    private static String signFirst(String text) {
+    private static String signFirst(String written) {
+        String ascii = written.replace('\u2212', '-').replace('\u2013', '-');
+        String text = !ascii.equals(written) && NumberShape.of(ascii) != NumberShape.NONE ? ascii : written;
         int last = text.length() - 1;
         String size = "";
         if (text.startsWith("(") && text.endsWith(")")) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * Finds in a file's first lines what separates its cells, its decimal sign, and where its header stands.
@@ -32,7 +33,7 @@ record FirstLines(TableForm form, int linesAbove, LinesBelow below) {
                 best = reading;
             }
         }
-        int header = header(best);
+        int header = belowLongTitle(best.records).orElse(header(best));
         return new FirstLines(
                 new TableForm(best.separator, decimalSign(best, header)), header, LinesBelow.of(best.records, header));
     }
@@ -80,6 +81,25 @@ record FirstLines(TableForm form, int linesAbove, LinesBelow below) {
             }
         }
         return new Reading(separator, records, width, most / (double) Math.max(1, records.size()));
+    }
+
+    /** A title can have more lines than the table. The header is then a line of names that is wider than all above it, over numbers. */
+    private static OptionalInt belowLongTitle(List<String[]> records) {
+        int above = 0;
+        for (int at = 0; at < records.size() - 1; at++) {
+            int width = usedWidth(records.get(at));
+            String[] next = records.get(at + 1);
+            if (2 * at >= records.size()
+                    && width > above + 1
+                    && usedWidth(next) > above
+                    && Arrays.stream(records.get(at), 0, width)
+                            .noneMatch(cell -> cell.isEmpty() || Decimals.isNumber(cell))
+                    && Arrays.stream(next).anyMatch(Decimals::isNumber)) {
+                return OptionalInt.of(at);
+            }
+            above = Math.max(above, width);
+        }
+        return OptionalInt.empty();
     }
 
     /** The first record that is as wide as most and holds names; the very first if none is. */

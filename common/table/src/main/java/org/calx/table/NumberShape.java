@@ -52,7 +52,7 @@ enum NumberShape {
         if (text.isEmpty() || text.length() > MOST_LENGTH || !endsLikeNumber(text)) {
             return NONE;
         }
-        String unsigned = text.charAt(0) == '-' || text.charAt(0) == '+' ? text.substring(1) : text;
+        String unsigned = "+-\u2212\u2013".indexOf(text.charAt(0)) >= 0 ? text.substring(1) : text;
         String digits = EXPONENT.matcher(unsigned).replaceFirst("");
         if (WHOLE_FORM.matcher(digits).matches()) {
             return WHOLE;

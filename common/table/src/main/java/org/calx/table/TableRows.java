@@ -177,7 +177,21 @@ public final class TableRows implements AutoCloseable {
 
     /** The next row, with as many cells as the header has; null at the end. @throws TableFault if it has others */
     public Row next() {
+        return checked(nextOfAnyWidth());
+    }
+
+    /** As {@link #next()}, but a short row is filled with empty cells. */
+    public Row nextPadded() {
         Row row = nextOfAnyWidth();
+        if (row == null || row.cells().length >= columns.size()) {
+            return checked(row);
+        }
+        String[] cells = Arrays.copyOf(row.cells(), columns.size());
+        Arrays.fill(cells, row.cells().length, cells.length, "");
+        return new Row(this, row.line(), cells);
+    }
+
+    private Row checked(Row row) {
         int width = columns.size();
         if (row != null && row.cells().length != width) {
             throw row.fault("has " + row.cells().length + " columns, the header has " + width);

@@ -7,11 +7,13 @@ import java.io.InputStream;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -32,9 +34,11 @@ final class Workbook {
     private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
     private final String name;
-    private final Map<String, byte[]> parts = new HashMap<>();
+    private final Map<String, byte[]> parts = new TreeMap<>(Comparator.nullsFirst(String.CASE_INSENSITIVE_ORDER));
     private final List<String> strings = new ArrayList<>();
     private final List<SheetText.Style> styles = new ArrayList<>();
+    private final Map<String, String> partByType = new HashMap<>();
+    private String main;
     private boolean countsFrom1904;
 
     /** Takes each opening tag. */
@@ -51,7 +55,9 @@ final class Workbook {
         Workbook workbook = new Workbook(name);
         try {
             workbook.unpack(bytes);
-            return workbook.parts.containsKey(MAIN) ? workbook.onlySheet() : null;
+            workbook.relationships("");
+            workbook.main = workbook.partByType.getOrDefault("officeDocument", MAIN);
+            return workbook.isSpreadsheet() ? workbook.onlySheet() : null;
         } catch (ZipException | EOFException _) {
             return null;
         } catch (XMLStreamException
@@ -76,7 +82,7 @@ final class Workbook {
                 throw new TableFault(
                         name, 0, "unpacks to more than " + (MAX_BYTES >> 20) + " MiB; give the sheet as a CSV file");
             }
-            parts.put(entry.getName(), part);
+            parts.put(entry.getName().replace("\\", "/").replaceFirst("^/", ""), part);
         }
     }
 
@@ -120,15 +126,9 @@ final class Workbook {
     }
 
     private Map<String, String> visibleSheets() throws XMLStreamException {
-        Map<String, String> partById = new HashMap<>();
-        read("xl/_rels/workbook.xml.rels", (tag, xml) -> {
-            if ("Relationship".equals(tag)) {
-                String target = attribute(xml, "Target");
-                partById.put(attribute(xml, "Id"), target.startsWith("/") ? target.substring(1) : "xl/" + target);
-            }
-        });
+        Map<String, String> partById = relationships(main);
         Map<String, String> sheets = new LinkedHashMap<>();
-        read(MAIN, (tag, xml) -> {
+        read(main, (tag, xml) -> {
             if ("workbookPr".equals(tag)) {
                 countsFrom1904 |= attribute(xml, "date1904").matches("1|true");
             } else if ("sheet".equals(tag) && attribute(xml, "state").matches("|visible")) {
@@ -139,7 +139,7 @@ final class Workbook {
     }
 
     private void readStrings() throws XMLStreamException {
-        read("xl/sharedStrings.xml", (tag, xml) -> {
+        read(partByType.getOrDefault("sharedStrings", "xl/sharedStrings.xml"), (tag, xml) -> {
             if ("si".equals(tag)) {
                 strings.add(richText(xml));
             }
@@ -171,7 +171,7 @@ final class Workbook {
 
     private void readStyles() throws XMLStreamException {
         Map<String, String> formats = new HashMap<>();
-        read("xl/styles.xml", (tag, xml) -> {
+        read(partByType.getOrDefault("styles", "xl/styles.xml"), (tag, xml) -> {
             if ("numFmt".equals(tag)) {
                 formats.putIfAbsent(attribute(xml, "numFmtId"), attribute(xml, "formatCode"));
             } else if ("cellXfs".equals(tag)) {
@@ -203,5 +203,35 @@ final class Workbook {
                 tags.accept(xml.getLocalName(), xml);
             }
         }
+    }
+
+    private boolean isSpreadsheet() throws XMLStreamException {
+        List<String> tags = new ArrayList<>();
+        if (main.endsWith(".xml")) {
+            read(main, (tag, _) -> {
+                if (tags.isEmpty()) {
+                    tags.add(tag);
+                }
+            });
+        }
+        return tags.contains("workbook");
+    }
+
+    /** The parts that a part refers to, by id. Their names are the writer's choice. The package itself has the empty name. */
+    private Map<String, String> relationships(String part) throws XMLStreamException {
+        String folder = part.substring(0, part.lastIndexOf('/') + 1);
+        Map<String, String> partById = new HashMap<>();
+        read(folder + "_rels/" + part.substring(folder.length()) + ".rels", (tag, xml) -> {
+            if ("Relationship".equals(tag)) {
+                String target = attribute(xml, "Target").replaceFirst("^\\./", "");
+                String path = target.startsWith("/")
+                        ? target.substring(1)
+                        : (folder + target).replaceFirst("^[^/]+/\\.\\./", "");
+                String type = attribute(xml, "Type");
+                partById.put(attribute(xml, "Id"), path);
+                partByType.put(type.substring(type.lastIndexOf('/') + 1), path);
+            }
+        });
+        return partById;
     }
 }

@@ -120,4 +120,10 @@ class CellFormsTest {
                 .isThrownBy(() -> Truth.of("maybe"))
                 .withMessageContaining("neither yes nor no");
     }
+
+    @Test
+    void aTypesetMinusIsAMinus() {
+        assertThat(new Decimals(',').cell("\u22123,5")).isEqualTo("-3.5");
+        assertThat(new Decimals('.').cell("\u22123.5")).isEqualTo("-3.5");
+    }
 }

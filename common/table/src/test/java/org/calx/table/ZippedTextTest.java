@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -67,5 +68,30 @@ class ZippedTextTest {
                 assertThat(e.getMessage()).as("seed %d, round %d", seed, round).isNotBlank();
             }
         }
+    }
+
+    @Test
+    void aWorkbooksPartsAreFoundByTheirRelationships() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (var part : Map.of(
+                            "_rels/.rels",
+                            "<r><Relationship Type='x/officeDocument' Target='book.xml'/></r>",
+                            "book.xml",
+                            "<workbook><sheet name='s' id='1'/></workbook>",
+                            "_rels/book.xml.rels",
+                            "<r><Relationship Id='1' Target='s.xml'/><Relationship Type='x/sharedStrings' Target='/t.xml'/></r>",
+                            "T.xml",
+                            "<sst><si><t>price</t></si></sst>",
+                            "s.xml",
+                            "<worksheet><row r='1'><c r='A1' t='s'><v>0</v></c></row></worksheet>")
+                    .entrySet()) {
+                zip.putNextEntry(new ZipEntry(part.getKey()));
+                zip.write(part.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        assertThat(TextFile.open("book", new ByteArrayInputStream(bytes.toByteArray()))
+                        .readAllAsString())
+                .contains("price");
     }
 }

@@ -43,4 +43,9 @@ public final class BusinessDayTrades {
     public long lowTicks() {
         return trades.lowTicks();
     }
+
+    /** The sum of price times lots on this date. */
+    public long costTicks(int businessDay) {
+        return (areOf(businessDay) ? trades : new Candle(0)).costTicks();
+    }
 }

@@ -48,7 +48,14 @@ public final class CsvTable {
     /** Reads a file. @throws UserError if it is absent or is not such a table */
     public static CsvTable read(Path file) {
         List<CsvTable> whole = new ArrayList<>();
-        read(file, MAX_ROWS + 1, whole::add);
+        read(file, MAX_ROWS + 1, false, whole::add);
+        return whole.getFirst();
+    }
+
+    /** As {@link #read(Path)}, but fills short rows with empty cells. The caller must notice a cut row by other means, such as a sum. */
+    public static CsvTable readPadded(Path file) {
+        List<CsvTable> whole = new ArrayList<>();
+        read(file, MAX_ROWS + 1, true, whole::add);
         return whole.getFirst();
     }
 
@@ -59,16 +66,18 @@ public final class CsvTable {
      * @throws UserError if the file is absent or is not such a table, once its row is reached
      */
     public static void readInParts(Path file, Consumer<CsvTable> taker) {
-        read(file, PART_ROWS, taker);
+        read(file, PART_ROWS, false, taker);
     }
 
-    private static void read(Path file, int mostRows, Consumer<CsvTable> taker) {
+    private static void read(Path file, int mostRows, boolean pads, Consumer<CsvTable> taker) {
         if (!Files.isRegularFile(file)) {
             throw new UserError(ExitCode.NOT_FOUND, "there is no file " + file);
         }
         try (TableRows source = TableRows.open(file)) {
             CsvTable part = new CsvTable(file, source, new HeldRows());
-            for (Row row = source.next(); row != null; row = source.next()) {
+            for (Row row = pads ? source.nextPadded() : source.next();
+                    row != null;
+                    row = pads ? source.nextPadded() : source.next()) {
                 if (part.size() == mostRows) {
                     taker.accept(part);
                     part = new CsvTable(file, source, new HeldRows());

@@ -59,7 +59,7 @@ public final class Barometer {
             throws IOException {
         Barometer barometer = new Barometer(powerByDay);
         try (DayStore store = new DayStore()) {
-            ObservationReader.read(inputs, rules.blendsRentals(), log, store::add);
+            ObservationReader.read(inputs, rules.blendsRentals(), rules.prefersTrades(), log, store::add);
             if (store.days().isEmpty() || store.days().last() - store.days().first() >= DailyFixings.MAX_DAYS) {
                 throw new InputException("the inputs have no row that can be used, or reach over more than "
                         + DailyFixings.MAX_DAYS + " days");

@@ -43,13 +43,25 @@ public final class ObservationReader {
      * @return rows read
      */
     public static long read(List<Path> files, boolean resolvesNames, RowLog log, Consumer<Observation> sink) {
+        return read(files, resolvesNames, false, log, sink);
+    }
+
+    /**
+     * Reads all files in order.
+     *
+     * @param hasLatestNames whether the second edition of models and regions applies, as from {@code calx-4} on
+     * @return rows read
+     */
+    public static long read(
+            List<Path> files, boolean resolvesNames, boolean hasLatestNames, RowLog log, Consumer<Observation> sink) {
         if (files.size() > MAX_FILES) {
             throw new InputException("at most " + MAX_FILES + " input files");
         }
         long rows = 0;
         Accelerators accelerators = SideInputs.accelerators(files);
         for (int file = 0; file < files.size(); file++) {
-            rows += readFile(file, files.get(file), log, sink, accelerators, new OfferNames(resolvesNames));
+            rows += readFile(
+                    file, files.get(file), log, sink, accelerators, new OfferNames(resolvesNames, hasLatestNames));
         }
         return rows;
     }
@@ -86,7 +98,7 @@ public final class ObservationReader {
      */
     public static long readText(Path name, String text, boolean resolvesNames, RowLog log, Consumer<Observation> sink) {
         try (Rows rows = resolvesNames ? CsvRows.ofAnyText(name, text) : CsvRows.ofText(name, text)) {
-            OfferNames names = new OfferNames(resolvesNames);
+            OfferNames names = new OfferNames(resolvesNames, false);
             if (resolvesNames) {
                 preview(name, () -> CsvRows.ofAnyText(name, text), Accelerators.builtIn(), names);
             }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.calx.table.internal.Places;
 
 /**
  * Resolves the names of models and places that are ambiguous by themselves, for one file. The older methodologies do not apply this,
@@ -37,9 +38,11 @@ final class OfferNames {
 
     private final Set<Supply> modules = new HashSet<>();
     private final boolean isApplied;
+    private final boolean isLatest;
     private boolean isPreview;
 
-    OfferNames(boolean isApplied) {
+    OfferNames(boolean isApplied, boolean isLatest) {
+        this.isLatest = isLatest;
         this.isApplied = isApplied;
     }
 
@@ -88,6 +91,10 @@ final class OfferNames {
 
     /** Appends the country to an unknown place in upper case that implies one: {@code FIN-02} becomes {@code FIN-02, FI}. */
     String region(String place) {
+        return isLatest ? Places.standard(withCountry(place)) : withCountry(place);
+    }
+
+    private String withCountry(String place) {
         if (!isApplied || Regions.isKnown(place)) {
             return place;
         }
@@ -96,5 +103,10 @@ final class OfferNames {
                 .strip();
         String country = COUNTRIES.get(SITE_NUMBER.matcher(last).replaceFirst(""));
         return country != null && Regions.isKnown(country) ? place + ", " + country : place;
+    }
+
+    /** Whether the catalogue's second edition applies. */
+    boolean isLatest() {
+        return isLatest;
     }
 }

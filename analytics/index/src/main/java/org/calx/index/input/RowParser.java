@@ -12,7 +12,9 @@ import org.calx.index.DecimalMicros;
 import org.calx.table.TimeForm;
 import org.calx.table.Truth;
 import org.calx.table.internal.Accelerators;
+import org.calx.table.internal.BoardForm;
 import org.calx.table.internal.CurrencyText;
+import org.calx.table.internal.Places;
 
 /** Turns the cells of one kind of file into observations and finds the faults that a single row shows. */
 final class RowParser {
@@ -144,8 +146,15 @@ final class RowParser {
         rejectIncomplete(row, who, what.name);
         String region = word(names.region(region(tierOrTerm, what.region)));
         String name = resolved(row, who, what.name, names.model(epochDay, who, what.name, forms, cells, gpus));
+        name = names.isLatest() ? word(accelerators.standardName(name)) : name;
         if (unknownRegions.size() < MAX_WARNINGS && !Regions.isKnown(region) && unknownRegions.add(region)) {
-            log.warn(file, row, "region '" + region + "' is not known; its rows count for no regional index");
+            log.warn(
+                    file,
+                    row,
+                    "region '" + region
+                            + (Places.standard(region).equals(region)
+                                    ? "' is not known; its rows count for no regional index"
+                                    : "' counts for its region only under calx-4"));
         }
         long priceMicros = priceMicros(row, gpus, per);
         long gpuHoursMicros = hasGpuHours ? gpuHoursMicros() : 0;
@@ -298,7 +307,7 @@ final class RowParser {
     private String modelName(String text, String hints) throws RowFault {
         String name =
                 text.toUpperCase(Locale.ROOT).replace("-", "").replace("_", "").replace(" ", "");
-        return matched(MODEL, accelerators.name(BoardForms.name(name, hints)), "model");
+        return matched(MODEL, accelerators.name(BoardForm.name(name, hints)), "model");
     }
 
     private static String matched(Pattern form, String text, String what) throws RowFault {

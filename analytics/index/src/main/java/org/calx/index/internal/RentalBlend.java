@@ -58,7 +58,8 @@ public final class RentalBlend {
                     notice -> log.warn(file, 0, notice),
                     (_, row, cells) -> {
                         try {
-                            add(file, row, RentalRow.parse(cells, models));
+                            RentalRow rental = RentalRow.parse(cells, models);
+                            add(file, row, rules.prefersTrades() ? rental.withStandardNames(models) : rental);
                         } catch (IllegalArgumentException e) {
                             log.refuse(file, row, "rental", e.getMessage());
                             log.warn(file, row, "the rental is left out: " + e.getMessage());

@@ -153,4 +153,20 @@ public record RentalRow(
                 approved ? "1" : "0",
                 generated ? "1" : "0"));
     }
+
+    RentalRow withStandardNames(Accelerators models) {
+        return new RentalRow(
+                date,
+                id,
+                buyer,
+                provider,
+                Places.standard(region),
+                models.standardName(model),
+                term,
+                currency,
+                priceMicros,
+                gpuHoursMicros,
+                approved,
+                generated);
+    }
 }

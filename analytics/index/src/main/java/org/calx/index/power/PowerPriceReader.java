@@ -7,6 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.calx.index.input.InputException;
 import org.calx.index.input.PriceConflict;
 import org.calx.index.input.UserTable;
@@ -52,6 +54,7 @@ public final class PowerPriceReader {
 
     private final PriceMeaning meaning;
     private final PowerColumns columns;
+    private final Map<Integer, String> zoneByColumn = new HashMap<>();
     private final PowerTimes times;
     private final String zoneOfFile;
     private final ZoneId time;
@@ -92,6 +95,14 @@ public final class PowerPriceReader {
         times = new PowerTimes(columns, rows, written);
         this.zoneOfFile = zoneOfFile;
         currencyColumn = PowerColumns.currency(table.header());
+        for (PowerColumns.Price price : columns.prices()) {
+            zoneByColumn.put(
+                    price.column(),
+                    ZoneNames.ofProvince(
+                            Stream.concat(Stream.of(table.header().get(price.column())), table.titles().stream())
+                                    .toList(),
+                            zoneOfFile));
+        }
         headerCurrencies = table.writtenHeader().stream()
                 .map(name -> CurrencyText.statedIn(name).orElse(""))
                 .toList();
@@ -249,10 +260,10 @@ public final class PowerPriceReader {
         if (offset != null && offset.getTotalSeconds() != 0 && !time.getRules().isValidOffset(period.start(), offset)) {
             foreignOffset = offset;
         }
-        String zone = columns.zone() < 0 || cells[columns.zone()].isEmpty()
-                ? zoneOfFile
-                : ZoneNames.ofCell(cells[columns.zone()]);
+        String zoneOfRow =
+                columns.zone() < 0 || cells[columns.zone()].isEmpty() ? null : ZoneNames.ofCell(cells[columns.zone()]);
         for (PowerColumns.Price price : columns.prices()) {
+            String zone = zoneOfRow != null ? zoneOfRow : zoneByColumn.get(price.column());
             String cell = cells[price.column()];
             if (!UserTable.isAbsent(cell)) {
                 List<String> keys = new ArrayList<>();

@@ -1,5 +1,6 @@
 package org.calx.index.power;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,16 @@ final class ZoneNames {
             Map.entry("italien (nord)", "IT-North"),
             Map.entry("northern italy", "IT-North"));
 
+    /** China's provincial markets, each with its name in pinyin and its code. */
+    private static final List<String> PROVINCES =
+            List.of(("山东|shandong|sd 山西|shanxi|sx 陕西|shaanxi|sn 广东|guangdong|gd 广西|guangxi|gx 甘肃|gansu|gs "
+                            + "蒙西|mengxi|mx 蒙东|mengdong|md 内蒙古|neimenggu|nm 浙江|zhejiang|zj 江苏|jiangsu|js 安徽|anhui|ah "
+                            + "福建|fujian|fj 江西|jiangxi|jx 湖北|hubei|hb 湖南|hunan|hn 河南|henan|ha 河北|hebei|he 冀北|jibei|jb "
+                            + "四川|sichuan|sc 重庆|chongqing|cq 贵州|guizhou|gz 云南|yunnan|yn 海南|hainan|hi 辽宁|liaoning|ln "
+                            + "吉林|jilin|jl 黑龙江|heilongjiang|hl 宁夏|ningxia|nx 青海|qinghai|qh 新疆|xinjiang|xj 西藏|xizang|xz "
+                            + "上海|shanghai|sh 天津|tianjin|tj 北京|beijing|bj")
+                    .split(" "));
+
     private ZoneNames() {}
 
     /** The zone that the name of a column of prices names: {@code SE3 Price (EUR)}, {@code Day Ahead Auktion (DE-LU)}, {@code BZN|FI}. */
@@ -75,5 +86,21 @@ final class ZoneNames {
     /** The zone of a cell: {@code BZN|DE-LU} and {@code BZN DE-LU} are {@code DE-LU}. */
     static String ofCell(String cell) {
         return cell.replaceFirst("^BZN[ |]", "").replace(',', ' ');
+    }
+
+    /** The province that the first of some headings names, unless that is the file's zone anyway; else the file's zone. */
+    static String ofProvince(List<String> headings, String zoneOfFile) {
+        for (String heading : headings) {
+            String text = heading.toLowerCase(Locale.ROOT).replaceAll("北京时间|beijing time|asia/shanghai", "");
+            for (String province : PROVINCES) {
+                String[] names = province.split("\\|");
+                if (text.contains(names[0]) || text.matches("(?s)(.*[^a-z])?" + names[1] + "([^a-z].*)?")) {
+                    return String.valueOf(zoneOfFile).matches("(?i)(.*[^a-z])?(" + province + ")([^a-z].*)?")
+                            ? zoneOfFile
+                            : names[0];
+                }
+            }
+        }
+        return zoneOfFile;
     }
 }

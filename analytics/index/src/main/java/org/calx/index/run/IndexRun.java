@@ -53,7 +53,7 @@ public final class IndexRun {
                 FixingWeigher weigher = new FixingWeigher(rules, out);
                 FixingWriter writer = new FixingWriter(out)) {
             RentalBlend rentals = new RentalBlend(rules, log);
-            long rows = ObservationReader.read(inputs, rules.blendsRentals(), log, row -> {
+            long rows = ObservationReader.read(inputs, rules.blendsRentals(), rules.prefersTrades(), log, row -> {
                 if (rentals.admits(row)) {
                     store.add(row);
                 }

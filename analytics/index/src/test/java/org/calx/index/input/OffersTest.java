@@ -2,10 +2,13 @@ package org.calx.index.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -88,5 +91,22 @@ class OffersTest {
         assertThat(read(CATALOGUE + "a,H100,1,,2,0,Atlantis\nb,H100,1,,3,0,Atlantis\nc,H100,1,,3,0,global"))
                 .hasSize(3);
         assertThat(warnings).singleElement().asString().contains("line 2: region 'ATLANTIS' is not known");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, A6000 ANY", "true, RTXA6000 ASIA"})
+    void laterNamesCountOnlyWhenAskedFor(boolean isLatest, String expected, @TempDir Path folder) throws IOException {
+        List<Path> files = List.of(
+                Files.writeString(
+                        folder.resolve("cloud-2026-07-14.csv"),
+                        "InstanceType,AcceleratorName,AcceleratorCount,Price,SpotPrice,Region\nsmall,A6000,1,0.8,,malaysiawest\n"));
+        List<String> rows = new ArrayList<>();
+        ObservationReader.read(
+                files,
+                true,
+                isLatest,
+                RowLog.counting(files),
+                row -> rows.add(row.model() + " " + Regions.of(row.region())));
+        assertThat(rows).containsExactly(expected);
     }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import org.calx.index.input.InputException;
 import org.calx.index.internal.DayEvidence;
 import org.calx.index.internal.PowerSource;
+import org.calx.index.power.PowerPriceReader;
 import org.calx.index.power.PowerZone;
 import org.calx.table.internal.PeakHours;
 import org.junit.jupiter.api.Test;
@@ -224,5 +226,15 @@ class ZoneValuesTest {
                             .replace("{kwh}", "0." + cents);
                 })
                 .collect(Collectors.joining(separator));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"山西日前电价, 山西", "Guangdong price, 广东", "山东日前电价, SD"})
+    void aColumnsProvinceIsItsZone(String column, String expected, @TempDir Path own) throws IOException {
+        Path file = Files.writeString(
+                own.resolve("prices.csv"), "time," + column + "\n2026-07-01 00:00,300\n2026-07-01 01:00,310\n");
+        List<String> zones = new ArrayList<>();
+        PowerPriceReader.read(file, "SD", ZoneOffset.UTC, price -> zones.add(price.zone()));
+        assertThat(zones).containsOnly(expected);
     }
 }

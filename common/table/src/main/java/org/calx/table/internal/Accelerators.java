@@ -24,17 +24,24 @@ public final class Accelerators {
 
     private static final List<String> COLUMNS =
             List.of(("model,names,market_name,pci_ids,memory_gb,bf16_tflops,bandwidth_tb_s,"
-                            + "composite,source,grade_tflops,grade_memory_gbps,grade_all_reduce_gbps,grade_memory_mib,grade_source")
+                            + "composite,source,grade_tflops,grade_memory_gbps,grade_all_reduce_gbps,grade_memory_mib,grade_source,edition")
                     .split(","));
     private static final Pattern SEPARATORS = Pattern.compile("[-_ ]");
     private static final Pattern MAKER = Pattern.compile("^(NVIDIA|AMD|HUAWEI|HYGON|英伟达|华为|海光)");
+    private static final Pattern BRANDS = Pattern.compile("^(NVIDIA|AMD|INTEL|英伟达)?(TESLA|GEFORCE|INSTINCT)?");
+    private static final int MAX_NAME_WORDS = 8;
     private static final Accelerators BUILT_IN =
-            new Accelerators(Map.of(), Map.of()).with(Tables.open("accelerators.csv"));
+            new Accelerators(Map.of(), Map.of(), Map.of()).with(Tables.open("accelerators.csv"));
 
     private final Map<String, Accelerator> byModel;
     private final Map<String, String> modelByKey;
 
-    private Accelerators(Map<String, Accelerator> byModel, Map<String, String> modelByKey) {
+    /** The second edition's names. They are kept apart, because published fixings must follow from the same files for ever. */
+    private final Map<String, String> laterModelByKey;
+
+    private Accelerators(
+            Map<String, Accelerator> byModel, Map<String, String> modelByKey, Map<String, String> laterModelByKey) {
+        this.laterModelByKey = new HashMap<>(laterModelByKey);
         this.byModel = new TreeMap<>(byModel);
         this.modelByKey = new HashMap<>(modelByKey);
     }
@@ -69,7 +76,7 @@ public final class Accelerators {
             throw rows.headerFault("needs the columns model and names, and may have "
                     + String.join(", ", COLUMNS.subList(2, COLUMNS.size())));
         }
-        Accelerators more = new Accelerators(byModel, modelByKey);
+        Accelerators more = new Accelerators(byModel, modelByKey, laterModelByKey);
         for (Row row = rows.next(); row != null; row = rows.next()) {
             more.add(new Cells(rows.columns(), row));
         }
@@ -84,6 +91,15 @@ public final class Accelerators {
         }
         List<String> names = new ArrayList<>(List.of(model, marketName));
         names.addAll(cells.list("names"));
+        if (!cells.text("edition").isEmpty()) {
+            if (!"2".equals(cells.text("edition"))
+                    || COLUMNS.subList(2, COLUMNS.size() - 1).stream()
+                            .anyMatch(column -> !cells.text(column).isEmpty())) {
+                throw cells.row.fault("edition must be empty, or 2 in a row that has only a model and names");
+            }
+            names.forEach(name -> laterModelByKey.put(key(name), model));
+            return;
+        }
         for (String name : names) {
             String owner = modelByKey.putIfAbsent(key(name), model);
             if (owner != null && !owner.equals(model)) {
@@ -171,9 +187,37 @@ public final class Accelerators {
         return find(text).map(Accelerator::model).orElseGet(() -> key(text));
     }
 
+    /** As {@link #name}, but with the names of all editions and with board forms: {@code A6000} is {@code RTXA6000}. */
+    public String standardName(String text) {
+        return identify(text).orElseGet(() -> key(text));
+    }
+
+    /** The {@link #standardName} of a listed model. */
+    public Optional<String> identify(String text) {
+        return find(text).map(Accelerator::model).or(() -> {
+            String bare = BoardForm.name(BRANDS.matcher(key(text)).replaceFirst(""), "");
+            return Optional.ofNullable(modelByKey.getOrDefault(bare, laterModelByKey.get(bare)));
+        });
+    }
+
+    /** The first model in a description, by its longest name. A bare number is no model there. */
+    public Optional<String> namedIn(String description) {
+        List<String> words = List.of(description.split("[^A-Za-z0-9]+"));
+        for (int from = 0; from < words.size(); from++) {
+            for (int to = Math.min(words.size(), from + MAX_NAME_WORDS); to > from; to--) {
+                String name = String.join("", words.subList(from, to));
+                Optional<String> model = name.chars().allMatch(Character::isDigit) ? Optional.empty() : identify(name);
+                if (model.isPresent()) {
+                    return model;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Whether two texts name one model. */
     public boolean same(String one, String other) {
-        return one.equalsIgnoreCase(other) || name(one).equals(name(other));
+        return one.equalsIgnoreCase(other) || standardName(one).equals(standardName(other));
     }
 
     private static String key(String text) {

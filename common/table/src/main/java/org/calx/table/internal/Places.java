@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.table.Row;
 import org.calx.table.TableRows;
@@ -27,11 +28,30 @@ public final class Places {
     private static final Map<String, List<String>> KNOWN = new HashMap<>();
     private static final Map<String, List<String>> FOUND = new ConcurrentHashMap<>();
 
+    private static final int EDITION_COLUMN = 3;
+    private static final Pattern STATED = Pattern.compile(" \\[(us|eu|asia|cn|other)]$");
+
+    /** With the second edition's rows, and with each country's English name. */
+    private static final Map<String, List<String>> LATEST = new HashMap<>();
+
     static {
         TableRows rows = Tables.open("regions.csv");
         for (Row row = rows.nextOfAnyWidth(); row != null; row = rows.nextOfAnyWidth()) {
             List<String> cells = List.of(row.cells());
-            KNOWN.put(cells.getFirst(), ANY.equals(cells.get(1)) ? NOWHERE : cells.subList(1, cells.size()));
+            if (cells.size() > EDITION_COLUMN) {
+                LATEST.put(cells.getFirst(), List.of(cells.get(1)));
+            } else {
+                KNOWN.put(cells.getFirst(), ANY.equals(cells.get(1)) ? NOWHERE : cells.subList(1, cells.size()));
+            }
+        }
+        KNOWN.forEach(LATEST::putIfAbsent);
+        for (String code : Locale.getISOCountries()) {
+            String name = Locale.of("", code).getDisplayCountry(Locale.ENGLISH).toLowerCase(Locale.ROOT);
+            List<String> regions = LATEST.get(code.toLowerCase(Locale.ROOT));
+            if (regions != null) {
+                LATEST.putIfAbsent(name, regions);
+                LATEST.putIfAbsent(name.replace(" ", ""), regions);
+            }
         }
     }
 
@@ -43,11 +63,20 @@ public final class Places {
         if (found != null) {
             return found;
         }
-        List<String> regions = find(word.toLowerCase(Locale.ROOT));
+        List<String> regions = find(word.toLowerCase(Locale.ROOT), KNOWN);
         if (FOUND.size() < MAX_WORDS) {
             FOUND.put(word, regions);
         }
         return regions;
+    }
+
+    /**
+     * Adds its region to a place that the table's first edition lacks or misplaces, as in {@code uaenorth [OTHER]}. {@link #regionsOf}
+     * knows only that edition and this form, because published fixings must follow from the same files for ever.
+     */
+    public static String standard(String place) {
+        List<String> regions = find(place.toLowerCase(Locale.ROOT), LATEST);
+        return regions.isEmpty() || regions.equals(regionsOf(place)) ? place : place + " [" + regions.getFirst() + "]";
     }
 
     /** Whether a name is that of a part of a region. */
@@ -56,31 +85,35 @@ public final class Places {
     }
 
     /** A place with commas is read from its end, where the country is; a continent behind that counts only if no country is known. */
-    private static List<String> find(String place) {
+    private static List<String> find(String place, Map<String, List<String>> table) {
+        Matcher stated = STATED.matcher(place);
+        if (stated.find()) {
+            return List.of(stated.group(1).toUpperCase(Locale.ROOT));
+        }
         List<String> parts = List.of(place.strip().split("\\s*,\\s*", -1)).reversed();
         boolean hasContinent = parts.size() > 2
                 && CONTINENTS.containsKey(parts.getFirst())
                 && parts.get(1).length() == 2;
         if (hasContinent) {
-            List<String> ofCountry = findWord(parts.get(1));
+            List<String> ofCountry = findWord(parts.get(1), table);
             return ofCountry.isEmpty() ? List.of(CONTINENTS.get(parts.getFirst())) : ofCountry;
         }
-        return findWord(parts.getFirst());
+        return findWord(parts.getFirst(), table);
     }
 
-    private static List<String> findWord(String word) {
+    private static List<String> findWord(String word, Map<String, List<String>> table) {
         List<String> known =
-                KNOWN.getOrDefault(word, KNOWN.get(SUFFIX.matcher(word).replaceFirst("")));
+                table.getOrDefault(word, table.get(SUFFIX.matcher(word).replaceFirst("")));
         if (known != null) {
             return known;
         }
         for (int dash = word.lastIndexOf('-'); dash > 0; dash = word.lastIndexOf('-', dash - 1)) {
-            List<String> regions = KNOWN.get(word.substring(0, dash + 1));
+            List<String> regions = table.get(word.substring(0, dash + 1));
             if (regions != null) {
                 return regions;
             }
         }
         String bare = COMPASS.matcher(word).replaceAll("");
-        return word.length() > bare.length() + 2 ? KNOWN.getOrDefault(bare, NOWHERE) : NOWHERE;
+        return word.length() > bare.length() + 2 ? table.getOrDefault(bare, NOWHERE) : NOWHERE;
     }
 }

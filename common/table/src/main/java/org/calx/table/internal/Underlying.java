@@ -45,6 +45,6 @@ public record Underlying(String benchmark, String model, String region, String c
     /** Whether a provider's region, such as {@code EU-WEST} or {@code cn-shanghai}, lies in this one. */
     public boolean covers(String place) {
         return place.toUpperCase(Locale.ROOT).startsWith(region)
-                || Places.regionsOf(place).contains(region);
+                || Places.regionsOf(Places.standard(place)).contains(region);
     }
 }

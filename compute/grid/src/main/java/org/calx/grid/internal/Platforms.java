@@ -15,28 +15,12 @@ import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Node;
+import org.calx.table.internal.Architecture;
 
 /** Works out a node's platform from its model and from what its agent reports. */
 public final class Platforms {
     static final String NVIDIA = "nvidia";
     static final String NO_GPU = "none";
-
-    /** The first that matches counts. */
-    private static final List<Architecture> ARCHITECTURES = List.of(
-            new Architecture("blackwell", NVIDIA, "G?B[123]00|GB10|RTX50[5-9]0|RTX-?PRO|.*BLACKWELL", "12.8"),
-            new Architecture("hopper", NVIDIA, "G?H[128]00|H20", "11.8"),
-            new Architecture("ada", NVIDIA, "L[24]0?|RTX40[5-9]0|.*ADA", "11.0"),
-            new Architecture("ampere", NVIDIA, "A[18]00|A[134]0|A16|A2|RTX30[5-9]0|(RTX)?A\\d{4}", "11.0"),
-            new Architecture("turing", NVIDIA, "T4|RTX20[678]0|RTX[4568]000|GTX16\\d0", "10.0"),
-            new Architecture("volta", NVIDIA, "G?V100", "9.0"),
-            new Architecture("pascal", NVIDIA, "(TESLA-)?P(100|40?)|GTX10\\d0", "8.0"),
-            new Architecture("cdna4", "amd", "MI35\\d", "0"),
-            new Architecture("cdna3", "amd", "MI3[02]\\d", "0"),
-            new Architecture("cdna2", "amd", "MI2\\d0", "0"),
-            new Architecture("cdna1", "amd", "MI100", "0"),
-            new Architecture("ascend-a3", "huawei", "(ASCEND)?910C", "0"),
-            new Architecture("ascend-a2", "huawei", "(ASCEND)?910B\\d?", "0"),
-            new Architecture("dcu", "hygon", "K100", "0"));
 
     /** The CUDA version that came with each branch of NVIDIA's driver. A later branch has at least the last one. */
     private static final NavigableMap<Integer, String> CUDA_BY_BRANCH = new TreeMap<>(Stream.of(
@@ -52,26 +36,13 @@ public final class Platforms {
     private static final Pattern GRACE = Pattern.compile("(?i)G[HB]\\d.*");
     private static final int VERSION_PARTS = 3;
 
-    /**
-     * A generation of GPUs.
-     *
-     * @param minCuda the first CUDA version whose builds run on it
-     */
-    private record Architecture(String name, String vendor, Pattern models, String minCuda) {
-        Architecture(String name, String vendor, String models, String minCuda) {
-            this(name, vendor, Pattern.compile("(?i)(" + models + ")(\\D.*)?"), minCuda);
-        }
-    }
-
     private Platforms() {}
 
     /** A node's platform now. */
     public static Platform of(Node node) {
         String model = node.spec.model();
         Optional<Sizing.NodePlatform> reported = Optional.ofNullable(node.reportedPlatform);
-        Optional<Architecture> architecture = ARCHITECTURES.stream()
-                .filter(each -> each.models.matcher(model).matches())
-                .findFirst();
+        Optional<Architecture> architecture = Architecture.of(model);
         Optional<String> vendor = Enrolment.CPU.equalsIgnoreCase(model)
                 ? Optional.of(NO_GPU)
                 : architecture.map(Architecture::vendor).or(() -> reported.flatMap(Sizing.NodePlatform::gpuVendor)
@@ -121,17 +92,18 @@ public final class Platforms {
     /** The makers and architectures that a need may name. */
     static List<String> gpuNames() {
         return Stream.concat(
-                        ARCHITECTURES.stream().flatMap(each -> Stream.of(each.vendor, each.name)), Stream.of(NO_GPU))
+                        Architecture.ALL.stream().flatMap(each -> Stream.of(each.vendor(), each.name())),
+                        Stream.of(NO_GPU))
                 .distinct()
                 .toList();
     }
 
     /** Whether software that was built with a CUDA version can have code for an architecture. CUDA 13 has dropped those before Turing. */
     static boolean hasKernels(String cuda, String architecture) {
-        return ARCHITECTURES.stream()
-                .filter(each -> each.name.equals(architecture))
+        return Architecture.ALL.stream()
+                .filter(each -> each.name().equals(architecture))
                 .allMatch(each ->
-                        isAtLeast(cuda, each.minCuda) && (isAtLeast(each.minCuda, "10") || !isAtLeast(cuda, "13")));
+                        isAtLeast(cuda, each.minCuda()) && (isAtLeast(each.minCuda(), "10") || !isAtLeast(cuda, "13")));
     }
 
     static boolean isAtLeast(String version, String minimum) {

@@ -305,6 +305,7 @@ public final class Bills {
     }
 
     private Map<String, String> withHedge(Charge charge, Map<String, String> row) {
+        Focus.noteFixedPrice(grid, charge, row);
         grid.sql()
                 .first(
                         "SELECT all_in_micros FROM traded_lease WHERE lease = ? AND all_in_micros IS NOT NULL",

@@ -2,7 +2,10 @@ package org.calx.grid.money;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +14,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Settings;
 import org.calx.service.store.Transaction;
@@ -63,6 +67,9 @@ public final class Focus {
             "PricingCurrencyEffectiveCost",
             "PricingCurrencyListUnitPrice",
             "PricingCurrencyContractedUnitPrice");
+
+    /** A lease that ends sooner after its bill says nothing about the months to come. */
+    private static final Duration MIN_COMMITMENT = Duration.ofDays(7);
 
     private final Settings settings;
     private final int accountId;
@@ -200,5 +207,31 @@ public final class Focus {
 
     private static String time(long epochS) {
         return Instant.ofEpochSecond(epochS).toString();
+    }
+
+    /** Says how long a contract or a long lease fixes a charge's price, so that nobody hedges those hours. */
+    static void noteFixedPrice(Grid grid, Bills.Charge charge, Map<String, String> row) {
+        Lease lease = grid.leases.find(charge.leaseId()).orElseThrow();
+        long endS = grid.contracts
+                .find(lease.contract())
+                .filter(contract -> contract.accountId == lease.accountId && contract.isTendered())
+                .map(contract -> contract.floatsFor(lease) || contract.defaulter != null
+                        ? 0
+                        : contract.months.stream()
+                                .filter(month -> month.cancelledBy == null)
+                                .mapToLong(month -> month.endS)
+                                .max()
+                                .orElse(0))
+                .orElse(
+                        lease.renewal == null && charge.tier() != Tier.SPOT && !Lease.DISK_MODEL.equals(charge.model())
+                                ? lease.endS
+                                : 0);
+        Instant last = Instant.ofEpochSecond(endS - 1);
+        if (last.isAfter(Instant.parse(row.get("BillingPeriodEnd")).plus(MIN_COMMITMENT))) {
+            row.merge(
+                    "ChargeDescription",
+                    "; price fixed until " + LocalDate.ofInstant(last, ZoneOffset.UTC),
+                    String::concat);
+        }
     }
 }

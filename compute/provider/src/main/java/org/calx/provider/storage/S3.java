@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.support.internal.s3.Pipeline;
@@ -102,13 +105,14 @@ public final class S3 implements AutoCloseable {
     private boolean downloadFolder(Address source, Path target) throws IOException, InterruptedException {
         String folder = source.key().isEmpty() ? "" : source.key() + "/";
         boolean isFound = false;
+        Set<String> renamed = new HashSet<>();
         try (Download download = new Download(client, source.bucket(), target)) {
             Optional<String> next = Optional.of("");
             for (int count = 0; next.isPresent(); ) {
                 S3Client.Page page = client.list(source.bucket(), folder, next.get());
                 for (S3Client.Entry object : page.entries()) {
                     if (object.key().startsWith(folder) && !Download.isMarker(object)) {
-                        download.add(object, inside(target, object.key().substring(folder.length())));
+                        download.add(object, inside(target, fileName(source.bucket(), folder, object.key(), renamed)));
                         isFound = true;
                     }
                 }
@@ -122,6 +126,21 @@ public final class S3 implements AutoCloseable {
             download.finish();
         }
         return isFound;
+    }
+
+    /** A key such as {@code data//a} or {@code data/./a} is the file {@code data/a}, unless another object is that too. */
+    private String fileName(String bucket, String folder, String key, Set<String> renamed)
+            throws IOException, InterruptedException {
+        String name = Stream.of(key.substring(folder.length()).split("/"))
+                .filter(part -> !part.isEmpty() && !".".equals(part))
+                .collect(Collectors.joining("/"));
+        inside(Path.of(""), name);
+        if (!(folder + name).equals(key)
+                && (!renamed.add(name) || client.head(bucket, folder + name).isPresent())) {
+            throw new InvalidJobException(
+                    "the object " + key + " and another would both be the file " + name + "; rename one");
+        }
+        return name;
     }
 
     /** The address of a path below another. */

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -193,5 +194,30 @@ class S3Test {
                         "POST /bucket/big?uploads=",
                         "PUT /bucket/big?partNumber=1&uploadId=7",
                         "DELETE /bucket/big?uploadId=7");
+    }
+
+    @Test
+    void aKeyWithAnEmptyPartIsAFileUnlessAnotherHasItsName() throws Exception {
+        List<String> keys = new CopyOnWriteArrayList<>(List.of("data//a"));
+        try (S3 s3 = client(exchange -> {
+            if ("HEAD".equals(exchange.getRequestMethod())) {
+                answer(exchange, 404, "");
+            } else if ("/bucket/data//a".equals(exchange.getRequestURI().getPath())) {
+                answer(exchange, 206, "hello");
+            } else {
+                answer(
+                        exchange,
+                        200,
+                        keys.stream()
+                                .map("<Contents><Key>%s</Key><Size>5</Size></Contents>"::formatted)
+                                .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>")));
+            }
+        })) {
+            s3.download("s3://bucket/data", folder);
+            assertThat(folder.resolve("a")).hasContent("hello");
+            keys.add("data///a");
+            assertThatThrownBy(() -> s3.download("s3://bucket/data", folder))
+                    .hasMessageContaining("both be the file a");
+        }
     }
 }

@@ -109,7 +109,10 @@ final class TickerTypes {
             @Field(value = "Last trade against the previous settlement price.", unit = Units.PERCENT, nullable = true)
             BigDecimal priceChange,
 
-            @Field(value = "Volume.", unit = Units.LOTS) long volume) {}
+            @Field(value = "Volume.", unit = Units.LOTS) long volume,
+
+            @Field(value = "The value of that volume.", unit = Units.MONEY)
+            BigDecimal turnover) {}
 
     record Stats(
             @Field(value = "Highest trade in 24 hours.", unit = Units.PRICE, nullable = true)

@@ -233,7 +233,8 @@ public final class TickerShape {
                 .put("high", any ? Prices.price(instrument, trades.highTicks()) : null)
                 .put("low", any ? Prices.price(instrument, trades.lowTicks()) : null)
                 .put("price_change", any ? changeSinceSettlement(instrument) : null)
-                .put("volume", trades.volumeLots(day));
+                .put("volume", trades.volumeLots(day))
+                .put("turnover", Prices.notional(instrument, trades.costTicks(day)));
     }
 
     private static BigDecimal changeSinceSettlement(InstrumentView instrument) {

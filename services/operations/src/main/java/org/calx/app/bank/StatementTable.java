@@ -10,22 +10,76 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.calx.app.CsvTable;
 import org.calx.model.Currency;
 import org.calx.table.TimeForm;
+import org.calx.table.internal.CurrencyText;
 
 /** Reads a bank statement that is a table, with the names that banks give its columns in English, German and Chinese. */
 public final class StatementTable {
-    private static final List<String> DATE =
-            List.of("booking date", "date", "transaction date", "Buchungstag", "Buchungsdatum", "交易日期", "记账日期");
-    private static final List<String> AMOUNT = List.of("amount", "Betrag", "Umsatz", "交易金额", "金额");
-    private static final List<String> CREDIT =
-            List.of("credit", "credit amount", "paid in", "money in", "Haben", "收入", "贷方金额");
-    private static final List<String> DEBIT =
-            List.of("debit", "debit amount", "paid out", "money out", "Soll", "支出", "借方金额");
-    private static final List<String> BALANCE =
-            List.of("balance", "running balance", "Saldo", "Saldo nach Buchung", "余额");
-    private static final List<String> CURRENCY = List.of("currency", "Währung", "币种");
+    private static final List<String> DATE = List.of(
+            "booking date",
+            "date",
+            "transaction date",
+            "Buchungstag",
+            "Buchungsdatum",
+            "交易日期",
+            "记账日期",
+            "post date",
+            "posting date",
+            "交易日",
+            "记账日",
+            "入账日期",
+            "交易时间");
+    private static final List<String> AMOUNT = List.of(
+            "amount", "Betrag", "Umsatz", "交易金额", "金额", "billing amount", "transaction amount", "发生额", "金額", "交易金額");
+    private static final List<String> CREDIT = List.of(
+            "credit",
+            "credit amount",
+            "paid in",
+            "money in",
+            "Haben",
+            "收入",
+            "贷方金额",
+            "deposit",
+            "deposits",
+            "收入金额",
+            "存入金额",
+            "存入",
+            "贷方发生额",
+            "记账金额(收入)",
+            "交易金额(收入)");
+    private static final List<String> DEBIT = List.of(
+            "debit",
+            "debit amount",
+            "paid out",
+            "money out",
+            "Soll",
+            "支出",
+            "借方金额",
+            "withdrawal",
+            "withdrawals",
+            "支出金额",
+            "支取",
+            "借方发生额",
+            "记账金额(支出)",
+            "交易金额(支出)");
+    private static final List<String> BALANCE = List.of(
+            "balance",
+            "running balance",
+            "Saldo",
+            "Saldo nach Buchung",
+            "余额",
+            "ledger balance",
+            "联机余额",
+            "账户余额",
+            "交易后余额",
+            "本次余额",
+            "餘額",
+            "結餘");
+    private static final List<String> CURRENCY =
+            List.of("currency", "Währung", "币种", "billing currency", "ccy", "货币", "币别", "记账币种", "交易币种", "貨幣", "幣種");
     private static final List<String> REFERENCE =
             List.of("bank reference", "transaction id", "reference", "id", "Bankreferenz", "流水号", "交易流水号");
     private static final List<String> DIRECTION = List.of(
@@ -42,13 +96,18 @@ public final class StatementTable {
             "Soll/Haben-Kennzeichen",
             "S/H",
             "借贷标志",
-            "借贷方向");
+            "借贷方向",
+            "收/支",
+            "借/贷",
+            "收支");
     private static final Set<String> CREDITS = Set.of("c", "cr", "crdt", "credit", "in", "h", "haben", "贷", "收入");
     private static final Set<String> DEBITS = Set.of("d", "dr", "dbit", "debit", "out", "s", "soll", "借", "支出");
-    private static final List<String> STATUS = List.of("status", "state", "Info", "状态", "交易状态");
+    private static final List<String> STATUS = List.of("status", "state", "Info", "状态", "交易状态", "transaction status");
     private static final Pattern NOT_BOOKED = Pattern.compile(
             "(?iu)pending|pdng|processing|declined|failed|rejected|cancell?ed|reverted|(umsatz )?vorgemerkt|处理中|失败");
     private static final List<String> REVERSAL = List.of("reversal", "reversal indicator", "RvslInd", "Storno", "冲正标志");
+    private static final Pattern TOTAL =
+            Pattern.compile("(?iu)((sub|grand )?totals?|summe|gesamt)\\b.*|.{0,8}(合计|总计|小计|合計|總計).*");
     private static final int NONE = -1;
 
     private final Path file;
@@ -63,7 +122,7 @@ public final class StatementTable {
     private StatementTable(Path file, String currencyCode) {
         this.file = file;
         this.currencyCode = currencyCode;
-        table = CsvTable.read(file);
+        table = CsvTable.readPadded(file);
         amount = place(AMOUNT);
         credit = place(CREDIT);
         debit = place(DEBIT);
@@ -88,7 +147,7 @@ public final class StatementTable {
     }
 
     private int place(List<String> names) {
-        return names.stream()
+        return Stream.concat(names.stream(), names.stream().map(name -> name + "(元)"))
                 .mapToInt(table::place)
                 .filter(place -> place != NONE)
                 .findFirst()
@@ -127,7 +186,12 @@ public final class StatementTable {
         Map<String, List<Integer>> byCode = new LinkedHashMap<>();
         for (int row = 0; row < table.size(); row++) {
             String code = column == NONE ? currencyCode : table.text(row, column);
-            if (status != NONE && NOT_BOOKED.matcher(table.text(row, status)).matches()) {
+            List<String> codes = CurrencyText.codes(code.replace("人民币元", "CNY"));
+            code = codes.size() == 1 ? codes.getFirst() : code;
+            if (isTotal(row)) {
+                table.tell(row, "left out, as it is a total");
+            } else if (status != NONE
+                    && NOT_BOOKED.matcher(table.text(row, status)).matches()) {
                 table.tell(row, "left out, as the entry is not booked: " + table.text(row, status));
             } else if (!code.matches("[A-Za-z]{3}")) {
                 throw table.refuseRow(row, "'" + code + "' is no currency code such as USD");
@@ -222,8 +286,8 @@ public final class StatementTable {
         if (amount != NONE) {
             return direction == NONE ? micros(row, amount) : directed(row, micros(row, amount));
         }
-        long in = table.text(row, credit).isEmpty() ? 0 : micros(row, credit);
-        long out = table.text(row, debit).isEmpty() ? 0 : micros(row, debit);
+        long in = table.text(row, credit).matches("-*") ? 0 : micros(row, credit);
+        long out = table.text(row, debit).matches("-*") ? 0 : micros(row, debit);
         return in - Math.abs(out);
     }
 
@@ -250,5 +314,16 @@ public final class StatementTable {
         } catch (ArithmeticException e) {
             throw table.refuseRow(row, name + " '" + table.text(row, column) + "' is no amount of money");
         }
+    }
+
+    /** A payee may be called Total, but a payment has a date. */
+    private boolean isTotal(int row) {
+        int date = place(DATE);
+        return date != NONE
+                && !TimeForm.isTime(table.text(row, date))
+                && Stream.of(table.cells(row))
+                        .filter(cell -> !cell.isEmpty())
+                        .limit(1)
+                        .anyMatch(TOTAL.asMatchPredicate());
     }
 }

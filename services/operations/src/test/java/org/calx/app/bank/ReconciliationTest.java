@@ -143,6 +143,10 @@ class ReconciliationTest {
                         + " DE75 5121 0800 1245 1261 99",
                 "Buchungstag\tBetrag\tWährung\tSaldo\tVerwendungszweck;02.11.2026\t-1.250,00\tEUR\t2.250,00\tan"
                         + " DE75512108001245126199;02.11.2026\t2.500,00\tEUR\t3.500,00\tRF46 CALX 00001",
+                "记账日期,货币,交易金额,联机余额,摘要,备注;2026-11-02,欧元,2500.00,3500.00,RF46CALX00001;"
+                        + "2026-11-02,欧元,-1250.00,2250.00,RF12CALXW000000001;合计,,1250.00",
+                "Date,Description,Billing amount,Billing currency,Balance;2026-11-02,RF46CALX00001,2500.00,EUR,3500.00;"
+                        + "2026-11-02,RF12CALXW000000001,-1250.00,EUR,2250.00",
                 "交易日期,收入,支出,币种,余额,摘要;2026-11-02,2500.00,,EUR,3500.00,RF46CALX00001;2026-11-02,,1250.00,EUR,2250.00,RF12CALXW000000001",
             })
     void tablesOfBanksSayTheSame(String text) throws IOException {

@@ -36,8 +36,12 @@ final class Dispatcher {
     private long dueMs;
 
     /** How an attempt has ended. @param error null if it has arrived @param isGone whether the target will never take anything */
-    record Outcome(String error, boolean isGone) {
+    record Outcome(String error, boolean isGone, Duration pause) {
         static final Outcome SENT = new Outcome(null, false);
+
+        Outcome(String error, boolean isGone) {
+            this(error, isGone, Duration.ZERO);
+        }
     }
 
     private record Due(long notificationId, long targetId, int accountId, int attempts) {}
@@ -161,6 +165,10 @@ final class Dispatcher {
                 due,
                 error == null ? DeliveryState.SENT : isLast ? DeliveryState.FAILED : DeliveryState.PENDING,
                 error);
+        if (outcome.pause().isPositive()) {
+            PendingDelivery.postponeAll(
+                    sql, due.targetId(), context.nowMs() + outcome.pause().toMillis());
+        }
     }
 
     private void store(Transaction sql, Due due, DeliveryState state, String error) {

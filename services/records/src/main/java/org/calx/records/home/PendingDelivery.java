@@ -33,4 +33,13 @@ record PendingDelivery(Transaction sql, long notificationId, long targetId) {
                 "UPDATE delivery SET state = 'SKIPPED', error = 'the target was removed' WHERE target = ? AND state = 'PENDING'",
                 targetId);
     }
+
+    /** Holds back what is on its way to a target that has asked for a pause. */
+    static void postponeAll(Transaction sql, long targetId, long untilMs) {
+        sql.update(
+                "UPDATE delivery SET due_ms = ? WHERE target = ? AND state = 'PENDING' AND due_ms < ?",
+                untilMs,
+                targetId,
+                untilMs);
+    }
 }

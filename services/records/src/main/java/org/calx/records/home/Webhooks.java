@@ -8,10 +8,13 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.calx.records.home.Dispatcher.Outcome;
@@ -24,6 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class Webhooks {
     private static final String SECRET_PREFIX = "whsec_";
     private static final String HMAC = "HmacSHA256";
+    private static final Duration MAX_PAUSE = Duration.ofHours(10);
     private static final int SECRET_BYTES = 32;
     private static final int MAX_REPLY_BYTES = 1 << 20;
 
@@ -75,14 +79,22 @@ final class Webhooks {
         String id = target.messageId(notification.name());
         String body = body(target, notification);
         try {
-            int status = http.send(Http.postJson(URI.create(target.address()), body.getBytes(UTF_8))
-                            .header("webhook-id", id)
-                            .header("webhook-timestamp", Long.toString(now.getEpochSecond()))
-                            .header("webhook-signature", signature(target.secret(), id, now.getEpochSecond(), body)))
+            AtomicReference<String> retryAfter = new AtomicReference<>("");
+            int status = http.send(
+                            Http.postJson(URI.create(target.address()), body.getBytes(UTF_8))
+                                    .header("webhook-id", id)
+                                    .header("webhook-timestamp", Long.toString(now.getEpochSecond()))
+                                    .header(
+                                            "webhook-signature",
+                                            signature(target.secret(), id, now.getEpochSecond(), body)),
+                            headers -> headers.firstValue("Retry-After").ifPresent(retryAfter::set))
                     .status();
             return status >= HttpURLConnection.HTTP_OK && status < HttpURLConnection.HTTP_MULT_CHOICE
                     ? Outcome.SENT
-                    : new Outcome("it answers with status " + status, status == HttpURLConnection.HTTP_GONE);
+                    : new Outcome(
+                            "it answers with status " + status,
+                            status == HttpURLConnection.HTTP_GONE,
+                            pause(retryAfter.get(), now));
         } catch (IOException e) {
             return new Outcome(
                     e instanceof HttpTimeoutException ? "it does not answer in time" : "the connection fails", false);
@@ -118,5 +130,19 @@ final class Webhooks {
         body.put("timestamp", Instant.ofEpochMilli(notification.timeMs()).toString());
         body.set("data", data.put("account_id", notification.accountId()));
         return ApiJson.MAPPER.writeValueAsString(body);
+    }
+
+    /** The wait that {@code Retry-After} asks for in seconds or as a date, up to ten hours; zero if it is neither. */
+    static Duration pause(String retryAfter, Instant now) {
+        try {
+            long seconds = retryAfter.matches("\\d{1,18}")
+                    ? Long.parseLong(retryAfter)
+                    : Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(retryAfter))
+                                    .getEpochSecond()
+                            - now.getEpochSecond();
+            return Duration.ofSeconds(Math.clamp(seconds, 0, MAX_PAUSE.toSeconds()));
+        } catch (DateTimeException _) {
+            return Duration.ZERO;
+        }
     }
 }

@@ -2,6 +2,7 @@ package org.calx.records.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,5 +37,12 @@ class WebhooksTest {
     void onlyAListedOriginIsAllowed(String url, boolean isAllowed) {
         assertThat(Webhooks.isAllowed(List.of("https://hooks.example"), url)).isEqualTo(isAllowed);
         assertThat(Webhooks.isAllowed(List.of(), url)).isFalse();
+    }
+
+    @Test
+    void retryAfterIsSecondsOrADate() {
+        assertThat(List.of("120", "Thu, 01 Jan 1970 00:05:00 GMT", "999999", "soon"))
+                .map(text -> Webhooks.pause(text, Instant.EPOCH).toSeconds())
+                .containsExactly(120L, 300L, 36_000L, 0L);
     }
 }

@@ -80,8 +80,9 @@ final class ConsolidatedList {
             }
             for (Row next = rows.next(); next != null; next = rows.next()) {
                 Row row = next;
-                Function<String, String> cell =
-                        name -> row.cells()[rows.columns().place(name)].strip();
+                Function<String, String> cell = name -> rows.columns().place(name) < 0
+                        ? ""
+                        : row.cells()[rows.columns().place(name)].strip();
                 if (cell.apply("name").isEmpty()) {
                     throw row.fault("has no name");
                 }
@@ -181,7 +182,11 @@ final class ConsolidatedList {
                 XmlLists.years(values.apply("dates_of_birth")),
                 XmlLists.list(Stream.concat(values.apply("nationalities"), values.apply("citizenships"))),
                 XmlLists.list(numbers),
-                XmlLists.list(Stream.concat(Stream.of(list), values.apply("programs"))));
+                XmlLists.list(Stream.concat(
+                        Stream.concat(Stream.of(list), values.apply("programs")),
+                        Stream.of(field.apply("end_date"))
+                                .filter(day -> "DPL".equals(list) && day.matches("\\d{4}-\\d\\d-\\d\\d"))
+                                .map(day -> ListEntry.ENDS + day))));
     }
 
     /** Its number starts again in each country, so the id comes from the addresses. */

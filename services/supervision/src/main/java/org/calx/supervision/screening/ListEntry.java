@@ -1,6 +1,7 @@
 package org.calx.supervision.screening;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A listed person, organisation, vessel or aircraft.
@@ -23,4 +24,27 @@ public record ListEntry(
         List<String> programs) {
     /** Among the programs, it marks an entry that is only a place, and whose names are its postal addresses. */
     static final String ADDRESS = "ADDRESS";
+
+    /** Among the programs, it precedes the last day of a denial order. */
+    static final String ENDS = "ENDS-";
+
+    Optional<String> lastDay() {
+        return programs.stream()
+                .filter(each -> each.startsWith(ENDS))
+                .map(each -> each.substring(ENDS.length()))
+                .findFirst();
+    }
+
+    /** Without its last day, so that an officer's decision on a denial in force stays when it is extended. */
+    ListEntry undated() {
+        return new ListEntry(
+                id,
+                person,
+                names,
+                weakAliases,
+                birthYears,
+                countries,
+                identifiers,
+                programs.stream().filter(each -> !each.startsWith(ENDS)).toList());
+    }
 }

@@ -1,6 +1,8 @@
 package org.calx.supervision.screening;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.calx.api.internal.env.Environment;
 
 /** Screens parties against lists. An index of letter triples finds candidates, whose words are then aligned. Thread-safe. */
 public final class Screener {
@@ -101,7 +104,7 @@ public final class Screener {
     public List<Hit> screen(Party party) {
         Name name = Name.of(party.name());
         Map<String, Hit> best = new HashMap<>();
-        Consumer<Hit> keep = hit -> best.merge(hit.entry().id(), hit, (x, y) -> y.score() > x.score() ? y : x);
+        Consumer<Hit> keep = hit -> best.merge(hit.entry().id(), dated(hit), (x, y) -> y.score() > x.score() ? y : x);
         Name personal = personal(name);
         List<Listed> candidates = new ArrayList<>(candidates(name));
         personal.koreanKeys().forEach(key -> candidates.addAll(byKoreanKey.getOrDefault(key, List.of())));
@@ -237,5 +240,20 @@ public final class Screener {
                                         .flatMap(id -> Stream.of(LABEL.split(id))))
                         .toList())
                 .distinct();
+    }
+
+    /** A denial that has ended is still a warning sign, so it is reported and does not restrict. */
+    private static Hit dated(Hit hit) {
+        String today = LocalDate.ofInstant(Environment.now(), ZoneOffset.UTC).toString();
+        return hit.entry()
+                .lastDay()
+                .filter(day -> day.compareTo(today) < 0)
+                .map(day -> new Hit(
+                        hit.entry(),
+                        hit.matchedName(),
+                        Math.min(hit.score(), MAX_DOUBTFUL_SCORE),
+                        Stream.concat(hit.reasons().stream(), Stream.of("the denial ended on " + day))
+                                .toList()))
+                .orElseGet(() -> new Hit(hit.entry().undated(), hit.matchedName(), hit.score(), hit.reasons()));
     }
 }

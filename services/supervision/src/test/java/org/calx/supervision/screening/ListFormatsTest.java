@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -182,5 +183,18 @@ class ListFormatsTest {
             assertThat(screener.screen(Screener.Party.named("Norda Centre")))
                     .noneMatch(hit -> hit.matchedName().contains("803"));
         }
+    }
+
+    @Test
+    void aDenialRestrictsUntilItEnds() {
+        String entry =
+                "[{\"source\": \"Denied Persons List (DPL)\", \"name\": \"Zorvath Quillon Avionics Ltd\", \"end_date\": \"%s\"}]";
+        List<Screener.Hit> hits = Stream.of("2999-01-01", "2001-01-01")
+                .map(day -> new Screener(ConsolidatedList.ofJson("list", entry.formatted(day)))
+                        .screen(Screener.Party.named("Zorvath Quillon Avionics Ltd"))
+                        .getFirst())
+                .toList();
+        assertThat(hits).map(Screener.Hit::restricts).containsExactly(true, false);
+        assertThat(hits.getLast().reasons()).contains("the denial ended on 2001-01-01");
     }
 }

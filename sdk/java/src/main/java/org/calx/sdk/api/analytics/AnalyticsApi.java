@@ -29,7 +29,7 @@ public final class AnalyticsApi {
         return Request.of("private/analytics.get_bill_ticket", BillTicket.class);
     }
 
-    /** Returns the futures that hedge the GPUs of cloud bills. */
+    /** Returns the futures that hedge the GPUs of cloud bills. Optional: answers. */
     public static Request<HedgePlan> planHedge(List<CloudBill> bills, long months, long coverPercent) {
         return Request.of("private/analytics.plan_hedge", HedgePlan.class)
                 .with("bills", bills)
@@ -65,7 +65,7 @@ public final class AnalyticsApi {
         return Request.of("private/analytics.add_to_book", BookSize.class).with("content", content);
     }
 
-    /** Stores the recent use and price of cloud bills as the plan of the coming months. */
+    /** Stores the recent use and price of cloud bills as the plan of the coming months. Optional: answers. */
     public static Request<BookSize> addPlanToBook(List<CloudBill> bills, long months) {
         return Request.of("private/analytics.add_plan_to_book", BookSize.class)
                 .with("bills", bills)
@@ -82,7 +82,7 @@ public final class AnalyticsApi {
         return Request.of("private/analytics.set_book_limits", BookSize.class);
     }
 
-    /** Stores actual costs for the report. */
+    /** Stores actual costs for the report. Optional: currency. */
     public static Request<BookSize> addBillsToBook(String source, List<CloudBill> bills) {
         return Request.of("private/analytics.add_bills_to_book", BookSize.class)
                 .with("source", source)

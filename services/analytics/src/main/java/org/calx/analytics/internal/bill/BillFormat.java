@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,7 +17,10 @@ enum BillFormat {
     FOCUS("""
         START ChargePeriodStart
         END ChargePeriodEnd
-        TEXT x_UsageType x_SkuMeterName SkuMeter ChargeDescription x_SkuOrderName
+        TEXT x_UsageType x_SkuMeterName SkuMeter ChargeDescription x_SkuOrderName ServiceName SkuId
+        PAYER BillingAccountId ProviderName ServiceProviderName
+        PRICING PricingCategory
+        COMMITMENT CommitmentDiscountId CommitmentDiscountStatus CommitmentDiscountType
         QUANTITY ConsumedQuantity UsageQuantity PricingQuantity
         UNIT ConsumedUnit UsageUnit PricingUnit
         COST EffectiveCost BilledCost
@@ -41,6 +45,8 @@ enum BillFormat {
         OWNER lineItem/UsageAccountId lineItem/AvailabilityZone lineItem/Operation reservation/ReservationARN savingsPlan/SavingsPlanARN
         RESOURCE lineItem/ResourceId
         LINE identity/LineItemId
+        PAYER bill/PayerAccountId
+        COMMITTED_UNTIL savingsPlan/EndTime reservation/EndTime
         NET_COST lineItem/NetUnblendedCost
         RESERVED_COST reservation/NetEffectiveCost reservation/EffectiveCost
         SAVINGS_COST savingsPlan/NetSavingsPlanEffectiveCost savingsPlan/SavingsPlanEffectiveCost
@@ -55,6 +61,9 @@ enum BillFormat {
         CURRENCY BillingCurrencyCode BillingCurrency Currency
         KIND ChargeType
         SERVICE MeterCategory
+        PAYER BillingAccountId
+        PRICING PricingModel
+        COMMITMENT ReservationId ReservationName BenefitId BenefitName
         OWNER SubscriptionId SubscriptionGuid ReservationId BenefitId AdditionalInfo Tags
         RESOURCE ResourceId InstanceId"""),
     GOOGLE("""
@@ -69,18 +78,23 @@ enum BillFormat {
         INVOICED invoice.month
         CREDITS credits.amount credits
         STATUS credit_type
+        PAYER billing_account_id
         OWNER billing_account_id project.id export_time
         RESOURCE resource.global_name resource.name"""),
     /** Any other provider's invoices, typed into a table. */
     TABLE("""
-        START month date
-        TEXT model
-        QUANTITY gpu_hours
-        COST cost
-        CURRENCY currency""");
+        START month 月份 账期 账单月份 Monat date day 日期 Datum
+        TEXT model gpu_model gpu_type gpu 型号 卡型 GPU型号 Modell
+        QUANTITY gpu_hours 卡时 卡时数 GPU小时 GPU-Stunden
+        COST cost amount 金额 费用 应付金额 Kosten Betrag
+        COMMITTED_UNTIL committed_until 承诺到期日
+        CURRENCY currency 币种 货币 Währung""");
 
     /** A currency in brackets, as in {@code Cost (EUR)}, and all that is no letter or digit. */
-    private static final Pattern IGNORED = Pattern.compile("\\(.*\\)|[^a-z0-9]");
+    private static final Pattern IGNORED = Pattern.compile("[(（].*[)）]|[^\\p{L}0-9]");
+
+    /** Azure's translated headers end with the English name in brackets. */
+    private static final Pattern ENGLISH = Pattern.compile(".*[(（]([A-Za-z]{4,})[)）]");
 
     /** What a column says. */
     enum Role {
@@ -102,6 +116,11 @@ enum BillFormat {
         /** The row's own number. */
         LINE,
         CREDITS,
+        PAYER,
+        PRICING,
+        /** Has a value if a reservation or savings plan covers the charge. */
+        COMMITMENT,
+        COMMITTED_UNTIL,
         NET_COST,
         RESERVED_COST,
         SAVINGS_COST,
@@ -175,6 +194,11 @@ enum BillFormat {
     }
 
     private static String key(String name) {
+        Matcher english = ENGLISH.matcher(name);
+        if (english.matches()
+                && AZURE.names.values().stream().flatMap(List::stream).anyMatch(english.group(1)::equalsIgnoreCase)) {
+            return key(english.group(1));
+        }
         return IGNORED.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
     }
 }

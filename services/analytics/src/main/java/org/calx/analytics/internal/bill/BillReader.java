@@ -6,76 +6,53 @@ import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.calx.analytics.internal.bill.BillDays.Written;
 import org.calx.analytics.internal.bill.BillFormat.Role;
+import org.calx.analytics.internal.bill.BillSums.Line;
+import org.calx.analytics.internal.bill.BillSums.Sum;
 import org.calx.analytics.internal.bill.CloudBill.GpuUsage;
 import org.calx.analytics.internal.bill.GpuNames.Item;
 import org.calx.analytics.internal.bill.GpuNames.Named;
 import org.calx.index.input.UserTable;
-import org.calx.table.TableTime;
-import org.calx.table.TimeForm;
 import org.calx.table.internal.Accelerators;
-import org.calx.table.internal.CurrencyText;
-import org.calx.table.internal.Underlying;
 
 /** Sums an export's GPU charges in one pass. Memory grows with its days and models, not with its rows. */
 public final class BillReader {
     private static final int MAX_GROUPS = 200_000;
     private static final int MAX_NOTES = 20;
-    private static final int ISO_DAY = "2026-10-01".length();
-    private static final int ISO_MONTH = "2026-10".length();
-    private static final BigDecimal HOUR_SECONDS = BigDecimal.valueOf(3_600);
-
-    /** Azure writes the month first. */
-    private static final TimeForm AMERICAN = TimeForm.of(List.of("12/31/2026"));
 
     private final UserTable table;
     private final BillRow row;
     private final GpuNames names = new GpuNames();
     private final Fingerprints fingerprints = new Fingerprints();
-    private final String defaultCurrency;
-    private final boolean isDefaultCertain;
+    private final BillCurrency currencies;
+    private final BillDays days;
+    private final BillSums sums;
 
-    /** Days stay text until the end, because only all of them show whether the day or the month comes first. */
-    private final Map<Group, Sum> sums = new HashMap<>();
-
-    private final Set<String> starts = new HashSet<>();
-    private final Set<String> ends = new HashSet<>();
+    /** By the currency, which may be empty, and the rest of the note. */
     private final Map<String, BigDecimal> leftOut = new TreeMap<>();
-    private boolean isEndIncluded;
+
+    private String payer = "";
     private boolean hasGpuOnly;
     private boolean hasFreeHours;
-    private boolean isCurrencyAssumed;
-
-    private record Group(String day, String model, String currency) {}
-
-    private record Sum(BigDecimal gpuSeconds, BigDecimal cost) {
-        Sum plus(Sum other) {
-            return new Sum(gpuSeconds.add(other.gpuSeconds), cost.add(other.cost));
-        }
-    }
+    private boolean hasUntypedCredits;
+    private boolean hasCommitmentCredit;
+    private boolean hasCommitmentFee;
 
     private BillReader(UserTable table) {
         this.table = table;
         row = new BillRow(table);
-        String costName = table.writtenHeader().get(row.places(Role.COST)[0]);
-        List<String> codes =
-                CurrencyText.statedIn(costName).map(CurrencyText::codes).orElse(List.of());
-        defaultCurrency = codes.isEmpty() ? Underlying.PLAIN_CURRENCY : codes.getFirst();
-        isDefaultCertain = codes.size() == 1;
+        currencies = new BillCurrency(table, row.places(Role.COST)[0]);
+        days = new BillDays(table, row);
+        sums = new BillSums(days, currencies);
     }
 
     /**
@@ -91,8 +68,12 @@ public final class BillReader {
                 bill.firstDay(),
                 bill.lastDay(),
                 bill.usage(),
-                Stream.concat(bill.notes().stream(), notices.stream()).toList(),
-                bill.fingerprints());
+                Stream.concat(
+                                bill.notes().stream(),
+                                notices.stream().filter(notice -> !notice.endsWith("above the header")))
+                        .toList(),
+                bill.fingerprints(),
+                bill.exports());
     }
 
     /**
@@ -101,7 +82,20 @@ public final class BillReader {
      * @throws IOException if a part is given twice, also as a copy, or if two exports overlap
      */
     public static CloudBill read(List<Path> files) throws IOException {
-        return sum(files, files.stream().map(BillReader::read).toList());
+        return read(files, Optional.empty());
+    }
+
+    /** As {@link #read(List)}, with the currency of the files that state none. */
+    public static CloudBill read(List<Path> files, Optional<String> currency) throws IOException {
+        return sum(files, parts(files, currency));
+    }
+
+    private static List<CloudBill> parts(List<Path> files, Optional<String> currency) throws IOException {
+        try {
+            return CloudBill.inCurrency(files.stream().map(BillReader::read).toList(), currency);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /**
@@ -110,8 +104,8 @@ public final class BillReader {
      * @return oldest first
      * @throws IOException if a part is given twice, also as a copy, or if two exports overlap
      */
-    public static List<CloudBill> readPeriods(List<Path> files) throws IOException {
-        List<CloudBill> parts = files.stream().map(BillReader::read).toList();
+    public static List<CloudBill> readPeriods(List<Path> files, Optional<String> currency) throws IOException {
+        List<CloudBill> parts = parts(files, currency);
         List<List<Integer>> periods = new ArrayList<>();
         LocalDate lastDay = LocalDate.MIN;
         for (int at : IntStream.range(0, parts.size())
@@ -154,36 +148,40 @@ public final class BillReader {
 
     private CloudBill read() throws IOException {
         for (String[] cells = table.next(); cells != null; cells = table.next()) {
-            row.set(cells);
-            String day = day(row.bookedTime());
-            if (!day.isEmpty() && starts.add(day)) {
-                requireTime(day);
+            int startPlace = row.places(Role.START)[0];
+            if (cells[startPlace].equals(table.writtenHeader().get(startPlace))) {
+                // Files that were joined repeat their header.
+                continue;
             }
+            row.set(cells);
+            Written period = days.add();
+            if (row.isUsage()) {
+                days.cover(period);
+            }
+            payer = payer.isEmpty() ? row.text(Role.PAYER) : payer;
             Named named = named(cells);
             if (named != null) {
-                add(named, day);
+                add(named, period);
             }
-            if (starts.size() + ends.size() + sums.size() > MAX_GROUPS) {
+            if (days.size() + sums.size() > MAX_GROUPS) {
                 throw table.fault("more than " + MAX_GROUPS + " different dates and models; split the file");
             }
-        }
-        if (starts.isEmpty()) {
-            throw new IllegalArgumentException("has no charge with a date");
         }
         return result();
     }
 
     private Named named(String[] cells) {
         if (row.format == BillFormat.TABLE) {
-            String model = Accelerators.builtIn().name(row.text(Role.TEXT));
+            String model = Accelerators.builtIn().standardName(row.text(Role.TEXT));
             if (model.isEmpty()) {
                 throw table.fault("the model is missing");
             }
             return new Named(model, 1, Item.INSTANCE);
         }
         Named found = null;
+        boolean countsGpus = row.countsGpus();
         for (int place : row.places(Role.TEXT)) {
-            Named named = names.of(cells[place]);
+            Named named = names.of(countsGpus ? "GPU " + cells[place] : cells[place]);
             if (named.model().isEmpty()) {
                 continue;
             }
@@ -191,22 +189,22 @@ public final class BillReader {
             if (found == null || found.gpus() == 0 && named.gpus() > 0) {
                 found = named;
             } else if (found.hasHours() && !named.hasHours()) {
-                found = new Named(found.model(), found.gpus(), named.item());
+                found = new Named(found.model(), found.gpus(), found.sharedBy(), named.item());
             }
         }
         return found;
     }
 
-    private void add(Named named, String day) {
+    private void add(Named named, Written period) {
         BillRow.Kind kind = row.kind();
         if (kind == BillRow.Kind.NONE
                 || named.gpus() == 0 && row.text(Role.COST).isEmpty()) {
             return;
         }
-        if (day.isEmpty()) {
+        if (period.start().isEmpty()) {
             throw table.fault("the date is missing in a charge for GPUs");
         }
-        String currency = currency();
+        String currency = currencies.of(row.text(Role.CURRENCY));
         BigDecimal cost = row.cost();
         if (named.gpus() == 0) {
             leaveOut(currency + " for " + named.model() + ", whose GPUs are unknown", cost);
@@ -222,37 +220,38 @@ public final class BillReader {
                     cost);
             return;
         }
-        BigDecimal seconds =
-                kind == BillRow.Kind.USAGE && named.hasHours() ? row.gpuSeconds(named.gpus()) : BigDecimal.ZERO;
+        BigDecimal seconds = kind == BillRow.Kind.USAGE && named.hasHours() ? row.gpuSeconds(named) : BigDecimal.ZERO;
         if (seconds == null) {
             leaveOut(currency + " for " + named.model() + " in units that are no time", cost);
             return;
         }
-        sums.merge(new Group(day, named.model(), currency), new Sum(seconds, cost), Sum::plus);
-        if (seconds.signum() > 0) {
-            fingerprints.add(day, row);
-            hasGpuOnly = hasGpuOnly || named.lacksHost();
-            hasFreeHours |= cost.signum() == 0 && named.item() == Item.INSTANCE;
-        }
-        String end = row.text(Role.END);
-        if (seconds.signum() > 0 && !end.isEmpty()) {
-            if (ends.add(day(end))) {
-                requireTime(end);
-            }
-            isEndIncluded = row.format == BillFormat.GOOGLE && end.indexOf(':') < 0;
-        }
+        count(named, period, currency, new Sum(seconds, cost, row.isOneOff() ? cost : row.promotions()));
     }
 
-    private String currency() {
-        String currency = row.text(Role.CURRENCY).toUpperCase(Locale.ROOT);
-        if (currency.isEmpty()) {
-            isCurrencyAssumed |= !isDefaultCertain;
-            return defaultCurrency;
+    private void count(Named named, Written period, String currency, Sum sum) {
+        boolean isPrepaid = false;
+        if (sum.gpuSeconds().signum() > 0) {
+            fingerprints.add(period.start(), row);
+            hasGpuOnly = hasGpuOnly || named.lacksHost();
+            isPrepaid = sum.cost().signum() == 0 && named.item() == Item.INSTANCE && row.format != BillFormat.GOOGLE;
         }
-        if (!Underlying.isCurrency(currency)) {
-            throw table.fault("the currency must be a code such as USD, not '" + currency + "'");
+        hasFreeHours |= isPrepaid;
+        hasUntypedCredits = hasUntypedCredits || row.hasUntypedCredits();
+        hasCommitmentCredit = hasCommitmentCredit || row.hasCommitmentCredit();
+        Line line = new Line(named.model(), currency, isPrepaid || row.isCommitted(), row.committedUntil());
+        sums.add(period, line, sum);
+        boolean commitsGpus = row.isCommitmentFee()
+                && row.kind() == BillRow.Kind.USAGE
+                && row.text(Role.TEXT).matches("(?i).*(gpu|rtx).*");
+        BigDecimal committed = commitsGpus ? row.gpuSeconds(named) : null;
+        if (committed != null) {
+            hasCommitmentFee = true;
+            sums.add(period, line, new Sum(committed, BigDecimal.ZERO, BigDecimal.ZERO));
+            sums.add(
+                    period,
+                    new Line(named.model(), currency, false, ""),
+                    new Sum(committed.negate(), BigDecimal.ZERO, BigDecimal.ZERO));
         }
-        return currency;
     }
 
     private void leaveOut(String what, BigDecimal cost) {
@@ -262,82 +261,32 @@ public final class BillReader {
         }
     }
 
-    private void requireTime(String text) {
-        if (!TimeForm.isTime(text)) {
-            throw table.fault("'" + text + "' is not " + TimeForm.ALLOWED);
-        }
-    }
-
-    /** Cuts an ISO time to its day, unless its offset may move it to another. */
-    private String day(String time) {
-        boolean isIso = time.length() > ISO_DAY && time.charAt(ISO_MONTH) == '-' && time.charAt("2026".length()) == '-';
-        boolean mayMove = isBilledInUtc() && (time.indexOf('+') > 0 || time.lastIndexOf('-') > ISO_DAY);
-        return isIso && !mayMove ? time.substring(0, ISO_DAY) : time;
-    }
-
-    private boolean isBilledInUtc() {
-        return row.format == BillFormat.FOCUS || row.format == BillFormat.AWS;
-    }
-
-    private TimeForm form() {
-        TimeForm found =
-                TimeForm.of(Stream.concat(starts.stream(), ends.stream()).toList());
-        if (row.format != BillFormat.AZURE) {
-            return found;
-        }
-        // Several months without a day above 12 are rather one month, which a spreadsheet has saved with the day first.
-        TimeForm american = found.orElse(AMERICAN);
-        long months = starts.stream()
-                .map(text -> YearMonth.from(date(american, text)))
-                .distinct()
-                .count();
-        return months == 1 ? american : found;
-    }
-
     private CloudBill result() {
-        TimeForm form = form();
-        List<LocalDate> days =
-                starts.stream().map(text -> date(form, text)).sorted().toList();
-        boolean isMonthly = row.format == BillFormat.TABLE;
-        LocalDate last = Stream.concat(
-                        Stream.of(isMonthly ? YearMonth.from(days.getLast()).atEndOfMonth() : days.getLast()),
-                        ends.stream().map(text -> date(form, text).minusDays(isEndIncluded ? 0 : 1)))
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
-        List<GpuUsage> usage = CloudBill.merge(sums.entrySet().stream()
-                        .map(each -> new GpuUsage(
-                                each.getKey().model,
-                                YearMonth.from(date(form, each.getKey().day)).toString(),
-                                each.getKey().currency,
-                                each.getValue().gpuSeconds,
-                                each.getValue().cost)))
-                .stream()
-                .map(inSeconds -> new GpuUsage(
-                        inSeconds.model(),
-                        inSeconds.month(),
-                        inSeconds.currency(),
-                        inSeconds.hours().divide(HOUR_SECONDS, CloudBill.PRICE_DIGITS, RoundingMode.HALF_EVEN),
-                        inSeconds.cost().setScale(CloudBill.PRICE_DIGITS, RoundingMode.HALF_EVEN)))
-                .toList();
+        String source =
+                (row.format + " " + payer.substring(payer.lastIndexOf('/') + 1).replaceAll("\\p{Cc}", " ")).strip();
+        BillExport export = sums.export(source.substring(0, Math.min(source.length(), BillExport.MAX_SOURCE_CHARS)));
+        List<GpuUsage> usage = CloudBill.merge(export.uses().stream().map(use -> {
+            GpuUsage regular = use.regular();
+            return new GpuUsage(
+                    regular.model(),
+                    regular.month(),
+                    regular.currency(),
+                    regular.hours(),
+                    regular.cost().add(use.oneOff()));
+        }));
         return new CloudBill(
-                isMonthly ? days.getFirst().withDayOfMonth(1) : days.getFirst(),
-                last,
+                export.firstDay(),
+                export.lastDay(),
                 usage,
                 notes(),
-                Optional.of(fingerprints.list()));
-    }
-
-    private LocalDate date(TimeForm form, String text) {
-        TableTime time = form.read(text);
-        return time.offset() == null || !isBilledInUtc()
-                ? time.day()
-                : LocalDate.ofInstant(time.start().toInstant(time.offset()), ZoneOffset.UTC);
+                Optional.of(fingerprints.list()),
+                Optional.of(List.of(export)));
     }
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>();
-        leftOut.forEach(
-                (what, cost) -> notes.add("Left out: " + cost.setScale(2, RoundingMode.HALF_EVEN) + " " + what + "."));
+        leftOut.forEach((what, cost) -> notes.add("Left out: " + cost.setScale(2, RoundingMode.HALF_EVEN) + " "
+                + (what.startsWith(" ") ? currencies.orDefault("") : "") + what + "."));
         if (hasFreeHours) {
             notes.add(
                     "Some GPU-hours cost nothing, which lowers the price. If they were prepaid, export amortised costs.");
@@ -345,8 +294,16 @@ public final class BillReader {
         if (hasGpuOnly) {
             notes.add("The prices of Google's A100 and older GPUs are without their machines' cores and memory.");
         }
-        if (isCurrencyAssumed) {
-            notes.add("The file has no currency code, so " + defaultCurrency + " is assumed.");
+        if (hasUntypedCredits) {
+            notes.add(
+                    "The file does not say which credits are promotions, so all lower the price. Google's cost table says it.");
+        }
+        if (hasCommitmentCredit && !hasCommitmentFee) {
+            notes.add(
+                    "The file has a commitment's discount but not its fee, so the price is too low and its hours are hedged. Export the whole billing account.");
+        }
+        if (currencies.isAssumed() && sums.size() + leftOut.size() > 0) {
+            notes.add(BillCurrency.ASSUMED + ", so " + currencies.orDefault("") + " is assumed.");
         }
         return notes;
     }

@@ -1,6 +1,7 @@
 package org.calx.analytics.internal.bill;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.calx.analytics.internal.bill.BillFormat.Role;
 import org.calx.index.input.UserTable;
 import org.calx.table.Decimals;
@@ -27,6 +30,13 @@ final class BillRow {
     private static final DateTimeFormatter INVOICE_MONTH = DateTimeFormatter.ofPattern("uuuuMM");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final Pattern CREDIT = Pattern.compile("\"amount\"\\s*:\\s*\"?(-?[\\d.]+(?:[eE][-+]?\\d+)?)");
+
+    private static final Pattern PROMOTION = Pattern.compile("(?i)promotion|free.?trial|goodwill");
+    private static final Pattern COMMITTED =
+            Pattern.compile("(?i)commit.*|reserv.*|savings ?plan.*|discountedusage|rifee|unused.*");
+    private static final Pattern TWO_READINGS = Pattern.compile("[-+.\\d]+ or ([-+\\d]+)");
+
+    private static final Pattern FIXED_UNTIL = Pattern.compile("; price fixed until (\\d{4}-\\d\\d-\\d\\d)");
 
     /** How a charge counts. */
     enum Kind {
@@ -54,6 +64,7 @@ final class BillRow {
     private final Map<String, Optional<UsageUnit>> units = new HashMap<>();
     private final Map<String, String> chargeTypes = new HashMap<>();
     private String[] cells;
+    private boolean hasDecimals;
 
     BillRow(UserTable table) {
         this.table = table;
@@ -202,6 +213,55 @@ final class BillRow {
         };
     }
 
+    /** Whether the whole charge is a credit, refund or correction, which says nothing about later prices. */
+    boolean isOneOff() {
+        return isCorrection()
+                || "adjustment".equals(chargeType())
+                || PROMOTION.matcher(text(Role.STATUS)).find();
+    }
+
+    /** The part of the cost that is Google's promotional credits. */
+    BigDecimal promotions() {
+        return Stream.of(text(Role.CREDITS).split("}"))
+                .filter(PROMOTION.asPredicate())
+                .flatMap(credit -> CREDIT.matcher(credit).results())
+                .map(amount -> parse(amount.group(1), place(Role.CREDITS)))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    /** Whether it has credits without their type. */
+    boolean hasUntypedCredits() {
+        return !text(Role.CREDITS).contains("\"type\"") && credits().signum() != 0;
+    }
+
+    /** Whether Google has credited it for a commitment. */
+    boolean hasCommitmentCredit() {
+        return format == BillFormat.GOOGLE
+                && (text(Role.CREDITS) + text(Role.STATUS))
+                        .toLowerCase(Locale.ROOT)
+                        .contains("committed");
+    }
+
+    /** Whether a reservation, savings plan or contract has fixed its price. */
+    boolean isCommitted() {
+        return place(Role.COMMITMENT) >= 0
+                || !committedUntil().isEmpty()
+                || isCommitmentFee()
+                || COMMITTED.matcher(chargeType()).matches()
+                || COMMITTED.matcher(text(Role.PRICING)).matches();
+    }
+
+    /** Google bills all hours on demand, and has the committed ones again in such a row. */
+    boolean isCommitmentFee() {
+        return format == BillFormat.GOOGLE
+                && text(Role.TEXT).toLowerCase(Locale.ROOT).startsWith("commitment");
+    }
+
+    /** Whether its unit shows that it is for GPUs. */
+    boolean countsGpus() {
+        return text(Role.UNIT).toLowerCase(Locale.ROOT).contains("gpu");
+    }
+
     private BigDecimal credits() {
         String text = text(Role.CREDITS);
         if (!text.startsWith("[") && !text.startsWith("{")) {
@@ -215,7 +275,7 @@ final class BillRow {
     }
 
     /** The time used by all GPUs of an instance; null if the unit is no time. */
-    BigDecimal gpuSeconds(int gpus) {
+    BigDecimal gpuSeconds(GpuNames.Named named) {
         BigDecimal quantity = required(Role.QUANTITY, "the quantity");
         int unitPlace = unitPlaces.get(place(Role.QUANTITY));
         String unit = unitPlace < 0 ? "" : cell(unitPlace);
@@ -227,7 +287,9 @@ final class BillRow {
         }
         // Azure's "10 Hours" is the unit of its price list, and its quantity is in hours.
         return units.computeIfAbsent(unit, _ -> UsageUnit.of(unit, format != BillFormat.AZURE))
-                .map(known -> quantity.multiply(BigDecimal.valueOf(known.seconds() * (known.isPerGpu() ? 1 : gpus))))
+                .map(known -> quantity.multiply(
+                                BigDecimal.valueOf(known.seconds() * (known.isPerGpu() ? 1 : named.gpus())))
+                        .divide(BigDecimal.valueOf(known.isPerGpu() ? 1 : named.sharedBy()), MathContext.DECIMAL128))
                 .orElse(null);
     }
 
@@ -252,7 +314,7 @@ final class BillRow {
     private BigDecimal parse(String text, int place) {
         String column = table.header().get(place);
         try {
-            BigDecimal number = new BigDecimal(decimals.plain(text));
+            BigDecimal number = new BigDecimal(decimals.plain(ungrouped(text)));
             if (Math.abs((long) number.scale()) > MAX_DIGITS || number.precision() > MAX_DIGITS) {
                 throw table.fault(column + " has more than " + MAX_DIGITS + " digits");
             }
@@ -260,5 +322,32 @@ final class BillRow {
         } catch (IllegalArgumentException _) {
             throw table.fault(column + " " + Decimals.refusalOfCell(text));
         }
+    }
+
+    /** The table gives both readings of 5,952. It is thousands if an amount in this or an earlier row has the file's decimal sign. */
+    private String ungrouped(String text) {
+        Matcher readings = TWO_READINGS.matcher(text);
+        hasDecimals = hasDecimals
+                || Stream.of(Role.COST, Role.QUANTITY)
+                        .flatMapToInt(role -> IntStream.of(places(role)))
+                        .anyMatch(place -> cells[place].matches("-?\\d+\\.\\d+"));
+        return hasDecimals && readings.matches() ? readings.group(1) : text;
+    }
+
+    /** Whether it is for the use of anything, GPU or not. */
+    boolean isUsage() {
+        String kind = chargeType();
+        return !isOneOff() && (kind.isEmpty() || kind.endsWith("usage") || "regular".equals(kind));
+    }
+
+    /** The end of its commitment, which Calx writes in the description; empty if it is not stated. */
+    String committedUntil() {
+        for (int place : places(Role.TEXT)) {
+            Matcher until = FIXED_UNTIL.matcher(cells[place]);
+            if (until.find()) {
+                return until.group(1);
+            }
+        }
+        return text(Role.COMMITTED_UNTIL);
     }
 }

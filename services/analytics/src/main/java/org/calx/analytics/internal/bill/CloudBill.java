@@ -5,6 +5,7 @@ import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,6 +13,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.calx.analytics.internal.bill.Fingerprints.Overlap;
 import org.calx.service.method.Field;
+import org.calx.table.internal.Underlying;
 
 /** The GPUs in one or more billing exports. */
 public record CloudBill(
@@ -25,7 +27,10 @@ public record CloudBill(
         List<String> notes,
 
         @Field(value = "Hashes of some charges, which show whether two exports overlap.", max = MAX_USAGE)
-        Optional<List<String>> fingerprints) {
+        Optional<List<String>> fingerprints,
+
+        @Field(value = "Each file's days, credits and commitments.", max = MAX_USAGE)
+        Optional<List<BillExport>> exports) {
     /** The max rows of usage that the API takes or a book keeps. */
     public static final int MAX_USAGE = 500;
 
@@ -63,6 +68,10 @@ public record CloudBill(
             return model + " " + currency + " " + month;
         }
 
+        GpuUsage inCurrency(String code) {
+            return new GpuUsage(model, month, code, hours, cost);
+        }
+
         GpuUsage plus(GpuUsage other) {
             return new GpuUsage(model, month, currency, hours.add(other.hours), cost.add(other.cost));
         }
@@ -97,12 +106,59 @@ public record CloudBill(
                 Stream.concat(warning, parts.stream().flatMap(part -> part.notes.stream()))
                         .distinct()
                         .toList(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(BillExport.merge(parts.stream().flatMap(part -> part.files().stream()))));
+    }
+
+    /**
+     * Gives a currency to the bills that state none.
+     *
+     * @throws IllegalArgumentException if it is no currency, or if all bills state another
+     */
+    public static List<CloudBill> inCurrency(List<CloudBill> bills, Optional<String> currency) {
+        if (currency.isEmpty()) {
+            return bills;
+        }
+        String code = currency.get().toUpperCase(Locale.ROOT);
+        if (!Underlying.isCurrency(code)) {
+            throw new IllegalArgumentException("the currency must be a code such as USD, not '" + code + "'");
+        }
+        List<CloudBill> changed = bills.stream()
+                .map(bill ->
+                        bill.files().stream().allMatch(BillExport::currencyAssumed) ? bill.withCurrency(code) : bill)
+                .toList();
+        if (changed.stream().flatMap(bill -> bill.usage.stream()).noneMatch(row -> row.currency.equals(code))) {
+            throw new IllegalArgumentException("no charge for GPUs lacks its currency or is in " + code
+                    + "; amounts are not converted, so leave the currency out");
+        }
+        return changed;
+    }
+
+    private CloudBill withCurrency(String code) {
+        return new CloudBill(
+                firstDay,
+                lastDay,
+                usage.stream().map(row -> row.inCurrency(code)).toList(),
+                notes.stream()
+                        .filter(note -> !note.startsWith(BillCurrency.ASSUMED))
+                        .map(note -> note.replaceFirst("^(Left out: \\S+) [A-Z]{3} ", "$1 " + code + " "))
+                        .toList(),
+                fingerprints,
+                Optional.of(files().stream().map(file -> file.inCurrency(code)).toList()));
+    }
+
+    List<BillExport> files() {
+        return exports.filter(all -> !all.isEmpty()).orElseGet(() -> List.of(BillExport.ofSums(this)));
     }
 
     static List<GpuUsage> merge(Stream<GpuUsage> rows) {
         Map<String, GpuUsage> sums = new TreeMap<>();
         rows.forEach(row -> sums.merge(row.key(), row, GpuUsage::plus));
         return List.copyOf(sums.values());
+    }
+
+    /** Only the monthly sums, which are all that a book stores. */
+    public CloudBill withoutExports() {
+        return new CloudBill(firstDay, lastDay, usage, notes, fingerprints, Optional.empty());
     }
 }

@@ -3,24 +3,33 @@ package org.calx.analytics.internal.bill;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.calx.table.internal.Accelerators;
 import org.calx.table.internal.GpuInstance;
 
 /** Finds the GPUs in the description of a charge. Not thread-safe. */
 final class GpuNames {
     private static final int MAX_REMEMBERED = 20_000;
     private static final Pattern AWS =
-            Pattern.compile("(?<![a-z0-9])(?:p|gr?)\\d[a-z0-9-]{0,12}\\.(?:\\d*xlarge|metal)");
-    private static final Pattern AZURE =
-            Pattern.compile("(?<![a-z0-9])n[cdv]\\d+[a-z]{0,6}?(?:[ _]?(?:[aht]\\d+|mi\\d+x|gb\\d+))?[ _]?v\\d");
-    private static final Pattern GOOGLE =
-            Pattern.compile("\\b(g?[abh]\\d00|[ltp]4|[pv]100|rtx pro \\d+)\\b.{0,40}\\bgpu");
+            Pattern.compile("(?<![a-z0-9])(?:p|gr?)\\d[a-z0-9-]{0,12}\\.(?:\\d*x?large|metal)");
+    private static final Pattern AZURE = Pattern.compile(
+            "(?<![a-z0-9])n(?:cc?|[dv])\\d+[a-z]{0,6}?(?:(?:[ _]?ndr)?(?:[ _]?(?:[ahtv]\\d{1,3}|mi\\d+x|gb\\d+))?[ _]?v\\d|$)");
+    private static final Pattern ORACLE = Pattern.compile("gpu (?:standard )?- (?:e3|v2|x7)\\b");
 
-    /** Google's SKU of this model lacks the word GPU. */
-    private static final String GOOGLE_RTX = "rtx 6000 96gb";
+    /** Without such a word, A10 or P40 is rather a machine or a disk. */
+    private static final Pattern GPU_WORD = Pattern.compile("gpu|nvidia|rtx| rental$");
 
+    /** Google's plain A100 is the one with 40 GB. */
+    private static final Pattern SMALL_A100 = Pattern.compile("tesla a100 gpu|a100 gpu (running|attached)");
+
+    /** A whole machine, as in {@code 8x H100}, {@code BM.GPU.H100.8} or {@code H100 x 8}. */
+    private static final Pattern COUNT =
+            Pattern.compile("(?<![a-z0-9])([1-9]\\d?) ?[x×*]|(?:[ \\d][x×*] ?|m\\.gpu\\.[\\w-]+\\.)([1-9]\\d?)\\b");
+
+    private static final int MAX_DESCRIPTION_CHARS = 300;
     private static final String RTX_MODEL = "RTXPRO6000";
 
     /** The cores and memory of Google's machine series that always have GPUs. */
@@ -32,7 +41,7 @@ final class GpuNames {
             Map.of("a3", "H100", "a3plus", "H100", "a3mega", "H100", "a3ultra", "H200", "g2", "L4", "g4", RTX_MODEL);
 
     private static final Pattern SURCHARGE = Pattern.compile("ebsoptimized|mbps per|unused|reservation:|per reservation"
-            + "|dedicatedres|software ?usage|licens|^commitment|management|\\bemr\\b|premium");
+            + "|dedicatedres|software ?usage|licens|^commitment|management|\\bemr\\b|premium|ai enterprise");
 
     /** GPUs without a name that is known here, as in a dedicated host or another cloud's service. */
     private static final Pattern OTHER = Pattern.compile("gpu|nvidia|hostusage:[pg]\\d|^n[cdv]\\d");
@@ -59,8 +68,13 @@ final class GpuNames {
      *
      * @param model the GPU model, or the instance if its GPUs are unknown; empty for no GPU
      * @param gpus in one unit of the charge; 0 if unknown
+     * @param sharedBy how many units share those GPUs
      */
-    record Named(String model, int gpus, Item item) {
+    record Named(String model, int gpus, int sharedBy, Item item) {
+        Named(String model, int gpus, Item item) {
+            this(model, gpus, 1, item);
+        }
+
         boolean hasHours() {
             return item == Item.INSTANCE || item == Item.GPU;
         }
@@ -81,27 +95,34 @@ final class GpuNames {
     private static Named find(String written) {
         String text = written.toLowerCase(Locale.ROOT).replaceAll("\\h+", " ");
         Matcher instance = AWS.matcher(text);
-        if (instance.find() || instance.usePattern(AZURE).reset().find()) {
+        if (instance.find()
+                || instance.usePattern(AZURE).reset().find()
+                || instance.usePattern(ORACLE).reset().find()) {
             GpuInstance known = INSTANCES.get(key(instance.group()));
             return known == null
                     ? unknown(instance.group())
-                    : new Named(known.model(), known.gpus(), item(text, Item.INSTANCE));
+                    : new Named(known.model(), known.gpus(), known.sharedBy(), item(text, Item.INSTANCE));
         }
         Matcher host = GOOGLE_HOST.matcher(text);
         if (host.find()) {
             String model = MODEL_BY_SERIES.get(key(host.group(1)));
             return model == null ? unknown("A2 cores and memory") : new Named(model, 1, Item.SURCHARGE);
         }
-        if (text.contains(GOOGLE_RTX)) {
-            return new Named(RTX_MODEL, 1, item(text, Item.GPU));
-        }
-        Matcher gpu = GOOGLE.matcher(text);
-        if (!text.contains("gpu") || !gpu.find()) {
+        // Google writes its machine series first, and A2 is also a GPU.
+        String description = text.substring(0, Math.min(text.length(), MAX_DESCRIPTION_CHARS))
+                .replaceFirst("^a2 (?!rental)", "");
+        Optional<String> model = GPU_WORD.matcher(text).find()
+                ? Accelerators.builtIn().namedIn(description.replaceAll("(?<=\\d)x(?=\\d|[a-z]+\\d)", " "))
+                : Optional.empty();
+        if (model.isEmpty()) {
             return unknown(OTHER.matcher(text).find() ? "other machines" : "");
         }
-        String model = key(gpu.group(1)).toUpperCase(Locale.ROOT);
-        boolean isSmallA100 = "A100".equals(model) && !text.contains("80gb");
-        return new Named(isSmallA100 ? "A100SXM40" : model, 1, item(text, Item.GPU));
+        Matcher count = COUNT.matcher(description);
+        int gpus = count.find() ? Integer.parseInt(count.group(count.group(1) == null ? 2 : 1)) : 1;
+        return new Named(
+                SMALL_A100.matcher(text).find() ? "A100SXM40" : model.get(),
+                gpus,
+                item(text, text.contains("nvidia") && gpus == 1 ? Item.GPU : Item.INSTANCE));
     }
 
     private static Named unknown(String what) {

@@ -3,20 +3,19 @@ package org.calx.analytics.internal.bill;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.calx.analytics.internal.bill.CloudBill.GpuUsage;
 import org.calx.analytics.internal.bill.HedgePlan.BilledMonth;
 import org.calx.analytics.internal.bill.HedgePlan.ModelHedge;
 import org.calx.analytics.internal.bill.HedgePlan.PlannedOrder;
@@ -31,7 +30,6 @@ public record Planner(List<Futures> products, YearMonth first, int months, int c
     /** The longest plan. */
     public static final int MAX_MONTHS = 36;
 
-    private static final int RECENT_MONTHS = 3;
     private static final int MIN_CHANGES = 5;
     private static final int MAX_RATIO = 5;
     private static final double MIN_EXPLAINED = 0.8;
@@ -79,17 +77,18 @@ public record Planner(List<Futures> products, YearMonth first, int months, int c
     }
 
     /** Plans the hedge of a bill. */
-    public HedgePlan plan(CloudBill bill) {
+    public HedgePlan plan(CloudBill bill, BillAnswers answers) {
         List<String> notes = new ArrayList<>(bill.notes());
         if (bill.usage().isEmpty()) {
             notes.add("The bill has no charges for GPUs.");
         }
-        List<ModelHedge> hedges = bill.usage().stream()
-                .collect(Collectors.groupingBy(
-                        row -> row.model() + " " + row.currency(), TreeMap::new, Collectors.toList()))
+        List<RecentUse> uses = RecentUse.of(bill, answers);
+        List<ModelHedge> hedges = uses.stream()
+                .collect(
+                        Collectors.groupingBy(use -> use.model + " " + use.currency, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .flatMap(rows -> hedge(bill, rows, notes).stream())
+                .flatMap(accounts -> hedge(bill, accounts, openPrices(bill, accounts.getFirst()), notes).stream())
                 .toList();
         return new HedgePlan(
                 bill.usage().stream()
@@ -97,46 +96,80 @@ public record Planner(List<Futures> products, YearMonth first, int months, int c
                                 row.model(), row.month(), row.currency(), row.hours(), row.cost(), row.price()))
                         .toList(),
                 hedges,
-                products.stream().flatMap(product -> orders(product, hedges)).toList(),
-                notes);
+                products.stream()
+                        .flatMap(product -> orders(product, hedges, uses))
+                        .toList(),
+                notes,
+                uses.stream().map(RecentUse::assumption).toList(),
+                uses.stream()
+                        .flatMap(use -> use.questions().stream())
+                        .distinct()
+                        .toList());
     }
 
-    private Optional<ModelHedge> hedge(CloudBill bill, List<GpuUsage> rows, List<String> notes) {
-        LocalDate recent = bill.lastDay().withDayOfMonth(1).minusMonths(RECENT_MONTHS - 1);
-        LocalDate from = recent.isAfter(bill.firstDay()) ? recent : bill.firstDay();
-        Optional<GpuUsage> sum = rows.stream()
-                .filter(row -> !YearMonth.parse(row.month()).isBefore(YearMonth.from(from)))
-                .reduce(GpuUsage::plus)
-                .filter(total -> total.price().isPresent());
-        if (sum.isEmpty()) {
-            notes.add(rows.getFirst().model() + ": the bill's last three months have no hours, so nothing is hedged.");
+    /** For each hedge of a bill's plan, the mean GPUs of a month whose price no commitment fixes. */
+    public static BiFunction<ModelHedge, YearMonth, BigDecimal> openGpus(CloudBill bill, BillAnswers answers) {
+        List<RecentUse> uses = RecentUse.of(bill, answers);
+        return (hedge, month) -> openGpus(uses, hedge, month);
+    }
+
+    private static BigDecimal openGpus(List<RecentUse> uses, ModelHedge hedge, YearMonth month) {
+        return round(
+                uses.stream()
+                        .filter(use -> use.model.equals(hedge.model()) && use.currency.equals(hedge.currency()))
+                        .mapToDouble(use -> use.openGpus(month))
+                        .sum(),
+                CloudBill.PRICE_DIGITS);
+    }
+
+    /** Credits and commitments do not move with the market, so they would distort the ratio. */
+    private static Map<YearMonth, Double> openPrices(CloudBill bill, RecentUse used) {
+        Map<YearMonth, Double> prices = new TreeMap<>();
+        CloudBill.merge(bill.files().stream()
+                        .flatMap(file -> file.uses().stream())
+                        .filter(use -> !use.committed())
+                        .map(BillExport.ExportedUse::regular)
+                        .filter(row ->
+                                row.model().equals(used.model) && row.currency().equals(used.currency)))
+                .forEach(row ->
+                        row.price().ifPresent(price -> prices.put(YearMonth.parse(row.month()), price.doubleValue())));
+        return prices;
+    }
+
+    private Optional<ModelHedge> hedge(
+            CloudBill bill, List<RecentUse> accounts, Map<YearMonth, Double> prices, List<String> notes) {
+        RecentUse used = accounts.getFirst();
+        Optional<BigDecimal> recentPrice = RecentUse.price(accounts);
+        if (recentPrice.isEmpty()) {
+            notes.add(used.model + ": the bill's last three months have no hours, so nothing is hedged.");
             return Optional.empty();
         }
-        GpuUsage used = sum.get();
-        double gpus = used.hours().doubleValue() / (DAY_HOURS * billedDays(bill, from));
-        Optional<Futures> product = productOf(products, used.model(), used.currency());
-        Map<YearMonth, Double> prices = new TreeMap<>();
-        rows.forEach(
-                row -> row.price().ifPresent(price -> prices.put(YearMonth.parse(row.month()), price.doubleValue())));
-        Optional<Regression> fit = product.filter(each -> each.currency.equals(used.currency()))
+        double[] openHours = plannedMonths()
+                .mapToDouble(month -> hoursOf(month)
+                        * accounts.stream()
+                                .mapToDouble(use -> use.openGpus(month))
+                                .sum())
+                .toArray();
+        Optional<Futures> product = productOf(products, used.model, used.currency);
+        Optional<Regression> fit = product.filter(each -> each.currency.equals(used.currency))
                 .flatMap(each -> regress(prices, each.index));
         note(used, product, fit).ifPresent(notes::add);
-        product.filter(each -> each.currency.equals(used.currency()) && followsPoorly(prices, each.index, fit))
-                .ifPresent(_ -> notes.add(
-                        used.model() + ": the index has not followed your rents." + IndexTracking.ALTERNATIVE));
+        product.filter(each -> each.currency.equals(used.currency) && followsPoorly(prices, each.index, fit))
+                .ifPresent(_ ->
+                        notes.add(used.model + ": the index has not followed your rents." + IndexTracking.ALTERNATIVE));
         double ratio = fit.map(line -> Math.clamp(line.slope(), 0, MAX_RATIO)).orElse(product.isPresent() ? 1.0 : 0);
-        BigDecimal price = used.price().orElseThrow();
-        double hours = gpus * plannedMonths().mapToLong(Planner::hoursOf).sum();
+        BigDecimal price = recentPrice.orElseThrow();
+        double hours = Arrays.stream(openHours).sum();
         return Optional.of(new ModelHedge(
-                used.model(),
-                used.currency(),
+                used.model,
+                used.currency,
                 product.map(Futures::product),
-                round(gpus, CloudBill.PRICE_DIGITS),
+                round(accounts.stream().mapToDouble(RecentUse::gpus).sum(), CloudBill.PRICE_DIGITS),
                 price,
                 round(ratio, CloudBill.PRICE_DIGITS),
                 fit.map(Regression::points).orElse(0),
                 fit.map(line -> round(ratio == 0 ? 0 : line.rSquared(), CloudBill.PRICE_DIGITS)),
-                fit.map(line -> round(line.residual() * gpus * walkHours(YearMonth.from(bill.lastDay())), 2)),
+                fit.map(line -> round(line.residual() * walkHours(openHours, YearMonth.from(bill.lastDay())), 2)),
                 round(hours * price.doubleValue() * BASIS_MOVE, 2)));
     }
 
@@ -149,21 +182,11 @@ public record Planner(List<Futures> products, YearMonth first, int months, int c
                         .isPresent());
     }
 
-    /** A month without any GPUs is taken for one whose bill is missing. */
-    private static long billedDays(CloudBill bill, LocalDate from) {
-        Set<String> billed = bill.usage().stream().map(GpuUsage::month).collect(Collectors.toSet());
-        return Math.max(
-                1,
-                from.datesUntil(bill.lastDay().plusDays(1))
-                        .filter(day -> billed.contains(YearMonth.from(day).toString()))
-                        .count());
-    }
-
-    private static Optional<String> note(GpuUsage used, Optional<Futures> product, Optional<Regression> fit) {
+    private static Optional<String> note(RecentUse used, Optional<Futures> product, Optional<Regression> fit) {
         String text;
         if (product.isEmpty()) {
             text = "no future is listed on this model, so it stays unhedged";
-        } else if (!product.get().currency.equals(used.currency())) {
+        } else if (!product.get().currency.equals(used.currency)) {
             text = "the future is in " + product.get().currency
                     + ", so a ratio of 1 is assumed and the exchange rate stays unhedged";
         } else if (fit.isEmpty()) {
@@ -176,26 +199,28 @@ public record Planner(List<Futures> products, YearMonth first, int months, int c
         } else {
             return Optional.empty();
         }
-        return Optional.of(used.model() + ": " + text + ".");
+        return Optional.of(used.model + ": " + text + ".");
     }
 
     /** The basis is a random walk, so each month's change stays in the price of all planned hours from then on. */
-    private double walkHours(YearMonth lastBilled) {
+    private double walkHours(double[] openHours, YearMonth lastBilled) {
         double squares = 0;
         for (int at = 0; at < months; at++) {
-            double later = plannedMonths().skip(at).mapToLong(Planner::hoursOf).sum();
+            double later = Arrays.stream(openHours).skip(at).sum();
             squares += later * later * (at == 0 ? Math.max(1, lastBilled.until(first, ChronoUnit.MONTHS)) : 1);
         }
         return Math.sqrt(squares);
     }
 
-    private Stream<PlannedOrder> orders(Futures product, List<ModelHedge> hedges) {
-        double gpus = hedges.stream()
-                .filter(hedge -> hedge.product().equals(Optional.of(product.product)))
-                .mapToDouble(hedge -> hedge.gpus().multiply(hedge.ratio()).doubleValue())
-                .sum();
+    private Stream<PlannedOrder> orders(Futures product, List<ModelHedge> hedges, List<RecentUse> uses) {
         return plannedMonths()
                 .map(month -> {
+                    double gpus = hedges.stream()
+                            .filter(hedge -> hedge.product().equals(Optional.of(product.product)))
+                            .mapToDouble(hedge -> openGpus(uses, hedge, month)
+                                    .multiply(hedge.ratio())
+                                    .doubleValue())
+                            .sum();
                     long hours = Math.round(gpus * hoursOf(month) * coverPercent / 100);
                     return new PlannedOrder(
                             product.product,

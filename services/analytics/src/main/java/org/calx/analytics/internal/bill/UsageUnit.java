@@ -27,7 +27,9 @@ record UsageUnit(long seconds, boolean isPerGpu) {
         Duration one;
         if (OTHER.matcher(unit).find()) {
             return Optional.empty();
-        } else if (unit.isEmpty() || unit.contains("hour") || unit.matches("(.*[^a-z])?(h|hrs?)")) {
+        } else if (unit.isEmpty()
+                || unit.matches(".*(hour|stunde|heure|hora|小时|時間|卡时).*")
+                || unit.matches("(.*[^a-z])?(h|hrs?)")) {
             one = Duration.ofHours(1);
         } else if (unit.contains("minute")) {
             one = Duration.ofMinutes(1);
@@ -40,6 +42,6 @@ record UsageUnit(long seconds, boolean isPerGpu) {
         }
         Matcher block = BLOCK.matcher(unit);
         int count = countsBlocks && block.find() ? Integer.parseInt(block.group(1)) : 1;
-        return Optional.of(new UsageUnit(one.toSeconds() * count, unit.contains("gpu")));
+        return Optional.of(new UsageUnit(one.toSeconds() * count, unit.contains("gpu") || unit.contains("卡时")));
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.calx.analytics.internal.bill.BillAnswers;
 import org.calx.analytics.internal.bill.CloudBill;
 import org.calx.analytics.internal.bill.HedgePlan.ModelHedge;
 import org.calx.analytics.internal.bill.Planner;
@@ -112,22 +113,26 @@ final class BookEdits {
     /** Makes an entry for each product and month, with the bills' effective price as its budget. */
     BookSize addPlan(Transaction sql, Caller caller, BookPlan request) {
         BookView view = new BookView(runtime, caller.accountId());
-        CloudBill bill = sum(request.bills());
+        BillAnswers answers = checked(request.answers());
+        CloudBill bill = sum(request.bills(), answers.currency());
         Planner planner = view.planner(bill, request.months(), ALL_PERCENT);
-        List<ModelHedge> hedges = planner.plan(bill).hedges();
+        List<ModelHedge> hedges = planner.plan(bill, answers).hedges();
+        var openGpus = Planner.openGpus(bill, answers);
         List<BookEntry> entries = new ArrayList<>();
         for (String product : view.markets.keySet()) {
-            BigDecimal gpus = BigDecimal.ZERO;
-            BigDecimal hourlyCost = BigDecimal.ZERO;
-            for (ModelHedge hedge : hedges) {
-                if (view.productOf(hedge.model(), hedge.currency()).equals(Optional.of(product))) {
-                    gpus = gpus.add(hedge.gpus());
-                    hourlyCost = hourlyCost.add(hedge.gpus().multiply(hedge.price()));
+            for (YearMonth month : planner.plannedMonths().toList()) {
+                BigDecimal gpus = BigDecimal.ZERO;
+                BigDecimal hourlyCost = BigDecimal.ZERO;
+                for (ModelHedge hedge : hedges) {
+                    if (view.productOf(hedge.model(), hedge.currency()).equals(Optional.of(product))) {
+                        BigDecimal open = openGpus.apply(hedge, month);
+                        gpus = gpus.add(open);
+                        hourlyCost = hourlyCost.add(open.multiply(hedge.price()));
+                    }
                 }
-            }
-            if (hourlyCost.signum() > 0) {
-                BigDecimal price = hourlyCost.divide(gpus, PRICE_DECIMALS, RoundingMode.HALF_EVEN);
-                for (YearMonth month : planner.plannedMonths().toList()) {
+                if (hourlyCost.signum() > 0) {
+                    BigDecimal price = hourlyCost.divide(gpus, PRICE_DECIMALS, RoundingMode.HALF_EVEN);
+
                     BigDecimal hours = gpus.multiply(BigDecimal.valueOf(Planner.hoursOf(month)));
                     entries.add(BookEntry.plain(
                             "bill-" + product + "-" + month, product, ContractType.PLAN, List.of(month), hours, price));
@@ -135,7 +140,9 @@ final class BookEdits {
             }
         }
         if (entries.isEmpty()) {
-            throw ApiException.invalid("bills", "have no recent cost of GPUs that have an index in their currency");
+            throw ApiException.invalid(
+                    "bills",
+                    "have no recent cost of GPUs that still run, have no commitment, and have an index in their currency");
         }
         return store(sql, caller, view, entries);
     }
@@ -179,7 +186,7 @@ final class BookEdits {
     }
 
     BookSize addBills(Transaction sql, Caller caller, BookBills bills) {
-        CloudBill bill = sum(bills.bills());
+        CloudBill bill = sum(bills.bills(), bills.currency());
         claim(sql, caller, BILLS, bills.source());
         Book book = Book.of(sql, caller.accountId());
         if (bill.usage().isEmpty()) {
@@ -226,11 +233,12 @@ final class BookEdits {
     }
 
     /** Adds up bills that a caller has sent. @throws ApiException if no export could have given them */
-    static CloudBill sum(List<CloudBill> bills) {
+    static CloudBill sum(List<CloudBill> bills, Optional<String> currency) {
         for (CloudBill bill : bills) {
             boolean isValid = !bill.lastDay().isBefore(bill.firstDay())
                     && bill.firstDay().getYear() > 0
                     && bill.lastDay().getYear() <= MAX_YEAR
+                    && bill.exports().orElse(List.of()).stream().allMatch(file -> file.fits(bill))
                     && bill.usage().stream()
                             .allMatch(row -> Math.abs((long) row.hours().scale()) <= MAX_DECIMALS
                                     && Math.abs((long) row.cost().scale()) <= MAX_DECIMALS
@@ -241,7 +249,7 @@ final class BookEdits {
             }
         }
         try {
-            return CloudBill.sum(bills, at -> "#" + (at + 1));
+            return CloudBill.sum(CloudBill.inCurrency(bills, currency), at -> "#" + (at + 1));
         } catch (IllegalArgumentException e) {
             throw ApiException.invalid("bills", e.getMessage());
         }
@@ -261,5 +269,13 @@ final class BookEdits {
         }
         runtime.makers().record(sql, caller, kind, id);
         return id;
+    }
+
+    static BillAnswers checked(Optional<BillAnswers> answers) {
+        try {
+            return answers.orElse(BillAnswers.NONE).checked();
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid("answers", e.getMessage());
+        }
     }
 }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.calx.analytics.internal.bill.BillAnswers;
 import org.calx.analytics.internal.bill.CloudBill;
 import org.calx.analytics.internal.bill.Planner;
 import org.calx.service.method.Field;
@@ -27,7 +28,9 @@ public final class BookShapes {
             int months,
 
             @Field(value = "The share of the use to hedge.", unit = "percent", min = 1, max = 100)
-            int coverPercent) {}
+            int coverPercent,
+
+            @Field("Answers to the plan's questions.") Optional<BillAnswers> answers) {}
 
     /** Bills whose use is stored as a plan. */
     public record BookPlan(
@@ -35,7 +38,9 @@ public final class BookShapes {
             List<CloudBill> bills,
 
             @Field(value = "The months to plan, from the next.", min = 1, max = Planner.MAX_MONTHS)
-            int months) {}
+            int months,
+
+            @Field("Answers to the plan's questions.") Optional<BillAnswers> answers) {}
 
     /** Lets its holder upload one bill. */
     public record BillTicket(
@@ -61,7 +66,10 @@ public final class BookShapes {
             String source,
 
             @Field(value = "What the uploads returned.", min = 1, max = MAX_BILLS)
-            List<CloudBill> bills) {}
+            List<CloudBill> bills,
+
+            @Field(value = "The currency of the bills that state none.", min = 3, max = 3)
+            Optional<String> currency) {}
 
     /** The size of a book. */
     public record BookSize(

@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import org.calx.analytics.internal.bill.BillAnswers;
 import org.calx.analytics.internal.bill.CloudBill;
 import org.calx.analytics.internal.bill.HedgePlan;
 import org.calx.analytics.internal.bill.IndexTracking;
@@ -95,6 +96,7 @@ public final class Desk {
                 List.of(new CloudBill.GpuUsage(
                         "H100", "2026-10", "USD", new BigDecimal("5952"), new BigDecimal("40949.76"))),
                 List.of(),
+                Optional.empty(),
                 Optional.empty()));
         declareQueries(api, methods, bills);
         declareCommands(methods, new BookEdits(runtime, api), bills);
@@ -119,8 +121,8 @@ public final class Desk {
                         "plan_hedge",
                         Access.READ,
                         "Returns the futures that hedge the GPUs of cloud bills.",
-                        new PlanRequest(bills, 6, 100),
-                        new HedgePlan(List.of(), List.of(), List.of(), List.of())),
+                        new PlanRequest(bills, 6, 100, Optional.empty()),
+                        new HedgePlan(List.of(), List.of(), List.of(), List.of(), List.of(), List.of())),
                 this::plan);
         methods.stored(
                 query(
@@ -167,7 +169,7 @@ public final class Desk {
                                 "add_plan_to_book",
                                 Access.TRADE,
                                 "Stores the recent use and price of cloud bills as the plan of the coming months.",
-                                new BookPlan(bills, 6),
+                                new BookPlan(bills, 6, Optional.empty()),
                                 size)
                         .errors(ServiceErrors.NOT_ALLOWED, ServiceErrors.LIMIT_REACHED),
                 edits::addPlan);
@@ -189,17 +191,18 @@ public final class Desk {
                                 "add_bills_to_book",
                                 Access.TRADE,
                                 "Stores actual costs for the report.",
-                                new BookBills("aws", bills),
+                                new BookBills("aws", bills, Optional.empty()),
                                 size)
                         .errors(ServiceErrors.NOT_ALLOWED, ServiceErrors.LIMIT_REACHED),
                 edits::addBills);
     }
 
     private HedgePlan plan(Caller caller, PlanRequest request) {
-        CloudBill bill = BookEdits.sum(request.bills());
+        BillAnswers answers = BookEdits.checked(request.answers());
+        CloudBill bill = BookEdits.sum(request.bills(), answers.currency());
         HedgePlan plan = new BookView(runtime, caller.accountId())
                 .planner(bill, request.months(), request.coverPercent())
-                .plan(bill);
+                .plan(bill, answers);
         return plan.withWarnings(plan.products().stream()
                 .map(product -> tracking.apply(product, caller.accountId()))
                 .toList());

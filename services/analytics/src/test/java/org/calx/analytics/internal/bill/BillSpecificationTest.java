@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -189,7 +190,7 @@ class BillSpecificationTest {
         for (String day : List.of("20", "02", "01")) {
             files.add(write(CUR + "2026-10-" + day + "T00:00:00Z,Usage,BoxUsage:p5.48xlarge,1,55,i-1"));
         }
-        assertThat(BillReader.readPeriods(files))
+        assertThat(BillReader.readPeriods(files, Optional.empty()))
                 .map(bill -> bill.firstDay() + " " + bill.lastDay() + " " + BillTest.rows(bill))
                 .containsExactly(
                         "2026-10-01 2026-10-02 [H100 USD 2026-10 16 110]",

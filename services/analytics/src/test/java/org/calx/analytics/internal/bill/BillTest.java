@@ -51,7 +51,7 @@ class BillTest {
 
     private static HedgePlan plan(CloudBill bill, Map<YearMonth, Double> index) {
         var futures = new Planner.Futures("H100", "H100", "USD", 730, index, _ -> Optional.empty());
-        return new Planner(List.of(futures), YearMonth.of(2026, 11), 1, 100).plan(bill);
+        return new Planner(List.of(futures), YearMonth.of(2026, 11), 1, 100).plan(bill, BillAnswers.NONE);
     }
 
     @Test

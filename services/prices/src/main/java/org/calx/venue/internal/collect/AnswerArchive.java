@@ -38,7 +38,7 @@ public final class AnswerArchive {
     private static final String RECEIPTS = "receipts.jsonl";
 
     /** Rises when an answer would give other rows than before. */
-    static final int READER_VERSION = 2;
+    static final int READER_VERSION = 3;
 
     /** @param sha256 of the body as it arrived; null if none did @param fault why none did */
     record Entry(String url, int status, String sha256, String fault) {}
@@ -103,7 +103,7 @@ public final class AnswerArchive {
         }
         Batch batch;
         try {
-            batch = Batch.collect(settings, url -> keep(source, url, entries), day, reader < READER_VERSION);
+            batch = Batch.collect(settings, url -> keep(source, url, entries), day, reader);
         } catch (SourceException e) {
             append(new Receipt(
                     now.toString(),
@@ -190,7 +190,7 @@ public final class AnswerArchive {
                         settings,
                         url -> archived(receipt, url),
                         LocalDate.parse(receipt.day()),
-                        receipt.readerVersion() < READER_VERSION);
+                        receipt.readerVersion());
                 new CollectedFiles(prices, settings)
                         .merge(batch.lines(), ZonedDateTime.parse(receipt.time()), receipt.keptThrough());
                 count++;

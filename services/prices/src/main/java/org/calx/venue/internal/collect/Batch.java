@@ -53,13 +53,13 @@ final class Batch {
     private final List<Observation> observations = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final DroppedRows dropped = new DroppedRows();
-    private final boolean isLegacy;
+    private final int readerVersion;
     private String firstRejection;
 
-    private Batch(CollectorSettings settings, LocalDate today, boolean isLegacy) {
-        this.isLegacy = isLegacy;
-        if (isLegacy) {
-            notes.add("it has the outdated reader 1; docs/operating/collectors.md explains reader = 2");
+    private Batch(CollectorSettings settings, LocalDate today, int readerVersion) {
+        this.readerVersion = readerVersion;
+        if (isLegacy()) {
+            notes.add("it has the outdated reader 1; docs/operating/collectors.md explains reader = 3");
         }
         this.settings = settings;
         this.today = today;
@@ -67,18 +67,18 @@ final class Batch {
 
     /** Asks the source, or the archive, for one day. @throws SourceException if no row can be used */
     static Batch collect(CollectorSettings settings, Fetcher fetcher, LocalDate day) {
-        return collect(settings, fetcher, day, false);
+        return collect(settings, fetcher, day, AnswerArchive.READER_VERSION);
     }
 
-    /** With {@code isLegacy}, reads the answer as the first version of the readers did, so that it gives the same rows. */
-    static Batch collect(CollectorSettings settings, Fetcher fetcher, LocalDate day, boolean isLegacy) {
-        Batch batch = new Batch(settings, day, isLegacy);
+    /** Reads the answer as one version of the readers did, so that it gives the same rows. */
+    static Batch collect(CollectorSettings settings, Fetcher fetcher, LocalDate day, int readerVersion) {
+        Batch batch = new Batch(settings, day, readerVersion);
         Answers answers = new Answers(fetcher);
         String url = settings.url.replace(CollectorSettings.DATE, day.toString());
         try {
             switch (settings.source) {
                 case GPURENTALPRICES -> {
-                    if (isLegacy) {
+                    if (batch.isLegacy()) {
                         Catalogues.rentalPrices(answers, url, batch);
                     } else {
                         RentalFeed.read(answers, url, batch);
@@ -121,7 +121,12 @@ final class Batch {
     }
 
     boolean isLegacy() {
-        return isLegacy;
+        return readerVersion == 1;
+    }
+
+    /** Whether descriptions are looked up in the catalogue of models. */
+    boolean usesCatalogue() {
+        return readerVersion > 2;
     }
 
     DroppedRows dropped() {
@@ -179,7 +184,7 @@ final class Batch {
                 })
                 .warningTo(warning -> notes.add(warning.substring(warning.indexOf(": ") + 2)));
         List<Observation> read = new ArrayList<>();
-        ObservationReader.readText(file, text, !isLegacy, log, read::add);
+        ObservationReader.readText(file, text, !isLegacy(), log, read::add);
         for (Observation row : read) {
             if (row.epochDay() > today.toEpochDay()) {
                 dropped.skip("dated in the future", place.apply(row.row()));

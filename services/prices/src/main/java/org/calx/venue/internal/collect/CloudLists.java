@@ -6,9 +6,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.calx.table.internal.Accelerators;
 import org.calx.table.internal.GpuInstance;
 import tools.jackson.databind.JsonNode;
 
@@ -30,6 +32,8 @@ final class CloudLists {
     private static final Pattern ORACLE_GPU =
             Pattern.compile("(?:.* - )?Compute +- GPU - (E3|[A-Z]+\\d{2,}[A-Z]?)(?: - v2)?");
 
+    private static final Pattern ORACLE_COMPUTE =
+            Pattern.compile("(?:(?:OCI|Oracle Cloud Infrastructure)\\W+)?Compute\\W+GPU\\W+[\\w ]+");
     private static final Pattern AWS_GPU_FAMILY = Pattern.compile("(p|gr?)\\d.*");
     private static final String UNKNOWN_INSTANCE = "unknown instance";
 
@@ -137,7 +141,11 @@ final class CloudLists {
             // The spaces around its hyphens vary, as in "OCI- Compute".
             Matcher name =
                     ORACLE_GPU.matcher(batch.isLegacy() ? written : written.replaceAll("\\h*\\p{Pd}\\h*", " - "));
-            if (!name.matches()) {
+            Optional<String> listed =
+                    batch.usesCatalogue() && ORACLE_COMPUTE.matcher(written).matches()
+                            ? Accelerators.builtIn().namedIn(written)
+                            : Optional.empty();
+            if (!name.matches() && listed.isEmpty()) {
                 if ("GPU Per Hour".equalsIgnoreCase(item.path("metricName").asString(""))) {
                     batch.dropped().skip("no known GPU", written);
                 }
@@ -148,7 +156,7 @@ final class CloudLists {
                 continue;
             }
             // E3 is the shape BM.GPU4.8.
-            String model = "E3".equals(name.group(1)) ? "A100SXM40" : name.group(1);
+            String model = listed.orElseGet(() -> "E3".equals(name.group(1)) ? "A100SXM40" : name.group(1));
             for (JsonNode currency : Answers.list(item, "currencyCodeLocalizations")) {
                 for (JsonNode price : Answers.list(currency, "prices")) {
                     if ("USD".equals(Answers.cell(currency, "currencyCode"))

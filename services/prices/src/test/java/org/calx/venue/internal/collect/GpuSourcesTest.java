@@ -227,4 +227,14 @@ class GpuSourcesTest extends CollectorCase {
                 .startsWith("café UNITED")
                 .endsWith(" H100 1 on-demand 2.5");
     }
+
+    @Test
+    void oraclesNamesOfSeveralWordsCountFromReaderThree() throws IOException {
+        Fetcher list = answer("""
+        {'items': [{'displayName': 'OCI - Compute - GPU - RTX PRO 6000', 'metricName': 'GPU Per Hour', 'currencyCodeLocalizations':
+          [{'currencyCode': 'USD', 'prices': [{'model': 'PAY_AS_YOU_GO', 'value': 4}]}]}]}""");
+        CollectorSettings oracle = settings("source = oracle, url = \"@\"");
+        assertThat(offers(Batch.collect(oracle, list, MONDAY))).containsExactly("oracle  RTXPRO6000 1 on-demand 4");
+        assertThatThrownBy(() -> Batch.collect(oracle, list, MONDAY, 2)).isInstanceOf(SourceException.class);
+    }
 }

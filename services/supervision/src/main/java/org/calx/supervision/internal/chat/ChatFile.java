@@ -89,7 +89,7 @@ public record ChatFile(Format format, String sha256, List<ChatMessage> messages)
 
     private static Format readZip(ChatSource source, byte[] bytes) throws IOException {
         Map<String, byte[]> files = unzip(source, bytes);
-        if (files.containsKey("xl/workbook.xml")) {
+        if (files.containsKey("xl/workbook.xml") || files.containsKey("_rels/.rels")) {
             ChatTable.read(source, text(source, bytes));
             return Format.TABLE;
         } else if (files.keySet().stream().anyMatch(SlackExport::isDayFile)) {

@@ -1,6 +1,7 @@
 package org.calx.supervision.internal.chat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.calx.supervision.internal.chat.ChatMessage.Named;
@@ -23,13 +24,18 @@ final class ChatTable {
     private static final List<String> CONVERSATION =
             List.of("conversation", "chat", "channel", "会话", "会话名称", "群名称", "群聊名称", "聊天对象");
 
+    private static final List<String> IS_OWN =
+            List.of("issender", "issend", "isself", "isfromme", "fromme", "是否发送", "是否自己发送");
+    private static final List<String> OTHER_SIDE = List.of("strtalker", "talker", "remark", "备注", "talkerid");
+
     private ChatTable() {}
 
     static void read(ChatSource source, String content) {
         TableRows table = TableRows.ofText(source.name, content);
         int date = place(table, DATE);
         int time = place(table, TIME) < 0 && date >= 0 ? date : needed(table, TIME, "time");
-        int speaker = needed(table, SPEAKER, "speaker");
+        int own = place(table, IS_OWN);
+        int speaker = own >= 0 ? place(table, SPEAKER) : needed(table, SPEAKER, "speaker");
         int text = needed(table, TEXT, "text");
         int nickname = place(table, NICKNAME);
         int chat = place(table, CONVERSATION);
@@ -38,7 +44,16 @@ final class ChatTable {
         }
         Named given = chat < 0 ? source.givenConversation("table", Optional.empty()) : null;
         List<Row> rows = new ArrayList<>();
-        for (Row row = table.next(); row != null && rows.size() <= ChatFile.MAX_MESSAGES; row = table.next()) {
+        for (Row row = table.nextOfAnyWidth();
+                row != null && rows.size() <= ChatFile.MAX_MESSAGES;
+                row = table.nextOfAnyWidth()) {
+            // Exporters leave out the names at a row's end, but a row without its message or side was cut.
+            int lastNeeded = Collections.max(List.of(date, time, text, chat, own >= 0 ? own : speaker));
+            if (row.cells().length <= lastNeeded
+                    || row.cells().length > table.columns().size()) {
+                throw row.fault("has " + row.cells().length + " columns, the header has "
+                        + table.columns().size());
+            }
             rows.add(row);
         }
         List<String> written = rows.stream().map(row -> timeOf(row, date, time)).toList();
@@ -46,11 +61,10 @@ final class ChatTable {
         for (int at = 0; at < rows.size(); at++) {
             Row row = rows.get(at);
             String[] cells = row.cells();
+            String name = cell(row, speaker).isEmpty() ? unnamed(table, row, own, nickname) : cells[speaker];
             Named conversation = chat < 0 ? given : source.byName("table", cells[chat]);
-            Named sender =
-                    source.byName(conversation.key(), cells[speaker].isEmpty() ? "Unnamed speaker" : cells[speaker]);
-            boolean hasNickname =
-                    nickname >= 0 && !cells[nickname].isEmpty() && !cells[nickname].equals(cells[speaker]);
+            Named sender = source.byName(conversation.key(), name);
+            boolean hasNickname = !cell(row, nickname).isEmpty() && !cells[nickname].equals(name);
             long timeMs = times.epochMs(row.line(), written.get(at));
             source.addNumbered(
                     row.line(),
@@ -89,5 +103,26 @@ final class ChatTable {
                             + column + ", which can be named " + String.join(", ", names));
         }
         return place;
+    }
+
+    private static String cell(Row row, int place) {
+        return place < 0 || place >= row.cells().length ? "" : row.cells()[place];
+    }
+
+    /** Keeps speakers apart by whatever else the row says about them. */
+    private static String unnamed(TableRows table, Row row, int own, int nickname) {
+        boolean hasSide = !cell(row, own).isEmpty();
+        if (hasSide && row.truth(own)) {
+            return "Owner of the export";
+        }
+        if (!cell(row, nickname).isEmpty()) {
+            return cell(row, nickname);
+        }
+        String other = OTHER_SIDE.stream()
+                .map(name -> cell(row, table.columns().place(name)))
+                .filter(id -> !id.isEmpty())
+                .findFirst()
+                .orElse("");
+        return hasSide ? ("Contact " + other).strip() : "Unnamed speaker";
     }
 }

@@ -287,4 +287,12 @@ class ChatFileTest {
         }
         return text.toString();
     }
+
+    @Test
+    void weChatsSidesStayApartWithoutNames() {
+        String header = "TalkerId,IsSender,CreateTime,StrContent,NickName,Sender\n";
+        assertThat(read(header + "4,1,1784034000,buy,,\n4,0,1784034005,no\n", BERLIN))
+                .containsExactly("2026-07-14T13:00:00Z|Owner of the export|buy", "2026-07-14T13:00:05Z|Contact 4|no");
+        assertRejected(header + "4,1,1784034000\n", BERLIN, "has 3 columns");
+    }
 }

@@ -8,7 +8,9 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +21,12 @@ import org.calx.acceptance.simulator.venue.story.Journal;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.analytics.internal.bill.BillAnswers;
+import org.calx.analytics.internal.bill.BillReader;
+import org.calx.analytics.internal.bill.HedgePlan;
+import org.calx.analytics.internal.bill.Planner;
+import org.calx.app.CsvText;
+import org.calx.grid.money.Focus;
 import org.calx.index.input.ObservationCsv;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -134,6 +142,34 @@ class RisingRentsTest {
         assertThat(index().get("index_price").asDouble()).isEqualTo(2.5);
         // It has paid for 32 hours at 3.00. As the deciding vote, it would have gained 71,540.
         assertThat(pusher.money("equity").subtract(before).doubleValue()).isCloseTo(-96, within(1.0));
+    }
+
+    @Test
+    void aPlanReadsTheVenuesOwnBill() {
+        hedge(4);
+        Customer committed = customer("committed");
+        rent(committed, 8, 12 * 24);
+        // The bill has hours once they are paid.
+        moveTo(2, 21);
+        HedgePlan.PlanAssumption open = plan(renters.getFirst()).assumptions().getFirst();
+        assertThat(open.model() + " " + open.currency()).isEqualTo("H100 USD");
+        assertThat(open.price().orElseThrow()).isEqualByComparingTo("2.50");
+        assertThat(open.committedGpus()).isZero();
+        assertThat(plan(renters.getFirst()).usage().getFirst().hours())
+                .as("four GPUs for eight hours")
+                .isEqualByComparingTo("32");
+        assertThat(plan(committed).assumptions().getFirst().committedUntil()).contains(FIRST.plusDays(12));
+    }
+
+    private HedgePlan plan(Customer customer) {
+        List<String> lines = new ArrayList<>(List.of(CsvText.line(Focus.COLUMNS)));
+        for (JsonNode row : customer.api().readAll("private/grid.get_bill", "rows", "'month': '2026-08'")) {
+            lines.add(CsvText.line(Focus.COLUMNS.stream()
+                    .map(column -> row.get(column).asString())
+                    .toList()));
+        }
+        return new Planner(List.of(), YearMonth.of(2026, 10), 1, 100)
+                .plan(BillReader.read(world.setup().write("own.csv", String.join("\n", lines))), BillAnswers.NONE);
     }
 
     @Test
