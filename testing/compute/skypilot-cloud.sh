@@ -64,9 +64,18 @@ prints() {
 }
 refuses() { prints "$1" bash -c '! "$@"' refused: "${@:2}"; }
 has_state() { holds private/grid.get_instances "map(.state) - [\"deleted\"] == $1"; }
+# The server's workers can outlive a SIGTERM. The rig's stop reads the script's status.
+stop_all() {
+  local status=$?
+  set +e
+  kill -KILL -- "-$server"
+  (exit $status)
+  stop
+}
 start_server() {
   start job setsid "${buyer[@]}" sky api start --foreground
   server=${daemons[0]}
+  trap stop_all EXIT
   await curl -f "http://127.0.0.1:$((port + 2))/api/health"
 }
 
