@@ -5,7 +5,6 @@ import static org.calx.service.ServiceMethods.query;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -119,42 +118,12 @@ record Closures(OwnAccess access, Proofs proofs, Peers peers) {
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining(", ")));
         }
-        Users.User closer = proofs.change(caller, CLOSE_ACCOUNT, proof, (_, user) -> user);
-        Map<String, String> papers = lastPapers(caller.accountId(), closer);
-        access.context.sendAndWait(client -> client.setAccountStatus(caller.accountId(), AccountStatus.CLOSED));
-        return access.context.transactAndWait(transaction -> {
-            for (Users.User user : access.users.ofAccount(transaction, caller.accountId())) {
-                Map<String, String> files =
-                        (user.scopes() & ApiKey.MANAGE) != 0 && UserNotices.isConfirmed(transaction, user)
-                                ? papers
-                                : Map.of();
-                access.mail.send(
-                        transaction,
-                        user.username(),
-                        new SecurityMail.Content(SecurityLetter.CLOSED, closer.username(), "", 0, files));
-            }
-            return "ok";
+        proofs.change(caller, CLOSE_ACCOUNT, proof, (transaction, user) -> {
+            ClosingLetters.announce(transaction, user);
+            return user;
         });
-    }
-
-    /** Has all that is still open invoiced, and returns the files by name. The account stays open unless every service answers. */
-    private Map<String, String> lastPapers(int accountId, Users.User closer) {
-        Letters.Language language = access.context
-                .transactAndWait(transaction -> UserNotices.language(transaction, closer.id()))
-                .orElse(Letters.Language.EN);
-        TaxFacts.Leaver leaver = new TaxFacts.Leaver(accountId, language.name().toLowerCase(Locale.ROOT));
-        Map<String, String> files = new TreeMap<>();
-        for (var service : peers.papers) {
-            service.await(leaver)
-                    .orElseThrow(() ->
-                            ApiError.SERVICE_UNAVAILABLE.because("the last invoices cannot be issued now; try again"))
-                    .documents()
-                    .forEach(paper -> {
-                        files.put(paper.number() + ".html", paper.html());
-                        paper.ubl().ifPresent(ubl -> files.put(paper.number() + ".xml", ubl));
-                    });
-        }
-        return files;
+        access.context.sendAndWait(client -> client.setAccountStatus(caller.accountId(), AccountStatus.CLOSED));
+        return "ok";
     }
 
     private List<Obligation> obligations(Caller caller) {

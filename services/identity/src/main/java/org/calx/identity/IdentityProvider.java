@@ -93,7 +93,7 @@ public final class IdentityProvider implements ServiceProvider {
                 UserNotices.MIGRATION,
                 Teams.MIGRATION,
                 Leavers.MIGRATION + Founders.MIGRATION,
-                Payouts.MIGRATION);
+                Payouts.MIGRATION + ClosingLetters.MIGRATION);
     }
 
     @Override

@@ -39,6 +39,7 @@ final class IdentityService implements Service {
     private final Openings openings;
     private final DeviceLogins deviceLogins;
     private final Payouts payouts;
+    private final ClosingLetters closingLetters;
     private LocalDate paidDate;
     private long prunedMs;
     private boolean isSweepDue;
@@ -63,6 +64,7 @@ final class IdentityService implements Service {
         openings = new Openings(context, users, customers, new AccountRows(context));
         OwnAccess access = new OwnAccess(context, users, sessions, letters, openings);
         access.declare(api, confirmations, peers);
+        closingLetters = new ClosingLetters(access, peers.papers());
         sessions.declare(api);
         bankAccounts.declare(api);
         payouts = new Payouts(context, bankAccounts);
@@ -105,6 +107,7 @@ final class IdentityService implements Service {
     public void onActive() {
         context.openVault();
         letters.queue.onActive();
+        closingLetters.onActive();
     }
 
     @Override
@@ -139,7 +142,7 @@ final class IdentityService implements Service {
 
     @Override
     public int doWork(long nowNs) {
-        return letters.queue.doWork() + tidy() + payOut();
+        return letters.queue.doWork() + tidy() + payOut() + closingLetters.doWork(nowNs);
     }
 
     private int payOut() {
@@ -209,6 +212,7 @@ final class IdentityService implements Service {
             standings.onKey(transaction, key);
         } else if (event instanceof ExchangeEvent.AccountStatusSet set && set.status() == AccountStatus.CLOSED) {
             transaction.update("DELETE FROM confirmation WHERE account = ? AND invited_by <> 0", set.accountId());
+            closingLetters.onClosed(transaction, set.accountId());
         }
     }
 }

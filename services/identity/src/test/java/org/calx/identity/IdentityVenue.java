@@ -16,8 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
@@ -71,6 +74,8 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
     final List<UserBudget> budgets = new CopyOnWriteArrayList<>();
     volatile boolean isGridUp = true;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+    final Set<Integer> invoiced = ConcurrentHashMap.newKeySet();
+    final AtomicBoolean failsNextPapers = new AtomicBoolean();
     private final List<AutoCloseable> open = new ArrayList<>();
     private final ExchangeClient gatewayClient = new SequencedClient(GATEWAY, 1, logged(), exchange.feed(0));
     private final GatewayServer gateway;
@@ -113,7 +118,7 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
                 clock,
                 Optional.of(new FactClient<>(SharedFacts.USER_BUDGET, this::setBudget)),
                 new Closures.Peers(
-                        Map.of(), List.of(new FactClient<>(TaxFacts.LAST_PAPERS.getFirst(), (_, _) -> lastPapers()))));
+                        Map.of(), List.of(new FactClient<>(TaxFacts.LAST_PAPERS.getFirst(), (_, leaver) -> lastPapers(leaver)))));
         runtime.start(service, store);
         thread = Thread.ofPlatform().start(() -> {
             while (!stopping) {
@@ -278,7 +283,10 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
         super.close();
     }
 
-    private static CompletableFuture<JsonNode> lastPapers() {
+    private CompletableFuture<JsonNode> lastPapers(JsonNode leaver) {
+        if (failsNextPapers.getAndSet(false)) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the compute market is down"));
+        }
         TaxFacts.Document invoice = new TaxFacts.Document(
                 "RENT-000001",
                 "Invoice",
@@ -289,6 +297,6 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
                 BigDecimal.TEN,
                 "<p>Größe</p>",
                 Optional.of("<Invoice/>"));
-        return CompletableFuture.completedFuture(ApiJson.MAPPER.valueToTree(new TaxFacts.Documents(List.of(invoice))));
+        return CompletableFuture.completedFuture(ApiJson.MAPPER.valueToTree(new TaxFacts.Documents(invoiced.contains(leaver.get("account_id").asInt()) ? List.of(invoice) : List.of())));
     }
 }

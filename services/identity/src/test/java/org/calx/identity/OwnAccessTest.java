@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.calx.identity.IdentityVenue.Person;
+import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.Poll;
@@ -177,6 +178,7 @@ class OwnAccessTest {
     @Test
     void anAdminClosesTheAccountOnceItsCashHasLeft() {
         int account = openAccount("Leaving");
+        venue.invoiced.add(account);
         Person admin = venue.person("leaving@lab.example", "admin", account);
         Person trader = venue.person("staying@lab.example", "trader", account);
         TestClient client = venue.client(admin.session());
@@ -203,6 +205,18 @@ class OwnAccessTest {
                         .at("/0/status")
                         .asString())
                 .isEqualTo("closed");
+    }
+
+    @Test
+    void anOperatorsClosingMailsTheLastInvoicesOnceTheirServiceAnswers() {
+        int account = openAccount("Dismissed");
+        Person admin = venue.person("dismissed@lab.example", "admin", account);
+        venue.invoiced.add(account);
+        venue.failsNextPapers.set(true);
+
+        venue.done(venue.operator.setAccountStatus(account, AccountStatus.CLOSED));
+
+        assertThat(stage.mailed(admin.name(), "is closed").text()).contains("RENT-000001.xml: <Invoice/>");
     }
 
     private static void awaitObligations(TestClient client, String expected) {
