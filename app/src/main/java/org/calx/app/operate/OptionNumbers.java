@@ -35,16 +35,10 @@ public final class OptionNumbers {
         return micros(option, amount);
     }
 
-    /**
-     * Returns an amount in micros that goes through a bank.
-     *
-     * @throws UserError if it has a fraction of a minor unit
-     */
+    /** Returns an amount in micros that goes through a bank, and warns of a fraction of a minor unit. */
     static long bankMicros(String option, Currency currency, long micros) {
         if (micros % currency.minorUnitMicros() != 0) {
-            throw new UserError(
-                    ExitCode.USAGE,
-                    option + " must be whole cents, since no bank moves " + money(micros) + " " + currency);
+            System.err.println("calx: " + option + " is not in whole cents, so no bank statement will match " + money(micros) + " " + currency);
         }
         return micros;
     }

@@ -6,7 +6,6 @@ import org.calx.app.ExitCode;
 import org.calx.app.operate.OperatorOptions.Reply;
 import org.calx.model.Currency;
 import org.calx.model.OperatorCommand;
-import org.calx.model.ProtocolVersion;
 import org.calx.venue.CommandJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,16 +41,12 @@ final class SubmitCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         OperatorCommand command = CommandJson.read(name, values);
-        return venue.run(operator -> {
-            // Before this version, only a withdrawal of the last fraction lets an account close.
-            if (operator.venue().venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number()) {
-                requireWholeCents(command);
-            }
-            return OperatorOptions.submit(operator, command, new Reply(name + " done", Map.of("done", 1)));
-        });
+        warnOfFractions(command);
+        return venue.run(
+                operator -> OperatorOptions.submit(operator, command, new Reply(name + " done", Map.of("done", 1))));
     }
 
-    private static void requireWholeCents(OperatorCommand command) {
+    private static void warnOfFractions(OperatorCommand command) {
         String field = "amountMicros";
         switch (command) {
             case OperatorCommand.Withdraw c -> OptionNumbers.bankMicros(field, c.currency(), c.amountMicros());

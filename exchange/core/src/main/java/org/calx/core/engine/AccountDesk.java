@@ -219,11 +219,10 @@ public final class AccountDesk {
     /** Asks to have money paid out, which is held back at once. */
     public void requestWithdrawal(
             CommandHeader header, int accountId, Currency currency, long amountMicros, String address) {
+        long micros = outflows.payableMicros(currency, amountMicros);
         if (envelope.beginOwnOrGranted(header, accountId, Privilege.REQUEST_WITHDRAWAL)
-                && passes(outflows.checkBankAmount(currency, amountMicros))
-                && passes(access.checkMoneyOut(accountId, currency, amountMicros))) {
-            end.finish(
-                    payments.request(accountId, currency, amountMicros, address, envelope.nowNs()), payments.lastId());
+                && passes(access.checkMoneyOut(accountId, currency, micros))) {
+            end.finish(payments.request(accountId, currency, micros, address, envelope.nowNs()), payments.lastId());
         }
     }
 

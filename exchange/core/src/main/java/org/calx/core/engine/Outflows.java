@@ -26,7 +26,6 @@ record Outflows(Venue venue) {
         }
         return switch (command) {
             case OperatorCommand.Withdraw c -> check(c.accountId(), c.currency(), c.amountMicros());
-            case OperatorCommand.BookDeposit c -> checkBankAmount(c.currency(), c.amountMicros());
             case WithdrawCollateral c -> check(c.accountId(), null, 0);
             case OperatorCommand.SettleWithdrawal c when isRelease(c) -> checkDebts(c.accountId(), null, 0);
             case AssignAccount c -> checkAssignment(c);
@@ -38,13 +37,11 @@ record Outflows(Venue venue) {
         };
     }
 
-    /** From protocol version 14, rejects an amount that no bank can move. */
-    RejectReason checkBankAmount(Currency currency, long amountMicros) {
-        return venue.protocol.has(ProtocolVersion.KEPT_PROMISES)
-                        && currency != null
-                        && amountMicros % currency.minorUnitMicros() != 0
-                ? RejectReason.INVALID_PARAMETER
-                : RejectReason.NONE;
+    /** What a bank can pay of an amount: from protocol version 14, its whole minor units. */
+    long payableMicros(Currency currency, long amountMicros) {
+        return venue.protocol.has(ProtocolVersion.KEPT_PROMISES) && currency != null && amountMicros > 0
+                ? currency.floorToMinorUnit(amountMicros)
+                : amountMicros;
     }
 
     /** Why the status or kill switch of its account forbids a payout, or {@link RejectReason#NONE}. */

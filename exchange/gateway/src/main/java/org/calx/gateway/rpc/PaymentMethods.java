@@ -50,8 +50,10 @@ final class PaymentMethods {
 
     private CompletionStage<JsonNode> withdraw(Call call, Destinations destinations) {
         Currency currency = currency(call);
-        long amountMicros = currency.floorToMinorUnit(amountMicros(call.params()));
-        if (amountMicros == 0) {
+        long amountMicros = amountMicros(call.params());
+        // The exchange rounds down from this version. Before it, an account closes only after withdrawing its last fraction.
+        if (amountMicros < currency.minorUnitMicros()
+                && context.mirror().venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number()) {
             throw RpcException.ofParam(
                     ErrorCode.INVALID_AMOUNT, AMOUNT, "must be at least 0.01, since banks pay whole cents");
         }

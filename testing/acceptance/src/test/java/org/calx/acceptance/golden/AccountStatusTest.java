@@ -53,13 +53,14 @@ class AccountStatusTest {
                 operator: withdraw eve 0.01 USD
                 operator: close eve
                 ida: request-withdrawal 1.005 USD to bank
-                operator: book-deposit ida 1.005 CNY entry A on 2026-11-02
+                ida: request-withdrawal 0.005 USD to bank
                 """;
         Played played = play(story);
 
         assertThat(played.reasons())
-                .containsExactly("ACCOUNT_NOT_EMPTY", "NONE", "NONE", "INVALID_PARAMETER", "INVALID_PARAMETER");
-        assertThat(played.fields("posted", "kind")).containsExactly("WITHDRAWAL", "ROUNDING", "ROUNDING");
+                .containsExactly("ACCOUNT_NOT_EMPTY", "NONE", "NONE", "NONE", "INVALID_PARAMETER");
+        assertThat(played.fields("posted", "kind")).containsExactly("WITHDRAWAL", "ROUNDING", "ROUNDING", "WITHDRAWAL");
+        assertThat(played.fields("posted", "amount")).last().isEqualTo("1.00");
         assertThat(play(ProtocolVersion.THIN_VENUE, story).reasons())
                 .containsExactly("ACCOUNT_NOT_EMPTY", "NONE", "ACCOUNT_NOT_EMPTY", "NONE", "NONE");
     }

@@ -246,8 +246,7 @@ class OneRequirementTest {
         operate(
                 "submit",
                 "Withdraw",
-                "{\"accountId\": 1, \"currency\": \"USD\", \"amountMicros\": %d}"
-                        .formatted(Math.round(amount * 1e6) / 10_000 * 10_000));
+                "{\"accountId\": 1, \"currency\": \"USD\", \"amountMicros\": %d}".formatted(Math.round(amount * 1e6)));
     }
 
     private void fix(double price) {
