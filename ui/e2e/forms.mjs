@@ -3,13 +3,14 @@
  *
  *   node e2e/forms.mjs STAGE [--matrix] [--shots FOLDER] [STORY...]
  *
- * The stories `stranger` and `treasurer` need a stage of their own, and are played only by name.
+ * The stories `billing`, `stranger` and `treasurer` need a stage of their own, and are played only by name.
  * With --matrix, each screen is checked in both languages and themes at three widths.
  */
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { openBrowser } from './browser.mjs';
 import * as access from './forms/access.mjs';
+import { billing } from './forms/billing.mjs';
 import { broker, exercise } from './forms/broker.mjs';
 import * as compute from './forms/compute.mjs';
 import * as desk from './forms/desk.mjs';
@@ -51,7 +52,7 @@ const user = createUser(await context.newPage(), stage.url, options);
 for (const name of named.length > 0 ? named : Object.keys(STORIES)) {
   const known = user.faults.length;
   try {
-    await { ...STORIES, stranger, treasurer }[name](user, stage, options);
+    await { ...STORIES, billing, stranger, treasurer }[name](user, stage, options);
     console.log(`played ${name}`);
   } catch (error) {
     const alerts = await user.page.getByRole('alert').allInnerTexts();

@@ -70,7 +70,7 @@ async function tradeAndRunJob(stage, key) {
 }
 
 /** Opens the page as a stranger, and returns the authenticator. Passkeys work only in the tab that is in front. */
-async function sitDown(user) {
+export async function sitDown(user) {
   await user.page.bringToFront();
   await user.arrive(null, 'signup');
   return plugIn(user.page);
@@ -87,7 +87,7 @@ async function createPasskey(user) {
   return codes;
 }
 
-async function signUp(user, stage, email) {
+export async function signUp(user, stage, email) {
   await user.send('Send me the link', { 'E-mail address': email });
   await user.page.goto(await link(stage, email, 'confirm'));
   await user.see('Read the terms');

@@ -68,6 +68,33 @@ interface Obligation {
   detail: string;
 }
 
+/** A service names the cash that it holds, and so does the exchange. */
+const isNoRepeat = ({ detail }: Obligation, _: number, all: Obligation[]) =>
+  !all.some((other) => other.kind === 'held_cash' && detail === `${other.detail} held`);
+
+/** Pays all ended leases at once, since each job of the last hours has left one. */
+function EndedLeases({ obligations }: { obligations: Obligation[] }) {
+  const texts = useCredentialTexts();
+  const { api } = useExchange();
+  const ids = obligations.flatMap(({ detail }) => LEASE.exec(detail)?.[1] ?? []).map(Number);
+  if (ids.length === 0) return null;
+  const payAll = async () => {
+    // The venue rejects a lease that runs, is disputed or is another buyer's. Those stay in the list.
+    const faults: unknown[] = [];
+    for (const lease_id of ids)
+      await api.call('private/grid.accept_usage', { lease_id }).catch((fault: unknown) => faults.push(fault));
+    if (faults.length === ids.length) throw faults[0];
+  };
+  return (
+    <Body>
+      <Note>{texts.leasesWait}</Note>
+      <div>
+        <Ask small label={texts.payLeases} description={texts.aboutPayLeases} onSubmit={payAll} />
+      </div>
+    </Body>
+  );
+}
+
 /** What keeps the account open, and the button that closes it. */
 export function ClosingView() {
   const answer = usePolled<OwnCredentials>('private/identity.get_credentials', {}, PAUSE_MS);
@@ -117,7 +144,7 @@ function Obligations({ own }: { own: OwnCredentials }) {
   return (
     <List<Obligation>
       title={texts.obligations}
-      answer={{ value: value?.obligations, error }}
+      answer={{ value: value?.obligations.filter(isNoRepeat), error }}
       rowKey={(row) => row.kind + row.detail}
       empty={texts.nothingLeft}
       actions={
@@ -136,11 +163,7 @@ function Obligations({ own }: { own: OwnCredentials }) {
         { key: 'detail', head: texts.detail, start: true, cell: describe },
       ]}
     >
-      {value?.obligations.some(({ detail }) => LEASE.test(detail)) && (
-        <Body>
-          <Note>{texts.leasesWait}</Note>
-        </Body>
-      )}
+      <EndedLeases obligations={value?.obligations ?? []} />
     </List>
   );
 }

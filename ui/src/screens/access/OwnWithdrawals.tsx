@@ -19,12 +19,12 @@ interface Withdrawal {
 }
 
 /** A customer's withdrawals in one currency, and the form that requests one to a registered bank account. */
-export function OwnWithdrawals({ banks }: { banks: BankAccount[] }) {
+export function OwnWithdrawals({ banks, mainCurrency }: { banks: BankAccount[]; mainCurrency?: string }) {
   const texts = useTexts();
   const { api, account } = useExchange();
   const currencies = useStore(account.store, ({ balances }) => balances).map((each) => each.currency);
   const [chosen, choose] = useState<string>();
-  const currency = chosen ?? currencies[0] ?? 'USD';
+  const currency = chosen ?? mainCurrency ?? currencies[0] ?? 'USD';
   const { value, error } = usePolled<{ data: Withdrawal[] }>('private/get_withdrawals', { currency, count: SHOWN });
   const options = currencies.map((text) => ({ value: text, text }));
   const actions = (

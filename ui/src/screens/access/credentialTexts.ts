@@ -78,7 +78,9 @@ const TEXTS = {
     endIt: 'End',
     lease: (id: string) => `Lease ${id}`,
     cardCredit: (amount: string) => `Card credit of ${amount} to refund`,
-    leasesWait: 'A lease that has ended is paid after its dispute window. To close sooner, open it and pay now.',
+    leasesWait: 'A lease that has ended is paid after its dispute window. To close sooner, pay it now.',
+    payLeases: 'Pay ended leases',
+    aboutPayLeases: 'Their time is paid as soon as its provider has reported it, and can no longer be disputed.',
     closed: 'The account is closed.',
     kinds: {
       cash: 'Cash to withdraw or pay in',
@@ -169,7 +171,9 @@ const TEXTS = {
     endIt: '了结',
     lease: (id: string) => `租约 ${id}`,
     cardCredit: (amount: string) => `待退款的银行卡余额 ${amount}`,
-    leasesWait: '已结束的租约在争议期满后结清。如需提前注销，请打开该租约并立即结清。',
+    leasesWait: '已结束的租约在争议期满后结清。如需提前注销，请立即结清。',
+    payLeases: '结清已结束的租约',
+    aboutPayLeases: '服务商上报用时后即付款，此后不能再提出争议。',
     closed: '账户已注销。',
     kinds: {
       cash: '待提取或补缴的现金',

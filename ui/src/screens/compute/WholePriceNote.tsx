@@ -1,9 +1,16 @@
 import { Note } from '../../kit';
+import { useTranslated } from '../../sections/section';
 import type { WholePrice } from './types';
 import { useWholePrice } from './useWholePrice';
 
 /** States a quote's tax, storage and cost of leaving. */
 export function WholePriceNote({ price }: { price?: WholePrice }) {
   const text = useWholePrice()(price);
-  return text ? <Note>{text}</Note> : null;
+  const details = useTranslated({ en: 'Your billing details decide the VAT.', zh: '增值税取决于您的开票信息。' });
+  if (!text) return null;
+  return (
+    <Note>
+      {text} {price?.taxation === 'included' && <a href="#billing/invoices">{details}</a>}
+    </Note>
+  );
 }

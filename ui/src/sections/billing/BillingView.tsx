@@ -15,6 +15,7 @@ export function BillingView() {
   const page = useRoute()[0] as keyof typeof texts.pages;
   const hasGrid = useVisitor().services?.grid !== undefined;
   const money = useMoney();
+  const [largest] = [...(money?.value?.balances ?? [])].sort((one, other) => other.total - one.total);
   return (
     <Page {...texts.pages[page]}>
       <MoneyFigures answer={money} />
@@ -22,7 +23,7 @@ export function BillingView() {
       {page === 'invoices' && <Invoices />}
       {page === 'pay' && <PayIn />}
       {page === 'pay' && <CardSummary />}
-      {page === 'withdraw' && <Withdrawing />}
+      {page === 'withdraw' && <Withdrawing mainCurrency={largest?.currency} />}
     </Page>
   );
 }

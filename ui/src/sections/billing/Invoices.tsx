@@ -109,12 +109,12 @@ const columns = (texts: ReturnType<typeof useInvoiceTexts>): Column<Paper>[] => 
   { key: 'number', head: texts.number, start: true, cell: (paper) => paper.number },
   {
     key: 'kind',
-    head: texts.kind,
+    head: texts.kind, spare: true,
     start: true,
     cell: ({ title, is_sale }) => (texts.titles[title] ?? title) + (is_sale ? texts.sale : ''),
   },
-  { key: 'month', head: texts.month, cell: (paper) => paper.month },
-  { key: 'tax', head: texts.tax, cell: (paper) => <Money value={paper.tax} currency={paper.currency} /> },
+  { key: 'month', head: texts.month, spare: true, cell: (paper) => paper.month },
+  { key: 'tax', head: texts.tax, spare: true, cell: (paper) => <Money value={paper.tax} currency={paper.currency} /> },
   { key: 'total', head: texts.total, cell: (paper) => <Money value={paper.total} currency={paper.currency} /> },
 ];
 

@@ -7,7 +7,7 @@ import { useExchange } from '../../services/context';
 import { Payouts } from './Payouts';
 
 /** The account's bank accounts, withdrawals and payout schedules. */
-export function Withdrawing() {
+export function Withdrawing({ mainCurrency }: { mainCurrency?: string }) {
   const texts = useTexts();
   const { api } = useExchange();
   const banks = usePolled<BankAccount[]>('private/identity.get_bank_accounts');
@@ -32,7 +32,7 @@ export function Withdrawing() {
         add={add}
         onRemove={(address) => api.call('private/identity.remove_bank_account', { address })}
       />
-      <OwnWithdrawals banks={banks.value ?? []} />
+      <OwnWithdrawals banks={banks.value ?? []} mainCurrency={mainCurrency} />
       <Payouts banks={banks.value ?? []} />
     </>
   );

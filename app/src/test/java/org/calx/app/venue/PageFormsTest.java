@@ -96,6 +96,19 @@ class PageFormsTest {
         }
     }
 
+    /** With {@code -Dcalx.shots=FOLDER} it takes pictures. */
+    @Test
+    @Tag("long")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void customersOfThreeCountriesPayRentAndLeaveAndTheBooksAgree() throws IOException, InterruptedException {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/hledger")), "hledger is not installed");
+        try (PageStage stage = new PageStage(folder, Setup.GERMAN)) {
+            String shots = System.getProperty("calx.shots");
+            assertThat(shots == null ? stage.play("billing") : stage.play("billing", "--shots", shots))
+                    .contains("played billing");
+        }
+    }
+
     private int run(Object... words) throws IOException, InterruptedException {
         String[] command = Stream.of(words).map(String::valueOf).toArray(String[]::new);
         return ForeignProgram.run(folder, Map.of(), command).status();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +55,15 @@ final class PageStage implements AutoCloseable {
     private static final int CARD_ACCOUNT = 900;
     private static final int HTTP_OK = 200;
     private static final int HTTP_FAILED = 500;
+    private static final String GERMAN_CONFIG = """
+        vat {
+          role = principal, country = DE, rate = 0.19, time-zone = "Europe/Berlin"
+          changes { 2027-01-31 = 0.21 }
+          seller { name = "Example GmbH", address = "Hauptstr. 1, 10115 Berlin", tax-id = DE123456789 }
+        }
+        services.grid { currency = EUR, silence-timeout = 30d }
+        services.identity.pay-in.EUR { holder = "Example GmbH", account = DE89370400440532013000 }
+        """;
 
     private final Path folder;
     private final int port = Ports.block(7);
@@ -64,6 +74,7 @@ final class PageStage implements AutoCloseable {
     private final StripeStandIn stripe = new StripeStandIn(InstantSource.system());
     private final List<InProcess> started = new ArrayList<>();
     private final ScheduledExecutorService agents = Executors.newSingleThreadScheduledExecutor();
+    private final List<SimulatedCluster> clusters = new ArrayList<>();
     private final String created;
     private final InProcessVenue venue;
     private final HttpRpc rpc;
@@ -78,6 +89,8 @@ final class PageStage implements AutoCloseable {
         EVERY_FORM,
         /** Only the manual's keys for mail, sign-up and cards. The venue runs on real time, and starts from published prices. */
         SELF_SERVICE,
+        /** The same keys, with rent in EUR and German VAT, which rises on the second day of a rehearsal. */
+        GERMAN,
         /** Nothing. The venue rehearses on published prices, from Friday 31 July 2026. */
         UNEDITED
     }
@@ -90,6 +103,8 @@ final class PageStage implements AutoCloseable {
                 Calx.output("init", home, "--hours", "always", "--http", port, "--start", "2027-01-12T10:00:00Z");
             case SELF_SERVICE ->
                 Calx.output("init", home, "--hours", "always", "--http", port, "--prices", PUBLISHED_PRICES);
+            case GERMAN ->
+                Calx.output("init", home, "--hours", "always", "--http", port, "--start", "2027-01-30T19:00:00Z");
             case UNEDITED ->
                 Calx.output(
                         "init", home, "--http", port, "--prices", PUBLISHED_PRICES, "--start", "2026-07-31T15:00:00Z");
@@ -98,6 +113,7 @@ final class PageStage implements AutoCloseable {
                 switch (setup) {
                     case EVERY_FORM -> everyFormConfig();
                     case SELF_SERVICE -> selfServiceConfig(home);
+                    case GERMAN -> selfServiceConfig(home) + GERMAN_CONFIG;
                     case UNEDITED -> "";
                 };
         Files.writeString(home.resolve("venue.conf"), config, StandardOpenOption.APPEND);
@@ -245,6 +261,10 @@ final class PageStage implements AutoCloseable {
                         .map(event -> new String(event, StandardCharsets.UTF_8))
                         .toList()
                         .toString();
+            case "report" -> {
+                CompletableFuture.runAsync(() -> clusters.forEach(SimulatedCluster::tick), agents).join();
+                yield "";
+            }
             case "join" -> join(words.get(0), words.get(1), new BigDecimal(words.get(2)));
             default -> throw new IllegalArgumentException("unknown request " + verb);
         };
@@ -256,6 +276,7 @@ final class PageStage implements AutoCloseable {
         long id = cluster.join(token, name, "US");
         cluster.offer(NODES, GradeClass.A, BigDecimal.ONE, new Price("H100", price, false, Optional.empty(), 1));
         cluster.tick();
+        clusters.add(cluster);
         agents.scheduleWithFixedDelay(() -> report(cluster), 1, 1, TimeUnit.SECONDS);
         return Long.toString(id);
     }
