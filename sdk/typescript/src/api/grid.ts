@@ -128,6 +128,7 @@ export type OwedTax = { account_id: number; amount: Decimal };
 export type OwnHours = { lease_ids: Array<number>; gpus: number; until_s: number; held: Decimal; falls_back: boolean };
 export type OwnPaper = { number: string; title: string; month: string; issued: string; currency: string; tax: Decimal; total: Decimal; is_sale: boolean; has_ubl: boolean };
 export type Paper = { number: string; title: "Invoice" | "Credit note" | "Payout statement" | "Self-billed invoice" | "Self-billed credit note"; issued: string; total: Decimal; html: string };
+export type PaperTax = { number: string; account_id: number; side: "sale" | "purchase" | "none"; category: string; country: string; tax_id: string; rate: Decimal; currency: string; net: Decimal; tax: Decimal };
 export type Party = { name: string; tax_id?: string; address?: string; phone?: string; bank?: string; bank_account?: string };
 export type PinnedImage = { image: string };
 export type Plan = { leases: Array<Assignment>; jobs: Array<JobOrder> };
@@ -227,6 +228,7 @@ export type Methods = {
   /** Retires certificates against a lease's energy, and buys those that are missing. */ 'private/grid.match_energy': { params: { lease_id: number; max_price?: Decimal | number }; result: Matched };
   /** Returns the data of a month's invoice for rented machines. */ 'private/grid.get_invoice': { params: { month: string; buyer: Party }; result: Invoice };
   /** Lists up to 1000 of the papers that were issued for a month, by number. */ 'private/grid.get_papers': { params: { month: string; offset?: number }; result: Array<IssuedPaper> };
+  /** Lists the same papers as `get_papers`, with what a VAT return needs. */ 'private/grid.get_paper_taxes': { params: { month: string; offset?: number }; result: Array<PaperTax> };
   /** Returns an issued paper as a page to print. */ 'private/grid.get_paper': { params: { number: string; buyer?: Party; language?: "en" | "zh" }; result: Paper };
   /** Lists up to 200 of the account's issued papers, newest first. */ 'private/grid.get_own_papers': { params: { month?: string; offset?: number }; result: Array<OwnPaper> };
   /** Returns one of the account's papers, as a page and in UBL. */ 'private/grid.get_own_document': { params: { number: string; language?: "en" | "zh" }; result: Document };

@@ -16,6 +16,7 @@ export type MonthBooks = { month: string; closed: boolean; balances: Array<BookB
 export type NamedAmount = { currency: string; account: string; amount: Decimal };
 export type OwnPaper = { number: string; title: string; month: string; issued: string; currency: string; tax: Decimal; total: Decimal; is_sale: boolean; has_ubl: boolean };
 export type Paper = { number: string; title: "Invoice" | "Credit note" | "Payout statement" | "Self-billed invoice" | "Self-billed credit note"; issued: string; total: Decimal; html: string };
+export type PaperTax = { number: string; account_id: number; side: "sale" | "purchase" | "none"; category: string; country: string; tax_id: string; rate: Decimal; currency: string; net: Decimal; tax: Decimal };
 export type Party = { name: string; tax_id?: string; address?: string; phone?: string; bank?: string; bank_account?: string };
 export type ReceiptSubject = { kind: "trade" | "transaction"; id: number };
 export type SavedDetails = { details?: BillingDetails };
@@ -42,6 +43,7 @@ export type Methods = {
   /** Returns the data of a month's invoice for exchange fees. */ 'private/records.get_invoice': { params: { month: string; currency: "USD" | "EUR" | "CNY"; buyer: Party }; result: Invoice };
   /** Numbers a finished month's invoice and credit note for exchange fees. */ 'private/records.issue_papers': { params: { month: string; currency: "USD" | "EUR" | "CNY"; buyer: Party; correct?: boolean; language?: "en" | "zh" }; result: Array<Paper> };
   /** Lists up to 1000 of the papers that were issued for a month, by number. */ 'private/records.get_papers': { params: { month: string; offset?: number }; result: Array<IssuedPaper> };
+  /** Lists the same papers as `get_papers`, with what a VAT return needs. */ 'private/records.get_paper_taxes': { params: { month: string; offset?: number }; result: Array<PaperTax> };
   /** Returns an issued paper as a page to print. */ 'private/records.get_paper': { params: { number: string; buyer?: Party; language?: "en" | "zh" }; result: Paper };
   /** Lists up to 200 of the account's issued papers, newest first. */ 'private/records.get_own_papers': { params: { month?: string; offset?: number }; result: Array<OwnPaper> };
   /** Returns one of the account's papers, as a page and in UBL. */ 'private/records.get_own_document': { params: { number: string; language?: "en" | "zh" }; result: Document };

@@ -26,6 +26,7 @@ MonthBooks = TypedDict("MonthBooks", {"month": "str", "closed": "bool", "balance
 NamedAmount = TypedDict("NamedAmount", {"currency": "str", "account": "str", "amount": "Decimal"})
 OwnPaper = TypedDict("OwnPaper", {"number": "str", "title": "str", "month": "str", "issued": "str", "currency": "str", "tax": "Decimal", "total": "Decimal", "is_sale": "bool", "has_ubl": "bool"})
 Paper = TypedDict("Paper", {"number": "str", "title": "str", "issued": "str", "total": "Decimal", "html": "str"})
+PaperTax = TypedDict("PaperTax", {"number": "str", "account_id": "int", "side": "str", "category": "str", "country": "str", "tax_id": "str", "rate": "Decimal", "currency": "str", "net": "Decimal", "tax": "Decimal"})
 Party = TypedDict("Party", {"name": "str", "tax_id": NotRequired["str"], "address": NotRequired["str"], "phone": NotRequired["str"], "bank": NotRequired["str"], "bank_account": NotRequired["str"]})
 ReceiptSubject = TypedDict("ReceiptSubject", {"kind": "str", "id": "int"})
 SavedDetails = TypedDict("SavedDetails", {"details": NotRequired["BillingDetails"]})

@@ -22,6 +22,7 @@ import org.calx.records.internal.books.SweepOrder;
 import org.calx.records.internal.books.SweepOrder.Step;
 import org.calx.service.internal.tax.IssuedPapers;
 import org.calx.service.internal.tax.IssuedPapers.IssuedPaper;
+import org.calx.service.internal.tax.PaperTax;
 import org.calx.service.method.ApiJson;
 import org.calx.venue.ServiceClient;
 import org.calx.view.Detail;
@@ -231,17 +232,31 @@ public final class BooksCommand {
 
     @Command(name = "papers", description = "List the invoices, credit notes and payout statements issued for a month.")
     void papers(@Parameters(paramLabel = "MONTH", description = MONTH) String month, @Mixin Report report) {
+        report.print(listPapers(report.venue, "get_papers", month), IssuedPaper.class, BooksText::print);
+    }
+
+    @Command(name = "tax", description = "Sum a month's issued invoices for the VAT return, by rate, country and tax number.")
+    void tax(@Parameters(paramLabel = "MONTH", description = MONTH) String month, @Mixin Report report) {
+        ArrayNode papers = listPapers(report.venue, "get_paper_taxes", month);
+        if (report.json) {
+            System.out.println(papers);
+        } else {
+            BooksText.printTax(List.of(ApiJson.MAPPER.treeToValue(papers, PaperTax[].class)));
+        }
+    }
+
+    private static ArrayNode listPapers(Venue venue, String method, String month) {
         ArrayNode papers = ApiJson.MAPPER.createArrayNode();
-        for (ServiceClient service : report.venue.issuers()) {
+        for (ServiceClient service : venue.issuers()) {
             int offset = 0;
             JsonNode page;
             do {
-                page = service.call("get_papers", Map.of("month", month, "offset", offset));
+                page = service.call(method, Map.of("month", month, "offset", offset));
                 papers.addAll(page.values());
                 offset += page.size();
             } while (page.size() == IssuedPapers.PAGE_SIZE);
         }
-        report.print(papers, IssuedPaper.class, BooksText::print);
+        return papers;
     }
 
     /** To whom a paper was issued. */

@@ -2,16 +2,21 @@ package org.calx.app.bank;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.calx.records.internal.books.BookShapes.BookBalance;
 import org.calx.records.internal.books.BookShapes.ClientMoney;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.records.internal.books.BookShapes.NamedAmount;
 import org.calx.records.internal.books.BookShapes.Sweep;
 import org.calx.service.internal.tax.IssuedPapers.IssuedPaper;
+import org.calx.service.internal.tax.PaperTax;
 
 /** Prints the books' reports for people. Amounts are exact, so they can have more than two decimals. */
 final class BooksText {
     private static final String TWO_COLUMNS = "%-36s %18s %18s";
+    private static final String TAX_GROUP = "%-3s %-8s %-14s %7s %-2s %-16s";
 
     private BooksText() {}
 
@@ -73,6 +78,22 @@ final class BooksText {
     static void print(IssuedPaper paper) {
         System.out.println("%-30s %s  account %-8d %14s %s"
                 .formatted(paper.number(), paper.issued(), paper.accountId(), text(paper.total()), paper.currency()));
+    }
+
+    static void printTax(List<PaperTax> papers) {
+        Map<String, List<PaperTax>> groups = papers.stream()
+                .filter(paper -> !PaperTax.NO_SIDE.equals(paper.side()))
+                .collect(Collectors.groupingBy(
+                        paper -> TAX_GROUP.formatted(paper.currency(), paper.side(), paper.category().replace('_', ' '),
+                                paper.rate().movePointRight(2).stripTrailingZeros().toPlainString() + " %", paper.country(), paper.taxId()),
+                        TreeMap::new,
+                        Collectors.toList()));
+        System.out.println(TWO_COLUMNS.formatted(TAX_GROUP.formatted("", "", "", "rate", "", "tax number"), "net", "VAT"));
+        groups.forEach((group, rows) -> System.out.println(TWO_COLUMNS.formatted(
+                group,
+                text(rows.stream().map(PaperTax::net).reduce(BigDecimal.ZERO, BigDecimal::add)),
+                text(rows.stream().map(PaperTax::tax).reduce(BigDecimal.ZERO, BigDecimal::add)))));
+        System.out.println("Only issued papers count. Closing the month issues all of them.");
     }
 
     static void print(Sweep sweep) {

@@ -36,6 +36,7 @@ import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.service.Invoice;
 import org.calx.service.internal.TaxFacts.Document;
 import org.calx.service.internal.tax.PaperApi;
+import org.calx.service.internal.tax.PaperTax;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.testkit.venue.ClockedVenue;
@@ -109,6 +110,12 @@ class TaxTest extends TaxTestBase {
         assertThat(En16931.failures(leavers.getFirst().ubl().orElseThrow().replace(">76.16<", ">77.16<")))
                 .as("the rules notice a wrong sum")
                 .isNotEmpty();
+
+        assertThat(market.as(OPERATOR).list("private/grid.get_paper_taxes", Map.of("month", "2027-01"), PaperTax.class))
+                .map(row -> String.join(" ", row.side(), row.category(), row.country(), row.taxId(), row.net().setScale(2).toString()))
+                .contains("sale standard DE  32.00", "sale reverse_charge FR FR32123456789 99.01", "sale abroad US  99.01", "purchase standard DE DE222222222 93.60");
+        register(RIVAL, "MC", FRENCH);
+        assertThat(quote(RIVAL).taxation()).as("Monaco counts as France").isEqualTo(Taxation.REVERSE_CHARGE);
 
         register(BOB, "IT", null);
         market.rent(BOB, h100(8, 1, Tier.STANDARD));

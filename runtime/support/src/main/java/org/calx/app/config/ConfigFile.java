@@ -258,7 +258,8 @@ public final class ConfigFile {
         StringBuilder allowed = new StringBuilder();
         for (E value : type.getEnumConstants()) {
             String name = value.name().toLowerCase(java.util.Locale.ROOT);
-            if (name.equals(word)) {
+            // Currencies are written in capitals everywhere else.
+            if (name.equals(word) || value.name().equals(word)) {
                 return value;
             }
             allowed.append(allowed.isEmpty() ? "" : ", ").append(name);

@@ -1,5 +1,6 @@
 package org.calx.service.internal.tax;
 
+import java.util.Locale;
 import java.util.Optional;
 import org.calx.service.Invoice;
 import org.calx.service.method.ApiException;
@@ -38,7 +39,7 @@ public record BillingDetails(
         return new BillingDetails(
                 text("name", name),
                 text("address", address),
-                status.country(),
+                country.strip().toUpperCase(Locale.ROOT),
                 Optional.of(status.taxId()).filter(_ -> status.hasTaxId()).map(id -> text("tax_id", id)));
     }
 

@@ -73,6 +73,9 @@ public final class IssuedPapers {
                                 paper.total())),
                 (store, _, request) -> page(sql.apply(store), request));
         methods.stored(
+                list("get_paper_taxes", Access.OPERATOR, "Lists the same papers as `get_papers`, with what a VAT return needs.", new PaperQuery("2027-01", 0), PaperTax.EXAMPLE),
+                (store, _, request) -> select(sql.apply(store), request).stream().map(PaperTax::of).toList());
+        methods.stored(
                 query(
                         "get_paper",
                         Access.OPERATOR,
@@ -82,7 +85,7 @@ public final class IssuedPapers {
                 (store, _, request) -> reprint(sql.apply(store), request));
     }
 
-    private static List<IssuedPaper> page(Transaction sql, PaperQuery query) {
+    private static List<StoredPaper> select(Transaction sql, PaperQuery query) {
         YearMonth month = new Invoice.Request(query.month(), Invoice.EXAMPLE_REQUEST.buyer()).yearMonth();
         // A cancellation's subject has no month.
         return StoredPaper.select(
@@ -90,7 +93,11 @@ public final class IssuedPapers {
                         "content LIKE ? ORDER BY series, serial LIMIT ? OFFSET ?",
                         "%\"month\":\"" + month + "\"%",
                         PAGE_SIZE,
-                        query.offset())
+                        query.offset());
+    }
+
+    private static List<IssuedPaper> page(Transaction sql, PaperQuery query) {
+        return select(sql, query)
                 .stream()
                 .map(paper -> new IssuedPaper(
                         paper.number(),

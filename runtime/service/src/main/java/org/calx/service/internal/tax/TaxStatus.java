@@ -29,7 +29,9 @@ public record TaxStatus(String country, String taxId) {
 
     /** In capitals. A VAT number of the EU loses the spaces, dots and hyphens with which people write it. */
     static TaxStatus of(String country, String taxId) {
-        String code = country.strip().toUpperCase(Locale.ROOT);
+        String given = country.strip().toUpperCase(Locale.ROOT);
+        // Monaco counts as France for VAT, and has French numbers.
+        String code = "MC".equals(given) ? "FR" : given;
         return new TaxStatus(
                 code,
                 EU_NUMBERS.containsKey(code)
