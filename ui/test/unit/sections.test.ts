@@ -8,7 +8,7 @@ const listed = (visitor: Partial<Visitor>) =>
 
 it('lists what the visitor can use at this venue, in order', () => {
   expect(listed({})).toEqual(['hedge', 'trade']);
-  expect(listed({ roles: ['read', 'trade'] })).toEqual(['hedge', 'trade']);
+  expect(listed({ roles: ['read', 'trade'] })).toEqual(['hedge', 'trade', 'billing']);
   expect(listed({ roles: ['operator'] })).toEqual(['hedge', 'trade', 'operate']);
   expect(listed({ isDemo: true, hasMaker: true })).toEqual(['hedge', 'trade', 'maker', 'operate']);
 });
