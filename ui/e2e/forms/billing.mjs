@@ -150,7 +150,9 @@ async function withdraw(stage, customer) {
   const { user } = customer;
   await user.go('billing/withdraw');
   await user.ask('Register a bank account', { 'IBAN or account details': IBAN });
-  await stage.operate(`bank-account add --account ${/CALX0*(\d+)/.exec(customer.reference)[1]} --address ${IBAN} --now`);
+  await stage.operate(
+    `bank-account add --account ${/CALX0*(\d+)/.exec(customer.reference)[1]} --address ${IBAN} --now`,
+  );
   await user.ask('Withdraw all', {}, { reviewed: true });
   customer.withdrawal = /RF\d\dCALXW\d+/.exec(await user.row('430.16').innerText())[0];
   await user.look('withdraw');
@@ -189,7 +191,9 @@ async function checkRefunds(stage) {
 }
 
 async function checkBooks(stage) {
-  await eventually(async () => assert.match(await books(stage, 'client-money --json'), /"statement_date":"2027-01-31"/));
+  await eventually(async () =>
+    assert.match(await books(stage, 'client-money --json'), /"statement_date":"2027-01-31"/),
+  );
   const { balances } = JSON.parse(await books(stage, 'close 2027-01 --json'));
   const input = await books(stage, 'export 2027-01 --format hledger');
   const report = execFileSync('hledger', ['-f', '-', 'balance', '-N', '-O', 'csv'], { input, encoding: 'utf8' });

@@ -109,7 +109,8 @@ const columns = (texts: ReturnType<typeof useInvoiceTexts>): Column<Paper>[] => 
   { key: 'number', head: texts.number, start: true, cell: (paper) => paper.number },
   {
     key: 'kind',
-    head: texts.kind, spare: true,
+    head: texts.kind,
+    spare: true,
     start: true,
     cell: ({ title, is_sale }) => (texts.titles[title] ?? title) + (is_sale ? texts.sale : ''),
   },
