@@ -235,7 +235,9 @@ public final class BooksCommand {
         report.print(listPapers(report.venue, "get_papers", month), IssuedPaper.class, BooksText::print);
     }
 
-    @Command(name = "tax", description = "Sum a month's issued invoices for the VAT return, by rate, country and tax number.")
+    @Command(
+            name = "tax",
+            description = "Sum a month's issued invoices for the VAT return, by rate, country and tax number.")
     void tax(@Parameters(paramLabel = "MONTH", description = MONTH) String month, @Mixin Report report) {
         ArrayNode papers = listPapers(report.venue, "get_paper_taxes", month);
         if (report.json) {

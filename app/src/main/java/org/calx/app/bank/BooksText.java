@@ -84,11 +84,20 @@ final class BooksText {
         Map<String, List<PaperTax>> groups = papers.stream()
                 .filter(paper -> !PaperTax.NO_SIDE.equals(paper.side()))
                 .collect(Collectors.groupingBy(
-                        paper -> TAX_GROUP.formatted(paper.currency(), paper.side(), paper.category().replace('_', ' '),
-                                paper.rate().movePointRight(2).stripTrailingZeros().toPlainString() + " %", paper.country(), paper.taxId()),
+                        paper -> TAX_GROUP.formatted(
+                                paper.currency(),
+                                paper.side(),
+                                paper.category().replace('_', ' '),
+                                paper.rate()
+                                                .movePointRight(2)
+                                                .stripTrailingZeros()
+                                                .toPlainString() + " %",
+                                paper.country(),
+                                paper.taxId()),
                         TreeMap::new,
                         Collectors.toList()));
-        System.out.println(TWO_COLUMNS.formatted(TAX_GROUP.formatted("", "", "", "rate", "", "tax number"), "net", "VAT"));
+        System.out.println(
+                TWO_COLUMNS.formatted(TAX_GROUP.formatted("", "", "", "rate", "", "tax number"), "net", "VAT"));
         groups.forEach((group, rows) -> System.out.println(TWO_COLUMNS.formatted(
                 group,
                 text(rows.stream().map(PaperTax::net).reduce(BigDecimal.ZERO, BigDecimal::add)),

@@ -38,7 +38,8 @@ public final class OptionNumbers {
     /** Returns an amount in micros that goes through a bank, and warns of a fraction of a minor unit. */
     static long bankMicros(String option, Currency currency, long micros) {
         if (micros % currency.minorUnitMicros() != 0) {
-            System.err.println("calx: " + option + " is not in whole cents, so no bank statement will match " + money(micros) + " " + currency);
+            System.err.println("calx: " + option + " is not in whole cents, so no bank statement will match "
+                    + money(micros) + " " + currency);
         }
         return micros;
     }

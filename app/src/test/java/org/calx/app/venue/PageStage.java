@@ -262,7 +262,8 @@ final class PageStage implements AutoCloseable {
                         .toList()
                         .toString();
             case "report" -> {
-                CompletableFuture.runAsync(() -> clusters.forEach(SimulatedCluster::tick), agents).join();
+                CompletableFuture.runAsync(() -> clusters.forEach(SimulatedCluster::tick), agents)
+                        .join();
                 yield "";
             }
             case "join" -> join(words.get(0), words.get(1), new BigDecimal(words.get(2)));

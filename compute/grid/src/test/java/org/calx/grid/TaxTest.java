@@ -112,8 +112,18 @@ class TaxTest extends TaxTestBase {
                 .isNotEmpty();
 
         assertThat(market.as(OPERATOR).list("private/grid.get_paper_taxes", Map.of("month", "2027-01"), PaperTax.class))
-                .map(row -> String.join(" ", row.side(), row.category(), row.country(), row.taxId(), row.net().setScale(2).toString()))
-                .contains("sale standard DE  32.00", "sale reverse_charge FR FR32123456789 99.01", "sale abroad US  99.01", "purchase standard DE DE222222222 93.60");
+                .map(row -> String.join(
+                        " ",
+                        row.side(),
+                        row.category(),
+                        row.country(),
+                        row.taxId(),
+                        row.net().setScale(2).toString()))
+                .contains(
+                        "sale standard DE  32.00",
+                        "sale reverse_charge FR FR32123456789 99.01",
+                        "sale abroad US  99.01",
+                        "purchase standard DE DE222222222 93.60");
         register(RIVAL, "MC", FRENCH);
         assertThat(quote(RIVAL).taxation()).as("Monaco counts as France").isEqualTo(Taxation.REVERSE_CHARGE);
 

@@ -45,7 +45,8 @@ final class ClosingLetters {
 
     void onClosed(Transaction sql, int accountId) {
         sql.update(
-                "INSERT INTO closing_letter VALUES (?, 0, 1) ON CONFLICT (account) DO UPDATE SET is_due = 1", accountId);
+                "INSERT INTO closing_letter VALUES (?, 0, 1) ON CONFLICT (account) DO UPDATE SET is_due = 1",
+                accountId);
         mayBeDue = true;
     }
 
@@ -93,15 +94,18 @@ final class ClosingLetters {
     }
 
     private Optional<Users.User> closer(Transaction sql, int accountId) {
-        return access.users.byId(sql, (int) sql.number("SELECT closer FROM closing_letter WHERE account = ?", accountId));
+        return access.users.byId(
+                sql, (int) sql.number("SELECT closer FROM closing_letter WHERE account = ?", accountId));
     }
 
     private long send(Transaction sql) {
         Map<String, String> papers = new TreeMap<>();
-        request.answers.stream().flatMap(answer -> answer.join().documents().stream()).forEach(paper -> {
-            papers.put(paper.number() + ".html", paper.html());
-            paper.ubl().ifPresent(ubl -> papers.put(paper.number() + ".xml", ubl));
-        });
+        request.answers.stream()
+                .flatMap(answer -> answer.join().documents().stream())
+                .forEach(paper -> {
+                    papers.put(paper.number() + ".html", paper.html());
+                    paper.ubl().ifPresent(ubl -> papers.put(paper.number() + ".xml", ubl));
+                });
         Optional<String> closer = closer(sql, request.accountId).map(Users.User::username);
         for (Users.User user : access.users.ofAccount(sql, request.accountId)) {
             Map<String, String> files =

@@ -118,7 +118,8 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
                 clock,
                 Optional.of(new FactClient<>(SharedFacts.USER_BUDGET, this::setBudget)),
                 new Closures.Peers(
-                        Map.of(), List.of(new FactClient<>(TaxFacts.LAST_PAPERS.getFirst(), (_, leaver) -> lastPapers(leaver)))));
+                        Map.of(),
+                        List.of(new FactClient<>(TaxFacts.LAST_PAPERS.getFirst(), (_, leaver) -> lastPapers(leaver)))));
         runtime.start(service, store);
         thread = Thread.ofPlatform().start(() -> {
             while (!stopping) {
@@ -297,6 +298,7 @@ final class IdentityVenue extends SmallVenue implements Endpoint {
                 BigDecimal.TEN,
                 "<p>Größe</p>",
                 Optional.of("<Invoice/>"));
-        return CompletableFuture.completedFuture(ApiJson.MAPPER.valueToTree(new TaxFacts.Documents(invoiced.contains(leaver.get("account_id").asInt()) ? List.of(invoice) : List.of())));
+        return CompletableFuture.completedFuture(ApiJson.MAPPER.valueToTree(new TaxFacts.Documents(
+                invoiced.contains(leaver.get("account_id").asInt()) ? List.of(invoice) : List.of())));
     }
 }

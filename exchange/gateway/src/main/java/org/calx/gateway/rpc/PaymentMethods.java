@@ -51,7 +51,8 @@ final class PaymentMethods {
     private CompletionStage<JsonNode> withdraw(Call call, Destinations destinations) {
         Currency currency = currency(call);
         long amountMicros = amountMicros(call.params());
-        // The exchange rounds down from this version. Before it, an account closes only after withdrawing its last fraction.
+        // The exchange rounds down from this version. Before it, an account closes only after withdrawing its last
+        // fraction.
         if (amountMicros < currency.minorUnitMicros()
                 && context.mirror().venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number()) {
             throw RpcException.ofParam(

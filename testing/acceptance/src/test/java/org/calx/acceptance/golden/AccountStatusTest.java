@@ -57,8 +57,7 @@ class AccountStatusTest {
                 """;
         Played played = play(story);
 
-        assertThat(played.reasons())
-                .containsExactly("ACCOUNT_NOT_EMPTY", "NONE", "NONE", "NONE", "INVALID_PARAMETER");
+        assertThat(played.reasons()).containsExactly("ACCOUNT_NOT_EMPTY", "NONE", "NONE", "NONE", "INVALID_PARAMETER");
         assertThat(played.fields("posted", "kind")).containsExactly("WITHDRAWAL", "ROUNDING", "ROUNDING", "WITHDRAWAL");
         assertThat(played.fields("posted", "amount")).last().isEqualTo("1.00");
         assertThat(play(ProtocolVersion.THIN_VENUE, story).reasons())

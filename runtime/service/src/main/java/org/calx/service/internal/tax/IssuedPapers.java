@@ -73,8 +73,15 @@ public final class IssuedPapers {
                                 paper.total())),
                 (store, _, request) -> page(sql.apply(store), request));
         methods.stored(
-                list("get_paper_taxes", Access.OPERATOR, "Lists the same papers as `get_papers`, with what a VAT return needs.", new PaperQuery("2027-01", 0), PaperTax.EXAMPLE),
-                (store, _, request) -> select(sql.apply(store), request).stream().map(PaperTax::of).toList());
+                list(
+                        "get_paper_taxes",
+                        Access.OPERATOR,
+                        "Lists the same papers as `get_papers`, with what a VAT return needs.",
+                        new PaperQuery("2027-01", 0),
+                        PaperTax.EXAMPLE),
+                (store, _, request) -> select(sql.apply(store), request).stream()
+                        .map(PaperTax::of)
+                        .toList());
         methods.stored(
                 query(
                         "get_paper",
@@ -89,16 +96,15 @@ public final class IssuedPapers {
         YearMonth month = new Invoice.Request(query.month(), Invoice.EXAMPLE_REQUEST.buyer()).yearMonth();
         // A cancellation's subject has no month.
         return StoredPaper.select(
-                        sql,
-                        "content LIKE ? ORDER BY series, serial LIMIT ? OFFSET ?",
-                        "%\"month\":\"" + month + "\"%",
-                        PAGE_SIZE,
-                        query.offset());
+                sql,
+                "content LIKE ? ORDER BY series, serial LIMIT ? OFFSET ?",
+                "%\"month\":\"" + month + "\"%",
+                PAGE_SIZE,
+                query.offset());
     }
 
     private static List<IssuedPaper> page(Transaction sql, PaperQuery query) {
-        return select(sql, query)
-                .stream()
+        return select(sql, query).stream()
                 .map(paper -> new IssuedPaper(
                         paper.number(),
                         paper.title(),

@@ -3,4 +3,14 @@ package org.calx.sdk.api.grid;
 import java.math.BigDecimal;
 
 /** Generated; the API reference describes its fields. */
-public record PaperTax(String number, long accountId, String side, String category, String country, String taxId, BigDecimal rate, String currency, BigDecimal net, BigDecimal tax) {}
+public record PaperTax(
+        String number,
+        long accountId,
+        String side,
+        String category,
+        String country,
+        String taxId,
+        BigDecimal rate,
+        String currency,
+        BigDecimal net,
+        BigDecimal tax) {}
