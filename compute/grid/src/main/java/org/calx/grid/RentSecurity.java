@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.calx.grid.internal.FirmContract;
 import org.calx.grid.internal.FirmContract.Financing;
-import org.calx.grid.internal.PaymentCause;
+import org.calx.grid.money.Bills;
+import org.calx.grid.money.ContractDamages;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Grid;
 import org.calx.service.internal.ComputeFacts.DepositPayout;
@@ -39,14 +40,9 @@ record RentSecurity(Grid grid, Escrow escrow) {
                 .find(payout.contract())
                 .filter(contract -> contract.financing == Financing.DEPOSIT_WAITS)
                 .ifPresent(contract -> {
-                    long micros = Math.clamp(payout.micros(), 0, contract.provider.heldMicros);
                     grid.changed(contract).financing = Financing.PAID_OUT;
-                    contract.provider.takeHeld(micros);
-                    escrow.pay(
-                            contract.provider.accountId,
-                            payout.account(),
-                            micros,
-                            PaymentCause.ofContract(contract.id, PaymentCause.Purpose.CREDIT));
+                    new ContractDamages(grid, escrow, new Bills(grid))
+                            .payInvestor(contract, payout.account(), payout.micros());
                 });
     }
 }

@@ -24,6 +24,7 @@ import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Selling.Fleet;
 import org.calx.grid.internal.ContractApi.AnswerTender;
 import org.calx.grid.internal.ContractApi.ContractGuarantee;
 import org.calx.grid.internal.ContractApi.ContractSide;
@@ -183,6 +184,10 @@ class FirmContractTest extends ContractTestBase {
 
         assertThat(contract().claimed()).isEqualByComparingTo("100800"); // 134,400 less the deposit of 33,600
         assertThat(gain(RIVAL)).isEqualByComparingTo("-10000");
+        assertThat(market.call(RIVAL, "get_fleet", new NoParams(), Fleet.class).earned())
+                .isEqualByComparingTo("-10000");
+        assertThat(market.call(ALICE, "get_fleet", new NoParams(), Fleet.class).earned())
+                .isEqualByComparingTo("10000");
         assertThat(gain(BOB)).isZero();
         assertThatThrownBy(() -> market.rent(ALICE, h100(8, 1, Tier.STANDARD).from(START_S + 90 * DAY)))
                 .hasMessageContaining("after a default");

@@ -247,6 +247,16 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         pay(contract, side, payeeId, micros, PaymentCause.ofContract(contract.id, Purpose.CREDIT));
     }
 
+    /** Pays an investor from the provider's deposit, for sold rent that will not come. */
+    public void payInvestor(FirmContract contract, int investorId, long maxMicros) {
+        FirmContract.Party provider = grid.changed(contract).provider;
+        long micros = Math.clamp(maxMicros, 0, provider.heldMicros);
+        provider.takeHeld(micros);
+        escrow.pay(provider.accountId, investorId, micros, PaymentCause.ofContract(contract.id, Purpose.CREDIT));
+        new Earnings(grid)
+                .move(provider.accountId, investorId, "Deposit for the sold rent of contract: " + contract.id, micros);
+    }
+
     /** Pays a correction of damages from held security, and claims the rest from free cash. It is positive if the buyer pays. */
     public void correct(FirmContract contract, long micros) {
         if (micros != 0) {
@@ -281,6 +291,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         for (int guarantorId : payer.guaranteesMicros.keySet()) {
             long usedMicros = payer.drawGuarantee(guarantorId, leftMicros);
             escrow.pay(guarantorId, payeeId, usedMicros, cause);
+            new Earnings(grid).move(guarantorId, payer.accountId, "Guarantee for contract: " + contract.id, usedMicros);
             leftMicros -= usedMicros;
         }
         // Only the other party has accepted the titles, and their auction pays only that party.
@@ -288,6 +299,13 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             for (FirmContract.Titles titles : payer.titles.values()) {
                 long usedMicros = Math.min(leftMicros, titles.agreedMicros - titles.claimedMicros);
                 titles.claimedMicros += usedMicros;
+                // The finance service collects this part, and has it on its own statements.
+                new Earnings(grid)
+                        .move(
+                                payeeId,
+                                payer.accountId,
+                                "Claimed from the titles of contract: " + contract.id,
+                                usedMicros);
                 leftMicros -= usedMicros;
             }
         }

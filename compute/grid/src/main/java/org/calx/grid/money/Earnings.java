@@ -39,6 +39,14 @@ record Earnings(Grid grid) {
                 micros);
     }
 
+    /** Shows on both statements what one account bears for another, so that each one's papers add up to its cash. */
+    void move(int fromId, int toId, String item, long micros) {
+        if (micros != 0 && fromId != toId) {
+            add(fromId, item, -micros);
+            add(toId, item, micros);
+        }
+    }
+
     /** Takes the commission on a payment for usage. Usage that ran wholly in another month gets lines that name it. */
     void takeCommission(int accountId, PaymentCause usage, long paidMicros, long commissionMicros) {
         TaxRules rules = grid.taxRules;

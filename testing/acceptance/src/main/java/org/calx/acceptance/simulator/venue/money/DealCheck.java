@@ -18,7 +18,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Every hold and payment belongs to a deal, and what a service says of its deals is what the cash has done. */
 record DealCheck(World world, Activity activity, Differences differences) implements Check {
-    static final String INDIRECT_DAMAGES = "damages-paid-by-others";
 
     private static final Predicate<JsonNode> RENT =
             where("purpose", "usage", "correction", "credit", "fee", "cover", "commission", "tax");
@@ -93,29 +92,9 @@ record DealCheck(World world, Activity activity, Differences differences) implem
                         .sum(),
                 2);
         BigDecimal error = stated.subtract(moved).abs().subtract(rounding);
-        if (error.signum() > 0 && error.compareTo(indirectDamages()) <= 0) {
-            world.violate(
-                    Promise.MONEY_IS_EXPLAINED,
-                    INDIRECT_DAMAGES,
-                    customer + "'s bills differ from the damages that its cash has paid");
-        } else if (error.signum() > 0) {
+        if (error.signum() > 0) {
             differences.compare("bill", customer + "'s earnings less rent", stated, moved);
         }
-    }
-
-    /** The most damages that guarantors or titles can have paid, or investors have got. */
-    private BigDecimal indirectDamages() {
-        boolean hasThirdParties = Stream.of(
-                        "private/grid.guarantee_contract",
-                        "private/finance.accept_titles",
-                        "private/finance.buy_lease_receivable")
-                .anyMatch(world.journal().succeeded()::contains);
-        return world.customers().stream()
-                .filter(_ -> hasThirdParties)
-                .flatMap(customer -> lines(customer, "grid"))
-                .filter(where("subject", "contract").and(where("purpose", "credit")))
-                .map(line -> line.get("amount").asDecimal().abs())
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     private void checkFinance(Customer customer) {

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
 import org.calx.acceptance.simulator.venue.story.Check;
-import org.calx.acceptance.simulator.venue.story.KnownFailure;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
@@ -157,13 +156,6 @@ public final class MoneyArea implements Area {
 
     private static YearMonth lastMonth(Turn turn) {
         return YearMonth.from(turn.world().today()).minusMonths(1);
-    }
-
-    @Override
-    public List<KnownFailure> knownFailures() {
-        return List.of(KnownFailure.of(
-                "A contract's damages stay on its parties' bills, even if a guarantor pays them or an investor gets them",
-                DealCheck.INDIRECT_DAMAGES));
     }
 
     @Override
