@@ -109,8 +109,9 @@ final class Board {
         listedHour = null;
     }
 
+    /** A spread between two models has an underscore. */
     static boolean isMonth(String name) {
-        return name.matches("\\w+-\\d{1,2}[A-Z]{3}\\d\\d");
+        return name.matches("[A-Z0-9]+-\\d{1,2}[A-Z]{3}\\d\\d");
     }
 
     List<String> months() {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.World;
@@ -30,7 +31,17 @@ final class FundArithmetic {
     /** The cash is what a holder has got and is owed, less what it has paid in. */
     private record Stake(int units, double cash, double paidIn, int unitTrades) {}
 
-    private record Evening(JsonNode fund, Map<Customer, Stake> stakes, Map<String, Double> prices) {}
+    /** A month's index value at its settlement, and the latest at which the fund can have traded. */
+    private record Price(double settled, double traded) {
+        double moveTo(Price next) {
+            return DoubleStream.of(traded, next.settled, next.traded)
+                    .map(price -> Math.abs(price / settled - 1))
+                    .max()
+                    .orElseThrow();
+        }
+    }
+
+    private record Evening(JsonNode fund, Map<Customer, Stake> stakes, Map<String, Price> prices) {}
 
     private final World world;
     private final Board board;
@@ -53,11 +64,7 @@ final class FundArithmetic {
         board.months().stream()
                 .limit(HELD_MONTHS)
                 .map(month -> month.replace(board.model(), text(fund, "product")))
-                .forEach(month -> now.prices.put(
-                        month,
-                        board.ticker(month)
-                                .at("/settlement_evidence/reference_price")
-                                .asDouble(0)));
+                .forEach(month -> now.prices.put(month, price(month)));
         records.expect(
                 CHECK,
                 "the sum of the holders' units",
@@ -74,6 +81,17 @@ final class FundArithmetic {
             }
             last = now;
         }
+    }
+
+    /** A night session already has the next fixing. Its result is in an order's cash at once, and in the NAV a day later. */
+    private Price price(String month) {
+        JsonNode ticker = board.ticker(month);
+        double settled = ticker.at("/settlement_evidence/reference_price").asDouble(0);
+        return new Price(
+                settled,
+                world.setup().isChina()
+                        ? ticker.at("/mark_evidence/reference_price").asDouble(settled)
+                        : settled);
     }
 
     private static Stake stake(FinanceRecords records, JsonNode fund, Customer customer) {
@@ -113,8 +131,8 @@ final class FundArithmetic {
         boolean hasNightSession = world.setup().isChina();
         boolean hasTraded = !now.fund.get("positions").equals(last.fund.get("positions"));
         double move = last.prices.entrySet().stream()
-                        .mapToDouble(each ->
-                                Math.abs(now.prices.getOrDefault(each.getKey(), each.getValue()) / each.getValue() - 1))
+                        .mapToDouble(
+                                each -> each.getValue().moveTo(now.prices.getOrDefault(each.getKey(), each.getValue())))
                         .max()
                         .orElse(0)
                 + (hasTraded || hadTraded ? MAX_TRADING_COST : 0);

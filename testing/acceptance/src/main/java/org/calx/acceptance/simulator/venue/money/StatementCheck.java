@@ -1,9 +1,11 @@
 package org.calx.acceptance.simulator.venue.money;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.calx.acceptance.simulator.venue.story.Check;
@@ -20,6 +22,29 @@ record StatementCheck(World world, Ledger ledger, Differences differences) imple
     @Override
     public void atEnd() {
         world.customers().forEach(this::check);
+        world.customers().forEach(this::checkCardCredit);
+    }
+
+    /** Card credit that has not changed since before the last statement is on it. */
+    private void checkCardCredit(Customer customer) {
+        JsonNode dates =
+                customer.api().read("private/records.get_statements", "").get("dates");
+        JsonNode last = customer.api()
+                .read("private/grid.get_card_activity", "'count': 1")
+                .at("/lines/0");
+        if (dates.isEmpty()
+                || last.isMissingNode()
+                || TimeUnit.SECONDS.toDays(last.get("time_s").asLong())
+                        >= LocalDate.parse(dates.get(0).asString()).toEpochDay()) {
+            return;
+        }
+        BigDecimal shown = rows(customer, dates.get(0)).stream()
+                .filter(row -> "closing_card_credit".equals(row.get("kind")))
+                .map(row -> money(row.get("balance_micros")))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        world.note(customer + "'s last statement shows card credit of " + shown);
+        differences.compare(
+                "card-statement", customer + "'s card credit on the last statement", last.get("balance"), shown);
     }
 
     private void check(Customer customer) {
@@ -60,6 +85,12 @@ record StatementCheck(World world, Ledger ledger, Differences differences) imple
 
     /** From the opening balance to the closing one. */
     private List<Map<String, String>> cashRows(Customer customer, JsonNode date) {
+        List<Map<String, String>> rows = rows(customer, date);
+        return rows.subList(
+                0, rows.stream().map(row -> row.get("kind")).toList().indexOf("closing_balance") + 1);
+    }
+
+    private List<Map<String, String>> rows(Customer customer, JsonNode date) {
         String csv = customer.api()
                 .read("private/records.get_statement", "'date': %s, 'format': 'csv'", date)
                 .get("content")
@@ -69,14 +100,12 @@ record StatementCheck(World world, Ledger ledger, Differences differences) imple
                 .lines()
                 .map(line -> line.split(",", -1))
                 .toList();
-        List<Map<String, String>> rows = lines.stream()
+        return lines.stream()
                 .map(cells -> IntStream.range(0, cells.length)
                         .boxed()
                         .collect(Collectors.toMap(column -> lines.getFirst()[column], column -> cells[column])))
                 .filter(row -> world.setup().currency().equals(row.get("currency")))
                 .toList();
-        return rows.subList(
-                0, rows.stream().map(row -> row.get("kind")).toList().indexOf("closing_balance") + 1);
     }
 
     private static BigDecimal money(String micros) {

@@ -18,6 +18,7 @@ import tools.jackson.databind.JsonNode;
 record Leaving(World world, People people, Officers officers, AuthorityCheck authority) implements Check {
     private static final int MIN_STAYING = 3;
     private static final Duration NEXT_ATTEMPT = Duration.ofDays(2);
+    private static final Duration LAST_REPORTS = Duration.ofSeconds(70);
 
     void start(Turn turn) {
         if (world.customers().stream().filter(Customer::isPresent).count() > MIN_STAYING) {
@@ -30,7 +31,7 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
         if (!turn.customer().hasLeft()) {
             world.later(NEXT_ATTEMPT, "leaving", () -> proceed(turn));
             if (world.incidents().isHealthy()) {
-                world.areas().forEach(area -> world.guard("leaving", () -> area.leave(turn)));
+                endDeals(turn);
                 close(turn);
             }
         }
@@ -39,11 +40,25 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
     @Override
     public void atEnd() {
         RandomGenerator random = world.setup().random("leaving");
-        for (Customer customer : world.customers()) {
-            Turn turn = new Turn(world, customer, random);
-            world.areas().forEach(area -> world.guard("leaving", () -> area.leave(turn)));
+        List<Turn> turns = world.customers().stream()
+                .map(customer -> new Turn(world, customer, random))
+                .toList();
+        // A provider can leave only once its buyers' leases are reported and paid.
+        turns.forEach(this::endDeals);
+        world.venue().runFor(LAST_REPORTS);
+        for (Turn turn : turns) {
+            endDeals(turn);
             close(turn);
         }
+    }
+
+    private void endDeals(Turn turn) {
+        world.areas().forEach(area -> world.guard("leaving", () -> area.leave(turn)));
+        turn.customer().api().readAll("private/grid.get_leases", "leases", "").stream()
+                .filter(where("state", "ended"))
+                .forEach(lease -> turn.customer()
+                        .api()
+                        .attempt("private/grid.accept_usage", "'lease_id': %s", lease.get("lease_id")));
     }
 
     private void close(Turn turn) {
