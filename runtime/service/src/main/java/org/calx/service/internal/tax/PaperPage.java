@@ -95,7 +95,7 @@ record PaperPage(boolean isChinese) {
             Map.entry("exercise", "行权"),
             Map.entry("Rent and fees, less refunds and cover", "租金及费用，已扣除退款和差价"),
             Map.entry("Guarantee for contract", "担保代付，合同"),
-            Map.entry("Claimed from the titles of contract", "由质押权证清偿，合同"),
+            Map.entry("Claimed from the titles of contract", "由质押产权清偿，合同"),
             Map.entry("Deposit for the sold rent of contract", "以押金清偿已售租金，合同"),
             Map.entry("Rent for usage", "租金，使用月份"),
             Map.entry("Commission for usage", "佣金，使用月份"),

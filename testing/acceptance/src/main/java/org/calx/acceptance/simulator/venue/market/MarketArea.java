@@ -7,7 +7,6 @@ import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
-import org.calx.acceptance.simulator.venue.story.KnownFailure;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
@@ -92,11 +91,6 @@ public final class MarketArea implements Area {
         Guarantors.end(turn.customer());
         world.guard("redeeming", () -> investors.leave(turn));
         world.guard("repaying", () -> borrowers.leave(turn));
-    }
-
-    @Override
-    public List<KnownFailure> knownFailures() {
-        return List.of();
     }
 
     @Override

@@ -80,13 +80,22 @@ record CardCheck(
             all.addAll(lines);
         }
         differences.compare(
-                "card-account", "all held credit", sum(all.stream(), "held"), ledger.held(Cards.ACCOUNT_ID));
+                "card-account",
+                "all held credit",
+                sum(all.stream(), "held"),
+                ledger.held(Cards.ACCOUNT_ID),
+                world.incidents().exceptions().held("grid", Cards.ACCOUNT_ID));
+        BigDecimal named = world.incidents()
+                .exceptions()
+                .paid("grid", Cards.ACCOUNT_ID)
+                .max(world.incidents().exceptions().held("grid", Cards.ACCOUNT_ID));
         if (areAllPayersHere()) {
             differences.compare(
                     "card-account",
                     "the venue's float",
                     Cards.FLOAT.add(sum(all.stream().filter(line -> line.hasNonNull("lease_id")), "amount")),
-                    ledger.cash(Cards.ACCOUNT_ID));
+                    ledger.cash(Cards.ACCOUNT_ID),
+                    named);
             differences.compare(
                     "books",
                     "card credit less debts",
@@ -97,7 +106,8 @@ record CardCheck(
                     "card-account",
                     "the float in the books",
                     booked("Equity:CardAccount:Cash", "Equity:CardAccount:Used").negate(),
-                    Cards.FLOAT);
+                    Cards.FLOAT,
+                    named);
         }
     }
 

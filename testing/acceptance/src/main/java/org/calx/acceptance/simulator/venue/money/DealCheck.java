@@ -63,7 +63,8 @@ record DealCheck(World world, Activity activity, Differences differences) implem
                 "rent-hold",
                 "what is held for " + customer + "'s leases, bids and bond",
                 needed,
-                hasGivenSecurity ? held.min(needed) : held);
+                hasGivenSecurity ? held.min(needed) : held,
+                world.incidents().exceptions().held("grid", customer.accountId()));
     }
 
     /** A reseller covers its loss, also once its buyer has sold the hours on. */
@@ -91,10 +92,12 @@ record DealCheck(World world, Activity activity, Differences differences) implem
                         .mapToInt(invoice -> invoice.get("lines").size())
                         .sum(),
                 2);
-        BigDecimal error = stated.subtract(moved).abs().subtract(rounding);
-        if (error.signum() > 0) {
-            differences.compare("bill", customer + "'s earnings less rent", stated, moved);
-        }
+        differences.compare(
+                "bill",
+                customer + "'s earnings less rent",
+                stated,
+                moved,
+                rounding.add(world.incidents().exceptions().paid("grid", customer.accountId())));
     }
 
     private void checkFinance(Customer customer) {
@@ -118,7 +121,8 @@ record DealCheck(World world, Activity activity, Differences differences) implem
                                 .filter(where("to_account", customer.accountId())
                                         .and(isOwn.negate())),
                         "amount"),
-                sum(financeLines(customer).filter(where("kind", "received")), "amount"));
+                sum(financeLines(customer).filter(where("kind", "received")), "amount"),
+                world.incidents().exceptions().paid("finance", customer.accountId()));
         movements.removeIf(isOwn.negate());
         Predicate<JsonNode> isPayment = movement -> movement.hasNonNull("to_account");
         BigDecimal held = sum(financeLines(customer), "held");
@@ -127,7 +131,8 @@ record DealCheck(World world, Activity activity, Differences differences) implem
                 customer + "'s held cash",
                 sum(movements.stream().filter(isPayment.negate()), "amount")
                         .subtract(sum(movements.stream().filter(isPayment), "amount")),
-                held);
+                held,
+                world.incidents().exceptions().held("finance", customer.accountId()));
     }
 
     /** Exchanges of currencies are not among the service's movements. */

@@ -31,6 +31,13 @@ final class Differences {
         }
     }
 
+    /** The same if rounding or open items explain a difference up to some amount. */
+    void compare(String source, String subject, BigDecimal stated, BigDecimal actual, BigDecimal explained) {
+        if (stated.subtract(actual).abs().compareTo(explained) > 0) {
+            compare(source, subject, stated, actual);
+        }
+    }
+
     void compare(String source, String subject, JsonNode stated, BigDecimal actual) {
         compare(source, subject, stated.decimalValue(), actual);
     }

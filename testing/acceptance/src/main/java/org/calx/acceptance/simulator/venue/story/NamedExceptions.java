@@ -1,47 +1,55 @@
 package org.calx.acceptance.simulator.venue.story;
 
+import java.math.BigDecimal;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The differences that open items have named. Each excuses some checks of one service, and only for the item's accounts. */
+/** The cash that open items have named. A service's figures for an account may differ from the ledger by that much, and no more. */
 public final class NamedExceptions {
-    /** Held cash must be right again once the item is booked or reversed. */
-    private static final Map<String, String> WHILE_UNSETTLED =
-            Map.of("rent-hold-differs", "grid", "finance-hold-differs", "finance");
+    private static final Pattern MOVEMENT = Pattern.compile(
+            "(?<amount>[\\d.]+) [A-Z]+ (?<verb>paid by|held of|returned to) account (?<owner>\\d+)(?: to account (?<payee>\\d+))?");
 
-    /** A service's own papers never show the payments of a deal that it has lost. */
-    private static final Map<String, String> LASTING = Map.of(
-            "bill-differs",
-            "grid",
-            "payment-differs-from-bill",
-            "grid",
-            "wrong-payout",
-            "grid",
-            "finance-payment-differs",
-            "finance");
-
-    private final Set<String> named = new HashSet<>();
-    private final Set<String> unsettled = new HashSet<>();
+    private final Map<JsonNode, JsonNode> named = new HashMap<>();
+    private List<JsonNode> unsettled = List.of();
 
     /** Takes the items of {@code calx recover} that are open or were dismissed. */
     public void update(Stream<JsonNode> items) {
-        unsettled.clear();
-        items.filter(Rows.where("kind", "payments")).forEach(item -> item.get("accounts")
-                .forEach(account -> unsettled.add(item.get("item").asString().split("-")[0] + " " + account.asInt())));
-        named.addAll(unsettled);
+        unsettled = items.filter(Rows.where("kind", "payments")).toList();
+        unsettled.forEach(item -> named.put(item.get("item"), item));
     }
 
-    boolean excuses(String check, String text, Collection<Customer> customers) {
-        return customers.stream()
-                .filter(each -> unsettled.contains(WHILE_UNSETTLED.get(check) + " " + each.accountId())
-                        || named.contains(LASTING.get(check) + " " + each.accountId()))
-                .anyMatch(each -> Pattern.compile("\\b" + Pattern.quote(each.name()) + "\\b")
-                        .matcher(text)
-                        .find());
+    /** An account's named payments and receipts. A service's own papers never show those of a deal that it has lost. */
+    public BigDecimal paid(String service, int accountId) {
+        return sum(
+                named.values(),
+                service,
+                move -> "paid by".equals(move.group("verb"))
+                        && (is(move, "owner", accountId) || is(move, "payee", accountId)));
+    }
+
+    /** The named changes of an account's held cash, which must be right again once their item is booked or reversed. */
+    public BigDecimal held(String service, int accountId) {
+        return sum(unsettled, service, move -> is(move, "owner", accountId));
+    }
+
+    private static boolean is(MatchResult move, String role, int accountId) {
+        return Integer.toString(accountId).equals(move.group(role));
+    }
+
+    private static BigDecimal sum(Collection<JsonNode> items, String service, Predicate<MatchResult> counts) {
+        return items.stream()
+                .filter(item -> item.get("item").asString().startsWith(service + "-"))
+                .flatMap(item ->
+                        MOVEMENT.matcher(item.get("description").asString()).results())
+                .filter(counts)
+                .map(move -> new BigDecimal(move.group("amount")))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 }

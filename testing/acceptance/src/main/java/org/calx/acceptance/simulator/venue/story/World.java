@@ -162,10 +162,7 @@ public final class World {
 
     /** Reports a {@link Violation}, with {@link Incidents#losses} among its circumstances. The story goes on, and the same text counts once. */
     public void violate(Promise promise, String check, String text, String... circumstances) {
-        if (incidents.exceptions().excuses(check, text, allCustomers())) {
-            note("an open item has named this exception: " + text);
-            return;
-        }
+
         journal.add(new Violation(
                 now(),
                 promise,
