@@ -193,6 +193,7 @@ final class Agent implements AutoCloseable {
             hurriedCycles = HURRIED_CYCLES;
         }
         plan = admitted.orElse(plan);
+        Optional.ofNullable(plan).ifPresent(current -> jobs.onPlan(current, isOutOfSync));
         connections = synced.sessions();
         nodes.setVoided(synced.voided());
         if (update.plan().isPresent()) {

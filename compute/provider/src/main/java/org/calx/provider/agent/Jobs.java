@@ -54,6 +54,7 @@ final class Jobs implements AutoCloseable {
     private final Background fetching = new Background();
     private final Map<JobKey, Reported> reported = new HashMap<>();
     private Set<JobKey> wiped = Set.of();
+    private Set<JobKey> ordered = Set.of();
 
     Jobs(Engine engine, Link link, Path folder, InstanceDisks disks) {
         this.disks = disks;
@@ -74,6 +75,17 @@ final class Jobs implements AutoCloseable {
     /** Whether the venue has all of an ended job's output, and its final state. */
     boolean isRelayed(JobKey job) {
         return reported.containsKey(job) && reported.get(job).state().isFinal();
+    }
+
+    /**
+     * Reports the end of an attempt again if a plan brings it back, because that venue has lost the report and would wait for ever.
+     *
+     * @param wasAway whether the last sync failed, so that the attempt may never have left the plan
+     */
+    void onPlan(Work.Plan plan, boolean wasAway) {
+        Set<JobKey> before = wasAway ? Set.of() : ordered;
+        ordered = plan.jobs().stream().map(JobKey::of).collect(Collectors.toSet());
+        ordered.stream().filter(job -> isRelayed(job) && !before.contains(job)).forEach(reported::remove);
     }
 
     /** Whether an attempt was among those {@link #kept} in this cycle, so that the plan may not know of its end. */

@@ -164,6 +164,19 @@ class TurnedBackStoreTest extends AgentTestBase {
         assertThat(unclaimed()).isEmpty();
     }
 
+    @Test
+    void aJobThatEndedAfterTheBackupEndsAgain() throws IOException {
+        JobView job = submit("true", Optional.empty());
+        backUp();
+        await(() -> view(job).state() == JobState.SUCCEEDED);
+        pass(HEARTBEAT_S);
+
+        restore(true);
+
+        await(() -> view(job).state() == JobState.SUCCEEDED);
+        assertThat(view(job).attempt()).isEqualTo(1);
+    }
+
     private void backUp() throws IOException {
         synchronized (serviceLock) {
             store.close();
