@@ -178,3 +178,19 @@ as_seller holds private/finance.get_titles 'length == 1'
 job 'cat data/state'
 grep -q epoch-1 run.log
 say "the backup has its deleted volume"
+calx recover third --book "$(awk '/for the lost account/ { print $1 }' items.log)" --account "$earlier_stranger"
+calx status third
+say "all is settled, the deposit by naming its owner's new account"
+lose third
+
+start_database fourth
+calx restore early.zip fourth --database "$database" --go-live
+up fourth
+await lists 'the history after .* got no --key'
+cat items.log
+fails calx status fourth >status.log
+grep -q 'open items' status.log
+a_stranger_gets_nothing
+operate key revoke-all --everyone
+fails works "$leaked"
+say "without the archive, an item asks for the revocations"

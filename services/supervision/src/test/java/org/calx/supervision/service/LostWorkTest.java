@@ -7,10 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.SigningKey;
+import org.calx.model.ApiKey;
+import org.calx.model.PublicKey;
+import org.calx.model.SenderRole;
 import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.internal.recovery.OpenItem;
 import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.RecoveryApi;
 import org.calx.service.internal.recovery.TailNotes;
+import org.calx.service.method.Caller;
 import org.calx.service.store.Snapshot;
 import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.Checkpoint;
@@ -55,6 +62,41 @@ class LostWorkTest {
             assertThat(open(venue, "history").getFirst().difference.description())
                     .contains("there is no archive", "revoke-all");
         }
+    }
+
+    @Test
+    void aRevokedSigningKeyIsAnItemUntilItIsRevokedAgain() throws IOException {
+        try (SupervisedVenue venue = new SupervisedVenue(folder, "")) {
+            SigningKey own = SigningKey.generate();
+            SigningKey service = SigningKey.generate();
+            venue.done(venue.operator.setOperatorKey(1, SenderRole.OPERATOR, own.publicKey()));
+            ExchangeClient operator = venue.signingOperator(own);
+            setKey(operator, 9, service.publicKey());
+            setKey(operator, 8, SigningKey.generate().publicKey());
+            venue.hosted.signedWith(service);
+            leave(
+                    venue,
+                    LostNote.of(1, TailNotes.SIGNING_KEY, 1, own.publicKey().hex()));
+            leave(venue, LostNote.of(1, TailNotes.SIGNING_KEY, 8, PublicKey.NONE.hex()));
+            assertThat(open(venue, "signing_key")).hasSize(1);
+
+            Caller staff = Caller.staff(1, ApiKey.OPERATOR);
+            long itemId = open(venue, "signing_key").getFirst().id;
+            assertThat(venue.call(staff, RecoveryApi.DECIDE, "item_id", itemId, "decision", "book")
+                            .at("/step/fields")
+                            .asString())
+                    .contains("\"senderId\":8", "\"first\":0");
+            setKey(operator, 8, PublicKey.NONE);
+            assertThat(venue.call(staff, RecoveryApi.LIST, "closed", false)).isEmpty();
+        }
+    }
+
+    private static void setKey(ExchangeClient operator, int senderId, PublicKey key) {
+        var outcome = operator.setOperatorKey(senderId, SenderRole.SERVICE, key);
+        while (!outcome.isDone()) {
+            operator.poll();
+        }
+        assertThat(outcome.join().accepted()).as("%s", outcome.join()).isTrue();
     }
 
     private void lose(SupervisedVenue venue, Runnable work) throws IOException {

@@ -19,6 +19,7 @@ import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderOrigin;
 import org.calx.api.client.OrderRequest;
+import org.calx.api.client.SigningKey;
 import org.calx.api.event.ExchangeEvent.Trade;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.ApiKey;
@@ -99,6 +100,10 @@ final class SupervisedVenue extends SmallVenue {
         settings = Settings.of(read);
         credentials = CredentialSettings.of(read);
         identity = new IdentityLookup(read, settings.identityConfig());
+    }
+
+    ExchangeClient signingOperator(SigningKey key) {
+        return exchange.client(1, 2, key);
     }
 
     ExchangeClient client(int senderId) {
