@@ -18,6 +18,11 @@ import tools.jackson.databind.JsonNode;
 class NeedsTest extends InstanceTestBase {
     private static final String JOB = "resources: {model: H100, gpus: 1, hours: 1}\ncommand: train\n";
 
+    @Override
+    String config() {
+        return super.config() + "relay-address = \"127.0.0.1:0\"\n";
+    }
+
     /** Only its second node has the new driver. */
     private InstanceHost dearHost() {
         InstanceHost dear = new InstanceHost(market, 3, "3.00", host);
@@ -96,6 +101,22 @@ class NeedsTest extends InstanceTestBase {
                 .hasMessageContaining("no internet access");
         create("template", "jupyter", "image", "registry.example/lab/notebook:3");
         assertThat(market.held(ALICE)).isPositive();
+    }
+
+    @Test
+    void aPublicPortDoesNotPassToATemplateThatReplacesItsServer() {
+        host.features.add(Syncing.PORTS);
+        host.tick();
+        create("command", "demo", "ports", List.of(8888));
+        call("set_endpoint_access", "name", "box", "is_public", true);
+        stop();
+        start(pairs());
+        assertThat(call("set_endpoint_access", "name", "box", "add_caller", "a").get("public_ports"))
+                .hasToString("[8888]");
+        stop();
+        start(pairs("template", "jupyter", "image", "example/torch"));
+        assertThat(call("set_endpoint_access", "name", "box", "add_caller", "a").get("public_ports"))
+                .isEmpty();
     }
 
     @Test
