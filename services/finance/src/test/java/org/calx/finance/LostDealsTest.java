@@ -125,6 +125,26 @@ class LostDealsTest extends VenueTestBase {
         assertThat(items()).isEmpty();
     }
 
+    @Test
+    void theCashOfAForgottenCreationIsNoGainOfTheFund() throws IOException {
+        venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 182700");
+        backUp();
+        FundsTest.settle(venue, 250);
+        venue.minute();
+        turnBack();
+
+        operate(
+                "decide_open_item",
+                "{'item_id': %s, 'decision': 'book'}".formatted(items().get(0).get("item_id")));
+        venue.minute();
+        venue.minute();
+        // Items are otherwise looked at once a real second.
+        decideAll("book");
+
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("-182682.50"); // 7,300 units at 25.025
+        assertThat(venue.cash(Venue.MANAGER)).as("it gets what no unit owns").isZero();
+    }
+
     private static Hash ownerOn(InProcessLedger ledger) throws IOException {
         Hash gpu = Hash.ofGpu("SIM-1-n1-0");
         return ledger.titles(List.of(gpu)).get(gpu).owner();

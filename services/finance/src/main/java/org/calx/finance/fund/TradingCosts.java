@@ -28,6 +28,8 @@ record TradingCosts(Books books, Fund fund, Market market) {
     long assetsMicros() {
         long micros =
                 account().balanceMicros(books.settings.currency()) - fund.redemptionsMicros() - fund.feeOwedMicros;
+        // After a loss of data, the cash for units can have moved before their orders are dealt again.
+        micros -= books.runtime.recovery().unrepeatedMicros(books.sql, Books.dealOf(fund), fund.accountId);
         for (PositionView position : account().positions()) {
             Fund.Seen seen = fund.seen.get(position.instrument().spec.symbol());
             long priceMicros = seen == null ? FinalPrices.settledMicros(position.instrument()) : seen.priceMicros();

@@ -166,6 +166,19 @@ public final class Recovery {
         }
     }
 
+    /** How much more free cash the ledger shows of an account than the store knows, by a deal's lost payments that are yet to be repeated. */
+    public long unrepeatedMicros(Transaction sql, String key, int accountId) {
+        if (!isNeeded) {
+            return 0;
+        }
+        return new DealBalances(sql, key)
+                .all().stream()
+                        .mapToLong(row -> row.toAccountId() == accountId
+                                ? row.micros()
+                                : row.accountId() == accountId ? -row.micros() : 0)
+                        .sum();
+    }
+
     /** The usual last note of an item. */
     public static String outcomeOf(DecideItem decision) {
         return switch (decision.decision()) {
