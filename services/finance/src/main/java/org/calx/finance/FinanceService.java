@@ -151,7 +151,7 @@ final class FinanceService implements Service {
 
     @Override
     public List<String> obligations(int accountId) {
-        return transact(books -> new Interests(books).of(accountId));
+        return transact(books -> new Interests(books).obstaclesToClosing(accountId));
     }
 
     @Override

@@ -51,6 +51,15 @@ record Interests(Books books) {
         return found;
     }
 
+    /** The same with what the account has paid to pools, which stays in its hold until they pay it out. */
+    List<String> obstaclesToClosing(int accountId) {
+        List<String> found = new ArrayList<>(of(accountId));
+        books.open(Pool.class).stream()
+                .filter(pool -> pool.collected.holds.getOrDefault(accountId, 0L) > 0)
+                .forEach(pool -> found.add("repayments that wait for the next payment date of pool " + pool.id));
+        return found;
+    }
+
     /** Those that may bring the account cash, apart from titles and its own debts. */
     List<String> investments(int accountId) {
         List<String> found = new ArrayList<>(of(accountId));

@@ -219,7 +219,7 @@ record Borrowers(Board board, Finance finance) {
         finance.agree(new Finance.Consent(
                 borrower.customer().accountId(),
                 "prepayment",
-                whole(loan, "id"),
+                Fields.id(loan),
                 BigDecimal.ZERO,
                 payoff(borrower, loan).add(PAYOFF_DRIFT)));
         finance.act(borrower, "prepay", loan);

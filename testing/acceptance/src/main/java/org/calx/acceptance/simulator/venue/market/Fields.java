@@ -22,6 +22,11 @@ final class Fields {
         return decimal(node, path).intValueExact();
     }
 
+    /** After a loss of data, ids have eleven digits. */
+    static long id(JsonNode node) {
+        return decimal(node, "id").longValueExact();
+    }
+
     /** Empty if it is absent. */
     static String text(JsonNode node, String path) {
         return at(node, path).asString("");

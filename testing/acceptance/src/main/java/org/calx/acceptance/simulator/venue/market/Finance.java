@@ -1,7 +1,6 @@
 package org.calx.acceptance.simulator.venue.market;
 
 import static org.calx.acceptance.simulator.venue.market.Fields.number;
-import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -23,7 +22,7 @@ final class Finance {
     private static final Duration ANSWER = Duration.ofMillis(50);
 
     /** The purpose is that of a movement. */
-    record Consent(int accountId, String purpose, int documentId, BigDecimal min, BigDecimal max) {}
+    record Consent(int accountId, String purpose, long documentId, BigDecimal min, BigDecimal max) {}
 
     private final List<Consent> consents = new ArrayList<>();
     private boolean isUsed;
@@ -72,7 +71,7 @@ final class Finance {
 
     /** Notes that the service may move an amount once. */
     void agree(Turn turn, String purpose, JsonNode deal, BigDecimal amount) {
-        agree(new Consent(turn.customer().accountId(), purpose, whole(deal, "id"), amount, amount));
+        agree(new Consent(turn.customer().accountId(), purpose, Fields.id(deal), amount, amount));
     }
 
     void agree(Consent consent) {

@@ -4,7 +4,6 @@ import static org.calx.acceptance.simulator.venue.market.Fields.is;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
 import static org.calx.acceptance.simulator.venue.market.Fields.sum;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
-import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -26,17 +25,17 @@ final class FinanceRecords {
 
     private final World world;
     private final Map<String, List<JsonNode>> deals = new TreeMap<>();
-    private final NavigableMap<Integer, JsonNode> movements = new TreeMap<>();
+    private final NavigableMap<Long, JsonNode> movements = new TreeMap<>();
     private final List<Customer> users = new ArrayList<>();
 
     /** The movements that an earlier reading has seen done are not read again. */
     FinanceRecords(World world, Collection<JsonNode> earlier) {
         this.world = world;
-        earlier.forEach(movement -> movements.put(whole(movement, "id"), movement));
-        int knownId = earlier.stream()
+        earlier.forEach(movement -> movements.put(Fields.id(movement), movement));
+        long knownId = earlier.stream()
                 .filter(movement ->
                         is(movement, "state", "sent") || isPayment(movement) && !is(movement, "state", "done"))
-                .mapToInt(movement -> whole(movement, "id"))
+                .mapToLong(Fields::id)
                 .min()
                 .orElse(movements.isEmpty() ? 0 : movements.lastKey());
         for (Customer customer : world.customers()) {
@@ -45,8 +44,8 @@ final class FinanceRecords {
                 users.add(customer);
             }
             while (!page.isEmpty()) {
-                page.forEach(movement -> movements.put(whole(movement, "id"), movement));
-                int oldestId = whole(page.get(page.size() - 1), "id");
+                page.forEach(movement -> movements.put(Fields.id(movement), movement));
+                long oldestId = Fields.id(page.get(page.size() - 1));
                 page = page.size() < PAGE || oldestId <= knownId
                         ? MissingNode.getInstance()
                         : customer.api().read("private/finance.get_movements", "'before_id': %d", oldestId);
@@ -71,9 +70,8 @@ final class FinanceRecords {
     /** The deals of one list, such as {@code get_loans}, each once. */
     List<JsonNode> deals(String method) {
         return deals.computeIfAbsent(method, _ -> {
-            Map<Integer, JsonNode> byId = new TreeMap<>();
-            users.forEach(
-                    customer -> Finance.read(customer, method).forEach(deal -> byId.put(whole(deal, "id"), deal)));
+            Map<Long, JsonNode> byId = new TreeMap<>();
+            users.forEach(customer -> Finance.read(customer, method).forEach(deal -> byId.put(Fields.id(deal), deal)));
             return List.copyOf(byId.values());
         });
     }

@@ -50,7 +50,7 @@ final class LoanArithmetic {
     }
 
     private final World world;
-    private final Map<Integer, Notes> notes = new TreeMap<>();
+    private final Map<Long, Notes> notes = new TreeMap<>();
     private int shortestMonthDays = 30;
 
     LoanArithmetic(World world) {
@@ -59,9 +59,9 @@ final class LoanArithmetic {
 
     void onCall(Call call) {
         if (call.did("private/finance.request_loan")) {
-            notes.put(whole(call.result(), "id"), new Notes());
+            notes.put(Fields.id(call.result()), new Notes());
         } else if (call.method().matches("private/finance.(draw|repay|prepay)")
-                && notes.get(whole(call.params(), "id")) instanceof Notes own) {
+                && notes.get(Fields.id(call.params())) instanceof Notes own) {
             if (!call.isOk() && !world.incidents().isHealthy()) {
                 notes.values().remove(own);
             } else if (call.isOk() && own.requests.add(text(call.params(), "request_id"))) {
@@ -90,7 +90,7 @@ final class LoanArithmetic {
                         notPassedOn(records, loan),
                         BigDecimal.ZERO);
             }
-            if (notes.get(whole(loan, "id")) instanceof Notes own) {
+            if (notes.get(Fields.id(loan)) instanceof Notes own) {
                 checkDraws(records, loan, own, of);
                 // Arrears, a hedge line and a default have their own interest.
                 if (is(loan, "state", "active", "repaid")

@@ -31,12 +31,12 @@ final class RentArithmetic {
     private static final String CHECK = "receivable-arithmetic";
 
     private final World world;
-    private final Map<Integer, Double> earnedAtSale = new TreeMap<>();
-    private final Map<Integer, Double> maxEarned = new TreeMap<>();
-    private final Map<Integer, JsonNode> yesterday = new TreeMap<>();
-    private final Map<Integer, LocalDate> payableDates = new TreeMap<>();
+    private final Map<Long, Double> earnedAtSale = new TreeMap<>();
+    private final Map<Long, Double> maxEarned = new TreeMap<>();
+    private final Map<Long, JsonNode> yesterday = new TreeMap<>();
+    private final Map<Long, LocalDate> payableDates = new TreeMap<>();
 
-    private final Map<Integer, Integer> firstEvents = new TreeMap<>();
+    private final Map<Long, Integer> firstEvents = new TreeMap<>();
 
     RentArithmetic(World world) {
         this.world = world;
@@ -45,7 +45,7 @@ final class RentArithmetic {
     void onCall(Call call) {
         if (call.did("private/finance.buy_lease_receivable")
                 && world.incidents().isHealthy()) {
-            earnedAtSale.put(whole(call.result(), "id"), number(call.result(), "lease/earned"));
+            earnedAtSale.put(Fields.id(call.result()), number(call.result(), "lease/earned"));
         }
     }
 
@@ -68,7 +68,7 @@ final class RentArithmetic {
                 collected + number(sale, "arrears") + number(sale, "written_off"),
                 is(sale, "state", "ended") ? face : 0,
                 face);
-        int id = whole(sale, "id");
+        long id = Fields.id(sale);
         int investorId = whole(sale, "investor");
         double fromCash = records.paid("receivable_payment", sale, "investor").doubleValue();
         records.expectBetween(
@@ -119,7 +119,7 @@ final class RentArithmetic {
                         .forEach(month -> leaseIds.add(month.path("lease_id").asLong(-1))));
         int financeId = whole(world.staff().read("public/finance.get_info", ""), "agent_id");
         List<LoggedEvent> events = world.venue().events();
-        return IntStream.range(firstEvents.get(whole(sale, "id")), events.size() - 1)
+        return IntStream.range(firstEvents.get(Fields.id(sale)), events.size() - 1)
                 .anyMatch(at -> events.get(at).event() instanceof ExchangeEvent.Posted entry
                         && entry.creditAccountId() == seller.accountId()
                         && (entry.kind() == JournalKind.HOLD_PAYMENT
@@ -143,7 +143,7 @@ final class RentArithmetic {
         // Cash may have become free only with this evening's settlement.
         boolean couldPay = !wasDeclared
                 && Math.min(number(account, "withdrawable"), number(account, "allowance")) >= number(sale, "arrears")
-                && world.today().minusDays(1).equals(payableDates.put(whole(sale, "id"), world.today()));
+                && world.today().minusDays(1).equals(payableDates.put(Fields.id(sale), world.today()));
         if (couldPay || hasPaidSeller(seller, sale)) {
             world.violate(
                     Promise.NOBODY_PAYS_FOR_ANOTHER,

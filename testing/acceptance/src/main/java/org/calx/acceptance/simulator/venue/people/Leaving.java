@@ -17,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 /** Customers who leave, as all try to at the end. One who has nothing but cash gets it, and can close the account. */
 record Leaving(World world, People people, Officers officers, AuthorityCheck authority) implements Check {
     private static final int MIN_STAYING = 3;
+    private static final String POOLED = "repayments that wait";
     private static final Duration NEXT_ATTEMPT = Duration.ofDays(2);
     private static final Duration LAST_REPORTS = Duration.ofSeconds(70);
 
@@ -82,9 +83,13 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
                         : each.get("detail").asString())
                 .toList();
         if (!left.isEmpty()
-                && left.stream().allMatch(detail -> detail.endsWith(" held"))
+                && left.stream().allMatch(detail -> detail.endsWith(" held") || detail.startsWith(POOLED))
                 && turn.read("private/finance.get_holdings", "").isEmpty()) {
-            world.violate(Promise.WAY_OUT, "held-without-deal", customer + " has no deal left, but " + open);
+            world.violate(
+                    Promise.WAY_OUT,
+                    "held-without-deal",
+                    customer + " has no deal left, but " + open,
+                    open.toString().contains(POOLED) ? "pooled" : "unexplained");
         }
         JsonNode summary = customer.summary();
         // What closed positions have gained or lost becomes cash at the next settlement.
