@@ -49,7 +49,7 @@ public final class GapRules {
 
     /** How many order sequences to skip. They have only 39 bits, so the step follows the lost time and the venue's orders so far. */
     public static long skippedOrders(long lostNs, long lastSequence) {
-        long lostS = Math.ceilDiv(lostNs, SECOND_NS);
+        long lostS = -Math.floorDiv(-lostNs, SECOND_NS);
         return lostS * STEADY_ORDERS_PER_S + Math.min(lostS * PEAK_ORDERS_PER_S, MIN_ORDER_BURST + lastSequence);
     }
 
