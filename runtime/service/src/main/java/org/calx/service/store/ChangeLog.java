@@ -145,7 +145,7 @@ public final class ChangeLog {
         if (!isInstalled(all)) {
             return;
         }
-        Position now = position(transaction, all);
+        Position now = position(transaction, "", all);
         Map<String, Long> own =
                 copied != null && copied.generation().equals(now.generation()) ? copied.ids() : Map.of();
         List<String> tables = List.copyOf(now.ids().keySet());
@@ -155,7 +155,7 @@ public final class ChangeLog {
                 tables.stream()
                         .map(table -> own.getOrDefault(table, 0L).toString())
                         .toList());
-        Map<String, Long> oldest = bounds(transaction, "MIN", tables);
+        Map<String, Long> oldest = bounds(transaction, "", "MIN", tables).ids();
         for (String table : tables) {
             long last = now.ids().get(table);
             long slowest = followers.stream()
@@ -194,14 +194,9 @@ public final class ChangeLog {
                 != position.ids().get(OUTBOX).longValue();
     }
 
-    static Position position(Transaction transaction, List<String> allTables) {
-        // A server that has taken over may have lost commits, and gives their ids to other changes.
-        String name = transaction.isSqlite() ? "name" : "name || ' ' || extract(epoch FROM pg_postmaster_start_time())";
-        String generation = transaction
-                .first("SELECT " + name + " FROM " + GENERATION, row -> row.getString(1))
-                .orElseThrow();
-        return new Position(generation, bounds(transaction, "MAX", Tables.of(allTables)));
-    }
+static Position position(Transaction transaction, String qualifier, List<String> allTables) {
+return bounds(transaction, qualifier, "MAX", Tables.of(allTables));
+}
 
     /** Whether every change between two positions is still noted. */
     static boolean reaches(Transaction transaction, Position since, Position now) {
@@ -215,19 +210,17 @@ public final class ChangeLog {
     }
 
     /** In one statement, since followers ask every few seconds. */
-    private static Map<String, Long> bounds(Transaction transaction, String function, List<String> tables) {
-        Map<String, Long> ids = new TreeMap<>();
-        StringJoiner query = new StringJoiner(", ", "SELECT ", "").setEmptyValue("SELECT 0");
-        tables.forEach(
-                table -> query.add("(SELECT " + function + "(" + ID + ") FROM " + Tables.quote(PREFIX + table) + ")"));
-        transaction.query(query.toString(), row -> {
-            for (int i = 0; i < tables.size(); i++) {
-                ids.put(tables.get(i), row.getLong(i + 1));
-            }
-            return ids;
-        });
-        return ids;
-    }
+private static Position bounds(Transaction transaction, String qualifier, String function, List<String> tables) {
+StringJoiner query = new StringJoiner(", ", "SELECT ", " FROM " + qualifier + GENERATION);
+// A server that has taken over may have lost commits, and gives their ids to other changes.
+query.add(transaction.isSqlite() ? "name" : "name || ' ' || extract(epoch FROM pg_postmaster_start_time())");
+tables.forEach(table -> query.add("(SELECT " + function + "(" + ID + ") FROM " + qualifier + Tables.quote(PREFIX + table) + ")"));
+return transaction.first(query.toString(), row -> {
+Map<String, Long> ids = new TreeMap<>();
+for (int i = 0; i < tables.size(); i++) { ids.put(tables.get(i), row.getLong(i + 2)); }
+return new Position(row.getString(1), ids);
+}).orElseThrow();
+}
 
     private static long bound(Transaction transaction, String function, String table) {
         return transaction.number("SELECT " + function + "(" + ID + ") FROM " + Tables.quote(PREFIX + table));

@@ -107,7 +107,7 @@ final class Readers implements AutoCloseable {
     Snapshot snapshot() {
         StatementCache reader = forSnapshots();
         try {
-            return new Snapshot(reader.connection(), beginOn(reader), () -> {});
+            return new Snapshot(reader.connection(), beginOn(reader));
         } catch (StoreException e) {
             CloseHelper.quietClose(reader);
             throw e;

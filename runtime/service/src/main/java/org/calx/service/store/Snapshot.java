@@ -26,18 +26,29 @@ public final class Snapshot implements AutoCloseable {
     private final boolean isSqlite;
 
     private final Runnable selectSchema;
-    private final List<String> allTables;
+    private final String qualifier;
+private final List<String> allTables;
     private long lastEvent = -1;
     private ChangeLog.Position position;
 
-    /** @param selectSchema runs before each use, since the snapshots of a {@link StoreGroup} share a transaction */
-    Snapshot(Connection connection, Transaction reading, Runnable selectSchema) {
+    Snapshot(Connection connection, Transaction reading) {
+// Both engines choose the state at the first read.
+this(connection, reading, () -> {}, "", Tables.all(reading));
+}
+
+/**
+ * One of the snapshots of a {@link StoreGroup} that share a transaction.
+ *
+ * @param selectSchema runs before each use of plain table names
+ * @param qualifier the quoted schema and a dot, which saves that round trip in the queries of every cut
+ */
+Snapshot(Connection connection, Transaction reading, Runnable selectSchema, String qualifier, List<String> allTables) {
         this.connection = connection;
         this.reading = reading;
         this.selectSchema = selectSchema;
         isSqlite = reading.isSqlite();
-        // Both engines choose the state at the first read.
-        allTables = Tables.all(reading());
+        this.qualifier = qualifier;
+this.allTables = allTables;
     }
 
     private Transaction reading() {
@@ -60,8 +71,8 @@ public final class Snapshot implements AutoCloseable {
     /** The latest event that the store knows of. */
     public long lastEvent() {
         if (lastEvent < 0) {
-            lastEvent = reading()
-                    .number("SELECT CASE WHEN owner > last_event THEN owner ELSE last_event END FROM calx_cursor");
+            lastEvent = reading
+                    .number("SELECT CASE WHEN owner > last_event THEN owner ELSE last_event END FROM " + qualifier + "calx_cursor");
         }
         return lastEvent;
     }
@@ -87,7 +98,7 @@ public final class Snapshot implements AutoCloseable {
     /** Its place in the store's {@link ChangeLog}; empty if changes are not noted. */
     public Optional<ChangeLog.Position> position() {
         if (position == null && ChangeLog.isInstalled(allTables)) {
-            position = ChangeLog.position(reading(), allTables);
+            position = ChangeLog.position(reading, qualifier, allTables);
         }
         return Optional.ofNullable(position);
     }
@@ -95,7 +106,7 @@ public final class Snapshot implements AutoCloseable {
     /** Whether {@link #writeChanges} can bring a copy from that position to this state. */
     public boolean hasChangesSince(ChangeLog.Position since) {
         return position()
-                .filter(now -> ChangeLog.reaches(reading(), since, now))
+                .filter(now -> now.equals(since) || ChangeLog.reaches(reading(), since, now))
                 .isPresent();
     }
 
