@@ -27,6 +27,7 @@ public final class FixingReview {
     private final Map<String, Map<LocalDate, OpenFixing>> open = new TreeMap<>();
 
     private String stored;
+private boolean hasResumed;
     private List<String> holds = List.of();
 
     /**
@@ -61,7 +62,11 @@ public final class FixingReview {
      * @throws IOException if the file cannot be written; nothing may be published then
      */
     public List<Fixing> due(SourceValues sources, Listings listings, Instant now) throws IOException {
-        List<Fixing> due = new ArrayList<>();
+        if (!hasResumed) {
+hasResumed = true;
+open.values().forEach(days -> days.values().forEach(one -> one.resume(now)));
+}
+List<Fixing> due = new ArrayList<>();
         List<String> held = new ArrayList<>();
         for (ProductView product : listings.products()) {
             ProductReview review = new ProductReview(rules, sources, product, openOf(product.spec.code()), now);
@@ -69,6 +74,7 @@ public final class FixingReview {
             review.holds().or(review::carried).ifPresent(held::add);
         }
         holds = List.copyOf(held);
+open.values().forEach(days -> days.values().forEach(one -> one.markReviewed(now)));
         store();
         return due;
     }

@@ -15,6 +15,9 @@ final class OpenFixing {
 
     private static final String NONE = "-";
 
+/** How often the time of the review is stored. */
+private static final Duration REVIEW_STEP = Duration.ofMinutes(5);
+
     /** What an operator has done about the source's value. */
     enum Decision {
         UNDECIDED,
@@ -30,6 +33,20 @@ final class OpenFixing {
     private boolean hadSource;
     /** Null until the window has begun. */
     private Instant windowStart;
+
+/** When the publisher last ran, up to a step early; null if that is unknown. */
+private Instant reviewedAt;
+
+/** Takes the publisher's first pass after a start. The time in which it did not run does not count towards the window. */
+void resume(Instant now) {
+if (windowStart != null && reviewedAt != null && now.isAfter(reviewedAt.plus(REVIEW_STEP))) {
+windowStart = windowStart.plus(Duration.between(reviewedAt, now));
+}
+}
+
+void markReviewed(Instant now) {
+reviewedAt = Instant.ofEpochSecond(now.getEpochSecond() - now.getEpochSecond() % REVIEW_STEP.toSeconds());
+}
 
     /** Takes the venue's fixing and the source's. One entered before the source had any only fills the gap, and decides nothing. */
     void observe(Optional<Fixing> known, Optional<Fixing> source) {
@@ -77,7 +94,7 @@ final class OpenFixing {
 
     String text() {
         return String.join(
-                " ", decision.name(), seen, sent, Boolean.toString(hadSource), Objects.toString(windowStart, NONE));
+                " ", decision.name(), seen, sent, Boolean.toString(hadSource), Objects.toString(windowStart, NONE), Objects.toString(reviewedAt, NONE));
     }
 
     /** Reads {@link #text}. */
@@ -90,6 +107,8 @@ final class OpenFixing {
         open.hadSource = Boolean.parseBoolean(cells.next());
         String start = cells.next();
         open.windowStart = NONE.equals(start) ? null : Instant.parse(start);
-        return open;
+        String reviewed = cells.hasNext() ? cells.next() : NONE;
+open.reviewedAt = NONE.equals(reviewed) ? null : Instant.parse(reviewed);
+return open;
     }
 }
