@@ -179,7 +179,7 @@ job 'cat data/state'
 grep -q epoch-1 run.log
 say "the backup has its deleted volume"
 calx recover third --book "$(awk '/for the lost account/ { print $1 }' items.log)" --account "$earlier_stranger"
-calx status third
+await calx status third
 say "all is settled, the deposit by naming its owner's new account"
 lose third
 

@@ -2,11 +2,11 @@ package org.calx.venue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.stream.Collectors;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Fixing;
@@ -83,20 +83,20 @@ class FixingReviewTest extends IndexedVenue {
     }
 
     @Test
-void theWindowWaitsWhileTheIndexIsDown() throws IOException {
-power(20, "80");
-run();
-venue.pass(Duration.ofDays(3));
-startIndex();
-run();
-assertFixing(POWER, 20, 80_000_000, FixingStatus.PRELIMINARY);
+    void theWindowWaitsWhileTheIndexIsDown() throws IOException {
+        power(20, "80");
+        run();
+        venue.pass(Duration.ofDays(3));
+        startIndex();
+        run();
+        assertFixing(POWER, 20, 80_000_000, FixingStatus.PRELIMINARY);
 
-venue.pass(Duration.ofDays(1));
-run();
-assertFixing(POWER, 20, 80_000_000, FixingStatus.FINAL);
-}
+        venue.pass(Duration.ofDays(1));
+        run();
+        assertFixing(POWER, 20, 80_000_000, FixingStatus.FINAL);
+    }
 
-@Test
+    @Test
     void onlyACorrectedFileEndsAHoldNotADeletedOne() throws IOException {
         power(20, "80");
         Path wrong = power(21, "0.09");

@@ -8,7 +8,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.internal.LostLease;
+import org.calx.grid.internal.LostLeases;
 import org.calx.grid.job.Volumes;
+import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Document;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
@@ -60,6 +63,7 @@ final class GridRecovery implements DealHooks {
             return null;
         }));
         service.unclaimedDesk.declare(recovery);
+        new LostLeases(grid).declare();
         recovery.compareBy(sql -> Losses.last(sql).ifPresent(loss -> {
             compareDisks(
                     sql,
@@ -171,6 +175,21 @@ final class GridRecovery implements DealHooks {
                 .isPresent());
     }
 
+    @Override
+    public Optional<String> awaited(Transaction sql, String key) {
+        return lostLease(sql, key)
+                .filter(new LostLeases(grid)::awaitsUsage)
+                .map(lost -> "the usage report of cluster " + lost.clusterId);
+    }
+
+    /** Empty also if the same buyer has a bid or a contract with that number, whose cash has the same key. */
+    private Optional<LostLease> lostLease(Transaction sql, String key) {
+        return new LostLeases(grid)
+                .find(DealHooks.number(key))
+                .filter(lost -> grid.leases.find(lost.id).isEmpty()
+                        && name(sql, key, List.of(lost.terms.buyer())).equals("lease " + lost.id));
+    }
+
     /** Metering repeats the rent. A lease whose remaining rent has gone back was released, and must not be charged on. */
     @Override
     public List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
@@ -195,7 +214,9 @@ final class GridRecovery implements DealHooks {
                         service.leases.end(lease, "it was released before the venue lost data");
                     }
                 });
-        return List.of();
+        return lostLease(sql, key)
+                .map(lost -> new LostRent(grid, new Settlement(grid, service.escrow, service.bills)).book(lost, moves))
+                .orElse(List.of());
     }
 
     @Override

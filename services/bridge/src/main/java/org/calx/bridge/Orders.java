@@ -103,8 +103,8 @@ record Orders(Settings settings, Cash cash) {
                 changeMicros = message.micros();
             } else if (lostOrder != null && movesNoAsset(lostOrder, book.nowS())) {
                 adopt(book, lostOrder);
-} else if (lostOrder != null && adoptRefund(book, lostOrder)) {
-changeMicros = -lostOrder.amount();
+            } else if (lostOrder != null && adoptRefund(book, lostOrder)) {
+                changeMicros = -lostOrder.amount();
             } else if (message.kind() == Message.Kind.EXECUTED && subject != null && subject.state == State.SENDING) {
                 if (!subject.order.hash().equals(message.orderHash())) {
                     book.haltAllChains("message " + message.number() + " is about order " + message.subject()
@@ -235,19 +235,25 @@ changeMicros = -lostOrder.amount();
     }
 
     /**
- * Ends a refund that a restored store has issued again, if this lost order has paid it. Once orders leave again, or if it has a
- * signature, it might still be executed, so that is left to the operator.
- */
-private static boolean adoptRefund(Book book, Order paid) {
-if (AfterLoss.unchecked(book, List.of(book.chainId())).isEmpty()) { return false; }
-Optional<Transfer> repeated = book.open(Kind.REFUND).stream()
-.filter(t -> paid.action() == Action.WITHDRAW && t.micros == paid.amount() && t.address.equalsIgnoreCase(paid.to()) && t.signatures.isEmpty())
-.findFirst();
-repeated.ifPresent(t -> book.move(t, State.DONE, t.note + "; order " + paid.id() + " paid it before a restore"));
-return repeated.isPresent();
-}
+     * Ends a refund that a restored store has issued again, if this lost order has paid it. Once orders leave again, or if it has a
+     * signature, it might still be executed, so that is left to the operator.
+     */
+    private static boolean adoptRefund(Book book, Order paid) {
+        if (AfterLoss.unchecked(book, List.of(book.chainId())).isEmpty()) {
+            return false;
+        }
+        Optional<Transfer> repeated = book.open(Kind.REFUND).stream()
+                .filter(t -> paid.action() == Action.WITHDRAW
+                        && t.micros == paid.amount()
+                        && t.address.equalsIgnoreCase(paid.to())
+                        && t.signatures.isEmpty())
+                .findFirst();
+        repeated.ifPresent(
+                t -> book.move(t, State.DONE, t.note + "; order " + paid.id() + " paid it before a restore"));
+        return repeated.isPresent();
+    }
 
-/** Ends an order that can never be executed, since a final block has used its id. What is owed to a holder gets a new id. */
+    /** Ends an order that can never be executed, since a final block has used its id. What is owed to a holder gets a new id. */
     private void displace(Book book, Transfer t) {
         String note = "an order from before a restore has used its number";
         if (t.kind != Kind.REFUND && !t.mintedAgain) {

@@ -146,27 +146,27 @@ class RestoreTest extends BridgeTestBase {
     }
 
     @Test
-void aLostRefundIsNotIssuedAgain() throws IOException {
-world.stop();
-Files.copy(folder.resolve("bridge.db"), folder.resolve("backup.db"));
-world.restart();
-world.deposit(world.alice, 999, 70);
-world.settle();
-Order refund = Cosigner.unsigned(world.as(0)).getLast().order();
-sign(refund, 2);
-sign(refund, 3);
-world.settle();
-world.pass(Duration.ofMinutes(1));
-world.stop();
-Files.copy(folder.resolve("backup.db"), folder.resolve("bridge.db"), StandardCopyOption.REPLACE_EXISTING);
-restore();
+    void aLostRefundIsNotIssuedAgain() throws IOException {
+        world.stop();
+        Files.copy(folder.resolve("bridge.db"), folder.resolve("backup.db"));
+        world.restart();
+        world.deposit(world.alice, 999, 70);
+        world.settle();
+        Order refund = Cosigner.unsigned(world.as(0)).getLast().order();
+        sign(refund, 2);
+        sign(refund, 3);
+        world.settle();
+        world.pass(Duration.ofMinutes(1));
+        world.stop();
+        Files.copy(folder.resolve("backup.db"), folder.resolve("bridge.db"), StandardCopyOption.REPLACE_EXISTING);
+        restore();
 
-assertThat(health()).isEqualTo("running");
-assertThat(Cosigner.unsigned(world.as(0))).isEmpty();
-assertThat(world.gain(world.alice)).isZero();
-}
+        assertThat(health()).isEqualTo("running");
+        assertThat(Cosigner.unsigned(world.as(0))).isEmpty();
+        assertThat(world.gain(world.alice)).isZero();
+    }
 
-private void bookAndResume(String description) {
+    private void bookAndResume(String description) {
         JsonNode item = world.call(0, "bridge.get_open_items").path(0);
         assertThat(item.toString()).contains(description);
         world.call(

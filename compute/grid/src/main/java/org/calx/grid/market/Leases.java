@@ -18,6 +18,7 @@ import org.calx.grid.internal.Hours;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.LeaseStates;
 import org.calx.grid.internal.LeaseUse;
+import org.calx.grid.internal.LostLeases;
 import org.calx.grid.internal.Rentals;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.money.Bills;
@@ -200,6 +201,7 @@ public final class Leases implements Hours {
         boolean accepted = reason == RejectReason.NONE;
         if (accepted) {
             money.confirmHold(lease, hold.micros());
+            new LostLeases(grid).noteRent(lease, hold.micros());
             lease.use.unpaidS = 0;
         } else {
             lease.use.failedPurchaseS = lease.use.unpaidS == 0 ? lease.use.failedPurchaseS : grid.nowS();

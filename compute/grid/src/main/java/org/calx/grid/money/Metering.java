@@ -15,6 +15,7 @@ import org.calx.grid.api.Billing.SignedReport;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.LeaseMoney;
+import org.calx.grid.internal.LostLeases;
 import org.calx.grid.internal.Needs;
 import org.calx.grid.protocol.Enrolment.Outcome;
 import org.calx.grid.protocol.Enrolment.Rejection;
@@ -81,6 +82,8 @@ public final class Metering {
                 rejected.add(new Rejection("lease " + interval.leaseId(), dropped.getFirst()));
             }
         }
+        places.keySet().stream().filter(id -> places.get(id).isEmpty()).forEach(id -> new LostLeases(grid)
+                .onUsage(cluster, id, report));
         Map<Long, Long> firstS =
                 report.intervals().stream().collect(Collectors.toMap(Interval::leaseId, Interval::fromS, Math::min));
         places.forEach((id, leases) ->

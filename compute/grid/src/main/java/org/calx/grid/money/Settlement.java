@@ -8,6 +8,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.DiskRent;
 import org.calx.grid.internal.LeaseMoney;
 import org.calx.grid.internal.LeaseStates;
+import org.calx.grid.internal.LostLeases;
 import org.calx.grid.internal.PaymentCause;
 import org.calx.grid.internal.PaymentCause.Purpose;
 import org.calx.grid.internal.Sale;
@@ -247,6 +248,7 @@ public final class Settlement {
     /** Pays the fee for releasing time early, to whoever sold it. */
     public void payFee(Lease lease, long micros, long fromS, long toS) {
         money.payFee(lease, micros);
+        new LostLeases(grid).noteFee(lease, micros);
         PaymentCause cause = PaymentCause.ofLease(lease.id, Purpose.FEE).during(fromS, toS, 0);
         Sale fee = bills.sale(lease, Bills.Kind.FEE, grid.nowS(), 0);
         proceeds(lease).payFee(fee, lease.accountId, lease.seller, micros, cause);

@@ -247,6 +247,8 @@ class TurnedBackStoreTest extends AgentTestBase {
     }
 
     private List<OpenItemView> unclaimed() {
-        return operator.list("private/grid.get_open_items", new NoParams(), OpenItemView.class);
+        return operator.list("private/grid.get_open_items", new NoParams(), OpenItemView.class).stream()
+                .filter(item -> !"usage".equals(item.kind()))
+                .toList();
     }
 }

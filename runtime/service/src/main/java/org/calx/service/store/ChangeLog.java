@@ -194,9 +194,9 @@ public final class ChangeLog {
                 != position.ids().get(OUTBOX).longValue();
     }
 
-static Position position(Transaction transaction, String qualifier, List<String> allTables) {
-return bounds(transaction, qualifier, "MAX", Tables.of(allTables));
-}
+    static Position position(Transaction transaction, String qualifier, List<String> allTables) {
+        return bounds(transaction, qualifier, "MAX", Tables.of(allTables));
+    }
 
     /** Whether every change between two positions is still noted. */
     static boolean reaches(Transaction transaction, Position since, Position now) {
@@ -210,17 +210,22 @@ return bounds(transaction, qualifier, "MAX", Tables.of(allTables));
     }
 
     /** In one statement, since followers ask every few seconds. */
-private static Position bounds(Transaction transaction, String qualifier, String function, List<String> tables) {
-StringJoiner query = new StringJoiner(", ", "SELECT ", " FROM " + qualifier + GENERATION);
-// A server that has taken over may have lost commits, and gives their ids to other changes.
-query.add(transaction.isSqlite() ? "name" : "name || ' ' || extract(epoch FROM pg_postmaster_start_time())");
-tables.forEach(table -> query.add("(SELECT " + function + "(" + ID + ") FROM " + qualifier + Tables.quote(PREFIX + table) + ")"));
-return transaction.first(query.toString(), row -> {
-Map<String, Long> ids = new TreeMap<>();
-for (int i = 0; i < tables.size(); i++) { ids.put(tables.get(i), row.getLong(i + 2)); }
-return new Position(row.getString(1), ids);
-}).orElseThrow();
-}
+    private static Position bounds(Transaction transaction, String qualifier, String function, List<String> tables) {
+        StringJoiner query = new StringJoiner(", ", "SELECT ", " FROM " + qualifier + GENERATION);
+        // A server that has taken over may have lost commits, and gives their ids to other changes.
+        query.add(transaction.isSqlite() ? "name" : "name || ' ' || extract(epoch FROM pg_postmaster_start_time())");
+        tables.forEach(table -> query.add(
+                "(SELECT " + function + "(" + ID + ") FROM " + qualifier + Tables.quote(PREFIX + table) + ")"));
+        return transaction
+                .first(query.toString(), row -> {
+                    Map<String, Long> ids = new TreeMap<>();
+                    for (int i = 0; i < tables.size(); i++) {
+                        ids.put(tables.get(i), row.getLong(i + 2));
+                    }
+                    return new Position(row.getString(1), ids);
+                })
+                .orElseThrow();
+    }
 
     private static long bound(Transaction transaction, String function, String table) {
         return transaction.number("SELECT " + function + "(" + ID + ") FROM " + Tables.quote(PREFIX + table));

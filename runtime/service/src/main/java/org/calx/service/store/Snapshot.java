@@ -27,28 +27,33 @@ public final class Snapshot implements AutoCloseable {
 
     private final Runnable selectSchema;
     private final String qualifier;
-private final List<String> allTables;
+    private final List<String> allTables;
     private long lastEvent = -1;
     private ChangeLog.Position position;
 
     Snapshot(Connection connection, Transaction reading) {
-// Both engines choose the state at the first read.
-this(connection, reading, () -> {}, "", Tables.all(reading));
-}
+        // Both engines choose the state at the first read.
+        this(connection, reading, () -> {}, "", Tables.all(reading));
+    }
 
-/**
- * One of the snapshots of a {@link StoreGroup} that share a transaction.
- *
- * @param selectSchema runs before each use of plain table names
- * @param qualifier the quoted schema and a dot, which saves that round trip in the queries of every cut
- */
-Snapshot(Connection connection, Transaction reading, Runnable selectSchema, String qualifier, List<String> allTables) {
+    /**
+     * One of the snapshots of a {@link StoreGroup} that share a transaction.
+     *
+     * @param selectSchema runs before each use of plain table names
+     * @param qualifier the quoted schema and a dot, which saves that round trip in the queries of every cut
+     */
+    Snapshot(
+            Connection connection,
+            Transaction reading,
+            Runnable selectSchema,
+            String qualifier,
+            List<String> allTables) {
         this.connection = connection;
         this.reading = reading;
         this.selectSchema = selectSchema;
         isSqlite = reading.isSqlite();
         this.qualifier = qualifier;
-this.allTables = allTables;
+        this.allTables = allTables;
     }
 
     private Transaction reading() {
@@ -71,8 +76,8 @@ this.allTables = allTables;
     /** The latest event that the store knows of. */
     public long lastEvent() {
         if (lastEvent < 0) {
-            lastEvent = reading
-                    .number("SELECT CASE WHEN owner > last_event THEN owner ELSE last_event END FROM " + qualifier + "calx_cursor");
+            lastEvent = reading.number("SELECT CASE WHEN owner > last_event THEN owner ELSE last_event END FROM "
+                    + qualifier + "calx_cursor");
         }
         return lastEvent;
     }

@@ -115,20 +115,27 @@ public final class StoreGroup implements AutoCloseable {
 
     private void takeSnapshots() {
         Map<String, String> schemas = new HashMap<>();
-Map<String, Map<String, List<String>>> tables = new HashMap<>();
+        Map<String, Map<String, List<String>>> tables = new HashMap<>();
         locations.forEach((service, location) -> {
             StatementCache reader = readers.computeIfAbsent(
                     location, _ -> writer(service).readers().forSnapshots());
             Transaction reading = readings.computeIfAbsent(
                     location, _ -> writer(service).readers().beginOn(reader));
-            Runnable selectSchema = () -> { if (!service.equals(schemas.put(location, service))) {
+            Runnable selectSchema = () -> {
+                if (!service.equals(schemas.put(location, service))) {
                     reading.script(StoreLocks.select(service));
                 }
             };
-Snapshot snapshot = isUrl(service) ? new Snapshot(reader.connection(), reading, selectSchema, Tables.quote(service) + ".",
-tables.computeIfAbsent(location, _ -> Tables.bySchema(reading, locations.keySet())).getOrDefault(service, List.of()))
-: new Snapshot(reader.connection(), reading);
-if (snapshot.isUsed()) {
+            Snapshot snapshot = isUrl(service)
+                    ? new Snapshot(
+                            reader.connection(),
+                            reading,
+                            selectSchema,
+                            Tables.quote(service) + ".",
+                            tables.computeIfAbsent(location, _ -> Tables.bySchema(reading, locations.keySet()))
+                                    .getOrDefault(service, List.of()))
+                    : new Snapshot(reader.connection(), reading);
+            if (snapshot.isUsed()) {
                 snapshots.put(service, snapshot);
             }
         });

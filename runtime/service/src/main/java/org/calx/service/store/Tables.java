@@ -1,8 +1,8 @@
 package org.calx.service.store;
 
-import java.util.Collections;
-import java.util.Collection;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,15 +24,19 @@ final class Tables {
     }
 
     /** The same for several schemas of a PostgreSQL database, in one statement. A schema without tables is left out. */
-static Map<String, List<String>> bySchema(Transaction transaction, Collection<String> schemas) {
-Map<String, List<String>> tables = new LinkedHashMap<>();
-transaction.query("SELECT nspname, relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
-+ " WHERE relkind = 'r' AND has_schema_privilege(n.oid, 'USAGE') AND nspname IN (" + String.join(", ", Collections.nCopies(schemas.size(), "?")) + ") ORDER BY c.oid",
-row -> tables.computeIfAbsent(row.getString(1), _ -> new ArrayList<>()).add(row.getString(2)), schemas.toArray());
-return tables;
-}
+    static Map<String, List<String>> bySchema(Transaction transaction, Collection<String> schemas) {
+        Map<String, List<String>> tables = new LinkedHashMap<>();
+        transaction.query(
+                "SELECT nspname, relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
+                        + " WHERE relkind = 'r' AND has_schema_privilege(n.oid, 'USAGE') AND nspname IN ("
+                        + String.join(", ", Collections.nCopies(schemas.size(), "?")) + ") ORDER BY c.oid",
+                row -> tables.computeIfAbsent(row.getString(1), _ -> new ArrayList<>())
+                        .add(row.getString(2)),
+                schemas.toArray());
+        return tables;
+    }
 
-/** Those that hold the service's data. */
+    /** Those that hold the service's data. */
     static List<String> of(Transaction transaction) {
         return of(all(transaction));
     }

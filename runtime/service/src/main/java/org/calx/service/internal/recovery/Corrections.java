@@ -39,6 +39,7 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
         List<OpenItem> open = new OpenItems(sql).open(Recovery.PAYMENTS);
         List<OpenItem> due = open.stream()
                 .filter(item -> item.state != ItemState.OPEN && item.retryNs <= host.logNs())
+                .filter(item -> !waits(item))
                 .toList();
         List<OpenItem> unbooked = due.stream()
                 .filter(item -> item.state == ItemState.BOOKING && !item.moves.isEmpty())
@@ -52,6 +53,21 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
                 .forEach(item -> balances(item).letPaymentsStand());
         due.forEach(item -> net(item, open));
         due.forEach(this::settle);
+    }
+
+    /** Cash that the log lacks moves first, so that nobody spends it during the wait. */
+    private boolean waits(OpenItem item) {
+        if (item.state != ItemState.BOOKING
+                || item.moves.isEmpty()
+                || unlogged(item).isPresent()) {
+            return false;
+        }
+        Optional<String> note = hooks.awaited(sql, item.key()).map(what -> "it waits for " + what);
+        if (note.isPresent() && !note.get().equals(item.note)) {
+            item.note = note.get();
+            new OpenItems(sql).save(item);
+        }
+        return note.isPresent();
     }
 
     private boolean mayRepeat(OpenItem item) {

@@ -49,11 +49,16 @@ public interface DealHooks {
         return Optional.empty();
     }
 
+    /** What a decided booking must still wait for, such as a witness's report. The deal stays frozen meanwhile. */
+    default Optional<String> awaited(Transaction sql, String key) {
+        return Optional.empty();
+    }
+
     /**
      * Repeats the requests behind lost movements. The payments that this orders are set off against them, as are those that timed work
      * repeats later.
      *
-     * @return the lost holds that the deal now counts as its own; other held cash goes back
+     * @return the lost movements that the deal now counts as its own; other held cash goes back
      */
     default List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
         return List.of();

@@ -64,6 +64,11 @@ public record OpenItems(Transaction sql) {
         return TABLE.select(sql, "is_open = ? AND kind = ? ORDER BY id", true, kind);
     }
 
+    /** How many of them have a key that begins so. */
+    public long countOpen(String kind, String keyStart) {
+        return TABLE.count(sql, "is_open = ? AND kind = ? AND item_key LIKE ?", true, kind, keyStart + "%");
+    }
+
     /** Whether there has ever been an item of a kind. */
     public boolean hasHad(String kind) {
         return TABLE.count(sql, "kind = ?", kind) > 0;

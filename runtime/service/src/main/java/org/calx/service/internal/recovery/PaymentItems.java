@@ -90,7 +90,7 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
         String book = (isStored || isArchived ? "the cash moves again" : "the payments stand")
                 + (isStored || hooks.isOpen(sql, key)
                         ? ", as part of the deal"
-                        : ", and cash that is still held goes back");
+                        : ", and held cash that is not owed goes back");
         String reverse =
                 isArchived ? "the deal stays as it was restored" : "the cash goes back to where the store has it";
         OpenItem item = items.report(Difference.of(

@@ -27,7 +27,7 @@ public final class FixingReview {
     private final Map<String, Map<LocalDate, OpenFixing>> open = new TreeMap<>();
 
     private String stored;
-private boolean hasResumed;
+    private boolean hasResumed;
     private List<String> holds = List.of();
 
     /**
@@ -63,10 +63,10 @@ private boolean hasResumed;
      */
     public List<Fixing> due(SourceValues sources, Listings listings, Instant now) throws IOException {
         if (!hasResumed) {
-hasResumed = true;
-open.values().forEach(days -> days.values().forEach(one -> one.resume(now)));
-}
-List<Fixing> due = new ArrayList<>();
+            hasResumed = true;
+            open.values().forEach(days -> days.values().forEach(one -> one.resume(now)));
+        }
+        List<Fixing> due = new ArrayList<>();
         List<String> held = new ArrayList<>();
         for (ProductView product : listings.products()) {
             ProductReview review = new ProductReview(rules, sources, product, openOf(product.spec.code()), now);
@@ -74,7 +74,7 @@ List<Fixing> due = new ArrayList<>();
             review.holds().or(review::carried).ifPresent(held::add);
         }
         holds = List.copyOf(held);
-open.values().forEach(days -> days.values().forEach(one -> one.markReviewed(now)));
+        open.values().forEach(days -> days.values().forEach(one -> one.markReviewed(now)));
         store();
         return due;
     }

@@ -15,8 +15,8 @@ final class OpenFixing {
 
     private static final String NONE = "-";
 
-/** How often the time of the review is stored. */
-private static final Duration REVIEW_STEP = Duration.ofMinutes(5);
+    /** How often the time of the review is stored. */
+    private static final Duration REVIEW_STEP = Duration.ofMinutes(5);
 
     /** What an operator has done about the source's value. */
     enum Decision {
@@ -34,19 +34,19 @@ private static final Duration REVIEW_STEP = Duration.ofMinutes(5);
     /** Null until the window has begun. */
     private Instant windowStart;
 
-/** When the publisher last ran, up to a step early; null if that is unknown. */
-private Instant reviewedAt;
+    /** When the publisher last ran, up to a step early; null if that is unknown. */
+    private Instant reviewedAt;
 
-/** Takes the publisher's first pass after a start. The time in which it did not run does not count towards the window. */
-void resume(Instant now) {
-if (windowStart != null && reviewedAt != null && now.isAfter(reviewedAt.plus(REVIEW_STEP))) {
-windowStart = windowStart.plus(Duration.between(reviewedAt, now));
-}
-}
+    /** Takes the publisher's first pass after a start. The time in which it did not run does not count towards the window. */
+    void resume(Instant now) {
+        if (windowStart != null && reviewedAt != null && now.isAfter(reviewedAt.plus(REVIEW_STEP))) {
+            windowStart = windowStart.plus(Duration.between(reviewedAt, now));
+        }
+    }
 
-void markReviewed(Instant now) {
-reviewedAt = Instant.ofEpochSecond(now.getEpochSecond() - now.getEpochSecond() % REVIEW_STEP.toSeconds());
-}
+    void markReviewed(Instant now) {
+        reviewedAt = Instant.ofEpochSecond(now.getEpochSecond() - now.getEpochSecond() % REVIEW_STEP.toSeconds());
+    }
 
     /** Takes the venue's fixing and the source's. One entered before the source had any only fills the gap, and decides nothing. */
     void observe(Optional<Fixing> known, Optional<Fixing> source) {
@@ -94,7 +94,13 @@ reviewedAt = Instant.ofEpochSecond(now.getEpochSecond() - now.getEpochSecond() %
 
     String text() {
         return String.join(
-                " ", decision.name(), seen, sent, Boolean.toString(hadSource), Objects.toString(windowStart, NONE), Objects.toString(reviewedAt, NONE));
+                " ",
+                decision.name(),
+                seen,
+                sent,
+                Boolean.toString(hadSource),
+                Objects.toString(windowStart, NONE),
+                Objects.toString(reviewedAt, NONE));
     }
 
     /** Reads {@link #text}. */
@@ -108,7 +114,7 @@ reviewedAt = Instant.ofEpochSecond(now.getEpochSecond() - now.getEpochSecond() %
         String start = cells.next();
         open.windowStart = NONE.equals(start) ? null : Instant.parse(start);
         String reviewed = cells.hasNext() ? cells.next() : NONE;
-open.reviewedAt = NONE.equals(reviewed) ? null : Instant.parse(reviewed);
-return open;
+        open.reviewedAt = NONE.equals(reviewed) ? null : Instant.parse(reviewed);
+        return open;
     }
 }

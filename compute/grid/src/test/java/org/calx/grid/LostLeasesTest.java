@@ -1,0 +1,207 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.RIVAL;
+import static org.calx.grid.Market.SELLER;
+import static org.calx.grid.Market.h100;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Usage.Interval;
+import org.calx.model.Currency;
+import org.calx.model.GapKind;
+import org.calx.service.internal.Losses;
+import org.calx.service.internal.recovery.CashCommand;
+import org.calx.service.internal.recovery.CashEvents;
+import org.calx.service.internal.recovery.LostMove;
+import org.calx.service.internal.recovery.LostNote;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** The store has lost a whole lease. An hour of it costs 19.04, of which 3.04 are tax. */
+class LostLeasesTest extends TaxTestBase {
+    private long startS;
+
+    @BeforeEach
+    void begin() throws IOException {
+        open("principal");
+        register(ALICE, "DE", "DE111111111");
+        register(SELLER, "DE", "DE222222222");
+        startS = market.nowS;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void deliveredHoursArePaidAndTaxedOnce(boolean isByCard) throws IOException {
+        if (isByCard) {
+            cards.pay(ALICE, "200", false);
+            startS = market.nowS;
+        }
+        market.loseCommitsOf(() -> {
+            market.rent(ALICE, h100(8, 10, Tier.STANDARD));
+            market.settle();
+        });
+        assertThat(market.gain(SELLER)).isPositive();
+        decide("book");
+        assertThat(items().toString()).contains("waits for the usage report of cluster 1");
+
+        report(cluster, "a", 4);
+
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(SELLER)).as("76.16 less 2.5 %").isEqualByComparingTo("74.256");
+        assertThat(market.gain(ALICE)).isEqualByComparingTo(isByCard ? "0" : "-76.16");
+        assertThat(cards.credit(ALICE)).isEqualByComparingTo(isByCard ? "123.84" : "0");
+        assertThat(market.held(ALICE)).isZero();
+        assertThat(market.billed(ALICE)).isEqualByComparingTo("76.16");
+        assertThat(market.lease(ALICE, 1).leaseId()).isEqualTo(1);
+        beginFebruary();
+        assertThat(balances(january("close_books")))
+                .containsEntry("Liabilities:Tax:Output", -12.16)
+                .doesNotContainKey("Assets:UnsettledRent");
+    }
+
+    @Test
+    void anAgentGetsNoMoreThanTheLogAllows() throws IOException {
+        SimulatedCluster stranger = market.cluster(RIVAL, 1, "9", 0);
+        market.loseCommitsOf(() -> {
+            market.rent(ALICE, h100(8, 10, Tier.STANDARD));
+            market.skip(HOUR);
+        });
+        market.skip(2 * HOUR);
+        report(cluster, "a", 3);
+        report(cluster, "b", 3);
+        report(stranger, "a", 3);
+        decide("book");
+
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
+        assertThat(market.gain(RIVAL)).isZero();
+    }
+
+    /** One hour, and a fifth of the other five. */
+    @Test
+    void aLostReleaseFeeDoesNotPassForPaidHours() throws IOException {
+        market.loseCommitsOf(() -> {
+            market.rent(ALICE, h100(8, 6, Tier.STANDARD));
+            market.pass(HOUR);
+            market.act(ALICE, "release", Map.of("lease_id", 1));
+        });
+        report(cluster, "a", 1);
+        decide("book");
+
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-38.08");
+        assertThat(market.gain(SELLER)).as("19.04 + 18.564").isEqualByComparingTo("37.604");
+    }
+
+    @Test
+    void aPaidLeaseIsNotPaidAgainForItsRounding() throws IOException {
+        market.loseCommitsOf(() -> {
+            market.rent(ALICE, h100(8, 4, Tier.STANDARD));
+            for (int i = 0; i < 8; i++) {
+                market.pass(HOUR + 7);
+            }
+        });
+        report(cluster, "a", 4);
+        decide("book");
+        market.settle();
+
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-76.16");
+        assertThat(market.grid.runtime.problems()).isEmpty();
+    }
+
+    @Test
+    void theRentGoesBackIfTheAgentHasNothingToReport() throws IOException {
+        market.loseCommitsOf(() -> {
+            market.rent(ALICE, h100(8, 4, Tier.STANDARD));
+            market.skip(HOUR);
+        });
+        decide("book");
+        cluster.heartbeat();
+        rounds();
+        market.skip(60);
+        rounds();
+
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(ALICE)).isZero();
+    }
+
+    @Test
+    void theArchiveIsAWitnessToo() {
+        market.skip(2 * HOUR);
+        restore(
+                LostMove.note(
+                        0,
+                        LostMove.Witness.ARCHIVE,
+                        new CashCommand(ALICE, CashCommand.HELD, Currency.USD, 38_080_000, 1),
+                        CashEvents.Place.NONE),
+                LostNote.of(0, "rent 1 1 38080000", startS, "2380000 1 3 8", startS + 2 * HOUR, "STANDARD A H100"));
+        report(cluster, "a", 1);
+        decide("book");
+
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
+        assertThat(market.gain(SELLER)).isEqualByComparingTo("18.564");
+    }
+
+    @Test
+    void usageThatOnlyAnAgentRemembersIsListedAfterALoss() {
+        market.skip(2 * HOUR);
+        report(cluster, "a", 2);
+        assertThat(items()).isEmpty();
+
+        restore();
+        report(cluster, "a", 1);
+        report(cluster, "a", 2);
+        assertThat(items()).singleElement().asString().contains("lease 1", "16.00 unit-hours");
+
+        decide("reverse");
+        report(cluster, "a", 2);
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(SELLER)).isZero();
+    }
+
+    private void restore(LostNote... archived) {
+        market.grid.store.transact(sql -> {
+            Losses.note(new GridProvider(), sql, GapKind.RESTORE);
+            List.of(archived).forEach(note -> note.store(sql, Market.SENDER));
+            return null;
+        });
+        market.restart();
+    }
+
+    private void report(SimulatedCluster agent, String node, int hours) {
+        agent.report(List.of(new Interval(1, node, startS, startS + hours * HOUR, 8, Optional.empty())), List.of());
+        rounds();
+    }
+
+    private void decide(String decision) {
+        items().stream()
+                .filter(item -> item.hasNonNull(decision))
+                .forEach(item -> market.unlisted(
+                        "decide_open_item", Map.of("item_id", item.get("item_id"), "decision", decision)));
+        rounds();
+    }
+
+    /** Recovery takes a step each second. */
+    private void rounds() {
+        for (int i = 0; i < 3; i++) {
+            market.grid.cycle(Duration.ofSeconds(1));
+            market.work();
+        }
+    }
+
+    private List<JsonNode> items() {
+        return market.unlisted("get_open_items", Map.of()).valueStream().toList();
+    }
+}
