@@ -19,7 +19,7 @@ const en = {
   tier: 'Tier',
   tiers: { spot: 'Spot', standard: 'Standard', guaranteed: 'Guaranteed' },
   tierNotes: {
-    spot: 'Starts now, and ends without notice when a lease needs the machines.',
+    spot: 'Starts now, and ends within 30 seconds when a lease needs the machines.',
     standard: 'A failed node is replaced from the same cluster. Lost time is not billed.',
     guaranteed: 'Also bought in from another provider at the seller’s cost. Lost time earns a credit.',
   },
@@ -187,7 +187,7 @@ const zh: typeof en = {
   tier: '服务级别',
   tiers: { spot: '竞价', standard: '标准', guaranteed: '保障' },
   tierNotes: {
-    spot: '立即开始；其他租约需要机器时会被直接收回。',
+    spot: '立即开始；其他租约需要机器时会在 30 秒内被收回。',
     standard: '故障节点由同一集群替换，损失的时间不计费。',
     guaranteed: '必要时由卖方出资向其他服务商补购，损失的时间另有赔付。',
   },

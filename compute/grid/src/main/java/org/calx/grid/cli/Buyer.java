@@ -331,7 +331,7 @@ public final class Buyer {
                         + LeavingNotes.of(
                                 client,
                                 new Purchase(
-                                        PurchaseKind.CONTRACT,
+                                        PurchaseKind.LEASE,
                                         total,
                                         Optional.of(auction.provider()),
                                         auction.startS(),
