@@ -271,7 +271,7 @@ public final class BuyerClient {
             try {
                 return rpc.call("private/grid." + name, params, result);
             } catch (RpcException e) {
-                boolean isAway = e.isTransient() || e.error().matches("(?i)method.not.found|system_maintenance|retry");
+                boolean isAway = e.isTransient() || e.isUnknownMethod();
                 if (!isAway || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }

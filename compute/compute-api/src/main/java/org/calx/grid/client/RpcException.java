@@ -10,7 +10,7 @@ public final class RpcException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
     private static final Set<String> TRANSIENT =
-            Set.of(NO_ANSWER, "service_unavailable", "too_many_requests", "timed_out");
+            Set.of(NO_ANSWER, "service_unavailable", "system_maintenance", "retry", "too_many_requests", "timed_out");
 
     private final String error;
 

@@ -13,6 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.calx.grid.protocol.internal.RelayDialer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client with the URLs of two gateways, of which the first fails. */
 class SeveralGatewaysTest {
@@ -48,12 +50,13 @@ class SeveralGatewaysTest {
         assertThat(calls).containsExactly("first", "second");
     }
 
-    @Test
-    void aGatewayThatIsCutOffFromItsServicesIsLeft() throws IOException {
-        HttpServer cutOff = gateway("cut off", "{\"error\": {\"message\": \"service_unavailable\"}}");
+    @ParameterizedTest
+    @ValueSource(strings = {"service_unavailable", "system_maintenance", "retry"})
+    void aGatewayThatIsCutOffIsLeft(String error) throws IOException {
+        HttpServer cutOff = gateway("cut off", "{\"error\": {\"message\": \"%s\"}}".formatted(error));
         try (HttpRpc client = new HttpRpc(url(cutOff) + "," + url(second))) {
             assertThatThrownBy(() -> client.call("public/ping", Map.of(), String.class))
-                    .hasMessageContaining("service_unavailable");
+                    .hasMessageContaining(error);
 
             assertThat(client.call("public/ping", Map.of(), String.class)).isEqualTo("pong");
         } finally {

@@ -89,11 +89,20 @@ public final class ServiceLink {
 
     /** Sends a call without blocking. The future completes with the result or fails with an {@link RpcException}. */
     public CompletableFuture<JsonNode> call(Wire.Call call) {
+        return call(call, callTimeout.toNanos());
+    }
+
+    /**
+     * The same for a call that has already waited in the gateway, as for an election.
+     *
+     * @param remainingNs of its caller's wait, after which the service does not begin it
+     */
+    public CompletableFuture<JsonNode> call(Wire.Call call, long remainingNs) {
         URI url = activeUrl;
         if (url == null) {
             return CompletableFuture.failedFuture(unavailable());
         }
-        long endNs = Environment.nanoTime() + callTimeout.toNanos();
+        long endNs = Environment.nanoTime() + Math.min(remainingNs, callTimeout.toNanos());
         HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(Wire.CALL_PATH))
                 .header("Authorization", "Bearer " + endpoint.token())
                 .header(Wire.AFTER_EVENT, Long.toString(lastEvent.getAsLong()))

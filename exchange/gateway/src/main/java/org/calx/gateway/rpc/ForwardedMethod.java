@@ -52,13 +52,13 @@ record ForwardedMethod(RpcContext context, ServiceLink link, MethodDeclaration d
         Wire.Call forwarded = new Wire.Call(declaration.name(), call.caller(declaration.access()), params);
         Wire.Standing standing = link.standing();
         if (!standing.needsCheck(forwarded)) {
-            return link.call(forwarded);
+            return link.call(forwarded, call.remainingNs());
         }
         return context.loop()
                 .ask(() -> context.account(call.identity()).status())
                 .thenComposeAsync(
                         status -> status == AccountStatus.ACTIVE
-                                ? link.call(forwarded)
+                                ? link.call(forwarded, call.remainingNs())
                                 : CompletableFuture.failedFuture(
                                         RpcException.of(Wire.Failure.of(standing.rejection()))),
                         Thread::startVirtualThread);

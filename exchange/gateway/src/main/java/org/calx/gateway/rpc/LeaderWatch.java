@@ -42,13 +42,14 @@ final class LeaderWatch {
      */
     void admit(Method method) {
         if (lostAtEvent == client.lastEventSequence() && method.access().isPrivate()) {
-            throw refusal();
+            throw refusal(method);
         }
     }
 
-    static RpcException refusal() {
+    /** Earlier releases' agents take any other error of a service's method as final, and stay with the gateway. */
+    static RpcException refusal(Method method) {
         return new RpcException(
-                ErrorCode.UNAVAILABLE,
+                method.handler() instanceof ForwardedMethod ? ErrorCode.SERVICE_UNAVAILABLE : ErrorCode.UNAVAILABLE,
                 "this gateway cannot reach the exchange's leader; the call had no effect, try again or use another gateway");
     }
 }

@@ -63,7 +63,7 @@ record OwnWrites(ReadBarrier barrier, BooleanSupplier followsLog) {
             state = barrier.await(false, ELECTION_NS, true);
         }
         if (state == ReadBarrier.State.SILENT && isPrivate) {
-            throw LeaderWatch.refusal();
+            throw LeaderWatch.refusal(method);
         }
         if (state == ReadBarrier.State.BEHIND) {
             throw new RpcException(otherwise, "the gateway is behind the exchange; the call had no effect, try again");
