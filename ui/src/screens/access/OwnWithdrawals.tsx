@@ -1,8 +1,9 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useFormat } from '../../format/useFormat';
-import { Ask, Badge, List, Money, Segmented, Time, usePolled } from '../../kit';
+import { Ask, Badge, List, Money, requestId, Segmented, Time, usePolled } from '../../kit';
 import { useExchange } from '../../services/context';
+import { asRpcError } from '../../services/rpc/RpcError';
 import type { BankAccount } from './BankAccounts';
 import { useTexts } from './texts';
 
@@ -68,10 +69,27 @@ export function OwnWithdrawals({ banks, mainCurrency }: { banks: BankAccount[]; 
 /** Rounds down, in integers: 0.29 * 100 is just below 29. */
 const wholeCents = (amount: number) => Math.floor(Math.round(amount * 1e6) / 1e4) / 100;
 
+/** Keeps a withdrawal's request id until it has succeeded, so that a repeat after a lost answer pays once. */
+function useWithdraw() {
+  const { api } = useExchange();
+  const ids = useRef(new Map<string, string>());
+  return async (params: { currency: string; amount: number; address: string }) => {
+    const key = JSON.stringify(params);
+    const request_id = ids.current.get(key) ?? requestId();
+    ids.current.set(key, request_id);
+    await api.call('private/withdraw', { ...params, request_id }).catch((failure: unknown) => {
+      if (asRpcError(failure).message !== 'not_implemented') throw failure;
+      // A venue below protocol version 14 takes no id.
+      return api.call('private/withdraw', params);
+    });
+    ids.current.delete(key);
+  };
+}
+
 function Request({ currency, addresses }: { currency: string; addresses: string[] }) {
   const texts = useTexts();
   const format = useFormat();
-  const { api } = useExchange();
+  const withdraw = useWithdraw();
   const summary = usePolled<{ available_withdrawal_funds: number }>('private/get_account_summary', { currency });
   const available = wholeCents(summary.value?.available_withdrawal_funds ?? 0);
   const description = `${texts.available(`${format.money(available)} ${currency}`)} ${texts.aboutWithdrawal}`;
@@ -80,7 +98,7 @@ function Request({ currency, addresses }: { currency: string; addresses: string[
   const review = (amount: number, address: string) =>
     Promise.resolve({
       review: `${format.money(amount)} ${currency} → ${address}`,
-      proceed: () => api.call('private/withdraw', { currency, amount, address }),
+      proceed: () => withdraw({ currency, amount, address }),
     });
   return (
     <>
