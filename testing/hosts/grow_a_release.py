@@ -5,6 +5,7 @@ Usage: testing/hosts/grow_a_release.py FOLDER PREVIOUS [STAGE...]
 PREVIOUS is a built checkout of that release.
 Without stages it runs them all, and then `stop`.
 Named stages leave the venue running, so a failed one can be repeated. The logs stay in FOLDER.
+For `calx chaos --hosts` alone, give this checkout as PREVIOUS and the stages: wire open_venue move grow chaos stop
 
 It needs root, moto_server, and: apt-get install --no-install-recommends bubblewrap curl iproute2 iptables nginx \
 openssh-client openssh-server postgresql tcpdump wireguard-go wireguard-tools
@@ -204,7 +205,10 @@ class Story:
             if not host.folder.exists():
                 host.accept(self.first.calx("host", "invite", self.first.folder))
                 self.state["commands"] += ["host invite", "host join", "up"]
-        until("three hosts run", lambda: self.first.starts() > 2 and self.second.starts() and self.third.starts())
+        before = 1 + self.state["commands"].count("upgrade")
+        until("three hosts run", lambda: self.first.starts() > before and self.second.starts() and self.third.starts())
+        # No other host gets the operator's key, so the operator brings a copy.
+        shutil.copy(self.first.folder / "keys/operator.pem", self.third.folder / "keys")
         for machine in HOSTS[1:]:
             self.network.start_proxy(machine)
         assert len(self.state["commands"]) <= MAX_COMMANDS
@@ -235,8 +239,6 @@ class Story:
 
         self.network.destroy(1)
         if self.first.folder.exists():
-            # No other host gets the operator's key, so the operator brings a copy.
-            shutil.copy(self.first.folder / "keys/operator.pem", self.third.folder / "keys")
             shutil.rmtree(self.first.folder)
         lost_s = time.time()
         step("the first host and its disk are destroyed")
@@ -319,7 +321,7 @@ class Story:
         print(self.second.calx("backup", "verify", file), end="")
 
     def chaos(self) -> None:
-        hosts = (self.third, self.second, self.spare)
+        hosts = (self.third, self.second, self.spare if self.spare.folder.exists() else self.first)
         folders, urls = ",".join(str(host.folder) for host in hosts), ",".join(host.url for host in hosts)
         command = [*self.third.prefix, CALX, "chaos", "--hosts", folders, "--url", urls, "--kills", "1"]
         subprocess.run(command, env=ENVIRONMENT, check=True)

@@ -38,7 +38,8 @@ class ServiceLinkTest {
         try (ApiServer server = ApiServer.start(shop, address, TOKEN, () -> true);
                 HttpClient http = HttpClient.newHttpClient()) {
             URI url = URI.create("http://127.0.0.1:" + server.port());
-            ServiceLink link = new ServiceLink(new ServiceEndpoint("shop", List.of(url), TOKEN), http, Duration.ofMinutes(2), () -> 0);
+            ServiceLink link = new ServiceLink(
+                    new ServiceEndpoint("shop", List.of(url), TOKEN), http, Duration.ofMinutes(2), () -> 0);
             link.connected(url, null, Wire.Standing.ANY);
 
             assertThatThrownBy(link.call(buy, 0)::join).hasCauseInstanceOf(RpcException.class);

@@ -159,7 +159,12 @@ class BoundedCommandsTest {
             watch.tick(second * SECOND_NS);
         }
 
-        Method rent = new Method("private/grid.rent", Method.Access.TRADE, Method.Weight.ORDER, "", new ForwardedMethod(null, null, null));
+        Method rent = new Method(
+                "private/grid.rent",
+                Method.Access.TRADE,
+                Method.Weight.ORDER,
+                "",
+                new ForwardedMethod(null, null, null));
         assertThatThrownBy(() -> watch.admit(buy)).hasFieldOrPropertyWithValue("code", 11_051);
         assertThatThrownBy(() -> watch.admit(rent)).hasFieldOrPropertyWithValue("code", 20_104);
         watch.admit(new Method("public/ticker", Method.Access.PUBLIC, Method.Weight.QUERY, "", null));
