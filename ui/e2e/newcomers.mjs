@@ -13,6 +13,7 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { openBrowser } from './browser.mjs';
 import { authenticator } from './forms/identity.mjs';
+import { eventually } from './forms/stage.mjs';
 import { createUser } from './forms/user.mjs';
 
 const SLOW_MS = 120_000;
@@ -111,9 +112,7 @@ async function provide() {
   type(provider, scan);
   console.log(type(provider, join));
   agent = spawn(...provider.shell(`exec ${run} --vacate >../agent.log 2>&1`));
-  for (const endMs = Date.now() + START_MS; !(await read('get_prices'))[0]?.available; await page.waitForTimeout(500)) {
-    assert.ok(agent.exitCode === null && Date.now() < endMs, 'the machine comes on offer');
-  }
+  await eventually(async () => assert.ok((await read('get_prices'))[0]?.available, 'the machine comes on offer'));
   type(provider, `test ${options.docker ? '' : '!'} -d calx-provider/docker-images`);
 }
 
