@@ -97,7 +97,8 @@ class SharedFactsTest {
         register.refresh(0);
         register.refresh(0);
 
-        assertThat(asked).containsExactly(0, 1, 1);
+        // The first call to an owner is sent twice, because it learns the clock for its deadline.
+        assertThat(asked).containsExactly(0, 1, 1, 1);
     }
 
     @Test

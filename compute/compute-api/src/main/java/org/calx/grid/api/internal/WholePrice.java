@@ -83,8 +83,7 @@ public record WholePrice(
 
     /** An amount that the caller names itself, such as a bid or a budget. */
     public record Purchase(
-            @Field(
-                    "What is bought. Spot hours and renewing workloads are `hourly`, and an auction's hours a `lease`.")
+            @Field("What is bought. Spot hours and renewing workloads are `hourly`, and an auction's hours a `lease`.")
             PurchaseKind kind,
 
             @Field(value = "The amount, with VAT.", min = 0, max = 1_000_000_000)
