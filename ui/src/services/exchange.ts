@@ -13,6 +13,7 @@ import { createIndexService } from './index/indexService';
 import { createInstrumentsService } from './instruments/instrumentsService';
 import { createDemoMakerLine } from './maker/demoMakerLine';
 import { ChannelHub } from './rpc/ChannelHub';
+import { withStableRequestIds } from './rpc/requestIds';
 import { RpcClient, type LinkState } from './rpc/RpcClient';
 import { createMakersService } from './operate/makersService';
 import { createOperatorService } from './operate/operatorService';
@@ -85,7 +86,7 @@ export function createExchange(url: string) {
     link,
     services: createServicesStore(hub),
     /** For sections that talk to a service of their own. */
-    api: { call: withConfirmation(rpc.call.bind(rpc)), subscribe: hub.subscribe.bind(hub) },
+    api: { call: withStableRequestIds(withConfirmation(rpc.call.bind(rpc))), subscribe: hub.subscribe.bind(hub) },
     instruments,
     tickers,
     book,

@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { OwnWithdrawals } from '../../src/screens/access/OwnWithdrawals';
 import { ExchangeContext } from '../../src/services/context';
 import type { Exchange } from '../../src/services/exchange';
+import { withStableRequestIds } from '../../src/services/rpc/requestIds';
 import { RpcError } from '../../src/services/rpc/RpcError';
 
 /** Fails the first withdrawal, and returns the request ids of all. */
@@ -14,7 +15,7 @@ function show(failure: RpcError) {
       ? Promise.reject(failure)
       : Promise.resolve({ data: [] });
   const exchange = {
-    api: { call },
+    api: { call: withStableRequestIds(call as Exchange['api']['call']) },
     account: { store: createStore(() => ({ balances: [] })) },
     session: { store: createStore(() => ({})) },
     services: createStore(() => ({ available: {} })),
@@ -45,6 +46,13 @@ it('a withdrawal keeps its id until it has succeeded', async () => {
   await waitFor(() => expect(screen.queryByRole('form')).toBeNull());
   await withdraw();
   expect(ids.map((id) => id === ids[0])).toEqual([true, true, false]);
+});
+
+it('a rejected withdrawal is repeated under a new id', async () => {
+  const ids = show(new RpcError(10_009, 'not_enough_funds'));
+  await withdraw();
+  await withdraw();
+  expect(new Set(ids).size).toBe(2);
 });
 
 it('a venue that takes no id gets the withdrawal without one', async () => {

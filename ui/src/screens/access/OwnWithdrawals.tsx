@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useFormat } from '../../format/useFormat';
 import { Ask, Badge, List, Money, requestId, Segmented, Time, usePolled } from '../../kit';
@@ -69,20 +69,14 @@ export function OwnWithdrawals({ banks, mainCurrency }: { banks: BankAccount[]; 
 /** Rounds down, in integers: 0.29 * 100 is just below 29. */
 const wholeCents = (amount: number) => Math.floor(Math.round(amount * 1e6) / 1e4) / 100;
 
-/** Keeps a withdrawal's request id until it has succeeded, so that a repeat after a lost answer pays once. */
 function useWithdraw() {
   const { api } = useExchange();
-  const ids = useRef(new Map<string, string>());
   return async (params: { currency: string; amount: number; address: string }) => {
-    const key = JSON.stringify(params);
-    const request_id = ids.current.get(key) ?? requestId();
-    ids.current.set(key, request_id);
-    await api.call('private/withdraw', { ...params, request_id }).catch((failure: unknown) => {
+    await api.call('private/withdraw', { ...params, request_id: requestId() }).catch((failure: unknown) => {
       if (asRpcError(failure).message !== 'not_implemented') throw failure;
       // A venue below protocol version 14 takes no id.
       return api.call('private/withdraw', params);
     });
-    ids.current.delete(key);
   };
 }
 

@@ -1,0 +1,23 @@
+import { isTransient } from 'calx-exchange';
+import { asRpcError } from './RpcError';
+
+type Call = <T>(method: string, params?: object) => Promise<T>;
+
+/**
+ * Gives a repeated request the `request_id` of its unanswered attempt, so that a second click after a timeout acts once.
+ * Requests are the same if their method and their other parameters are.
+ */
+export function withStableRequestIds(call: Call): Call {
+  const unanswered = new Map<string, unknown>();
+  return async <T>(method: string, params?: object) => {
+    if (!params || !('request_id' in params)) return call<T>(method, params);
+    const { request_id: newId, ...terms } = params;
+    const key = JSON.stringify([method, terms]);
+    const request_id = unanswered.get(key) ?? newId;
+    unanswered.delete(key);
+    return call<T>(method, { ...terms, request_id }).catch((failure: unknown) => {
+      if (isTransient(asRpcError(failure))) unanswered.set(key, request_id);
+      throw failure;
+    });
+  };
+}
