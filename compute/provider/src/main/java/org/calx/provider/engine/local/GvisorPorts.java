@@ -14,6 +14,7 @@ import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
 import org.calx.provider.Tools;
 
 /** Connects to a port on gVisor's loopback, which the host cannot see, through a copy of socat inside. */
@@ -42,8 +43,9 @@ final class GvisorPorts {
                     .start();
             SocketChannel channel = null;
             try {
-                if (CompletableFuture.supplyAsync(() -> hasConnected(socat), GvisorPorts::inBackground)
-                        .completeOnTimeout(false, CONNECT_TIMEOUT_S, TimeUnit.SECONDS)
+                CompletableFuture<Boolean> connected =
+                        CompletableFuture.supplyAsync(() -> hasConnected(socat), GvisorPorts::inBackground);
+                if (Waits.completeOnTimeout(connected, false, CONNECT_TIMEOUT_S, TimeUnit.SECONDS)
                         .join()) {
                     channel = asSocket(socat);
                     return channel;
@@ -77,8 +79,7 @@ final class GvisorPorts {
             inBackground(() -> copy(requests, socat.getOutputStream()));
             inBackground(() -> {
                 copy(socat.getInputStream(), answers);
-                socat.onExit()
-                        .completeOnTimeout(socat, GRACE_S, TimeUnit.SECONDS)
+                Waits.completeOnTimeout(socat.onExit(), socat, GRACE_S, TimeUnit.SECONDS)
                         .join()
                         .destroyForcibly();
             });

@@ -3,12 +3,12 @@ package org.calx.provider.engine.local;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.calx.api.internal.env.Environment;
 import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
@@ -76,7 +76,7 @@ public record ImagePull(JobKey job, Path folder) {
 
     /** Whether it has run this long without a word from the registry. */
     boolean isSilentFor(long seconds) {
-        return Instant.now().getEpochSecond() - run().read(0, 0).startS() > seconds
+        return Environment.now().getEpochSecond() - run().read(0, 0).startS() > seconds
                 && lastLine().matches("|Trying to pull .*|Using default tag.*");
     }
 

@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
 import org.calx.grid.protocol.internal.Saving;
 import org.calx.provider.Disk;
 import org.calx.provider.Networks;
@@ -74,14 +75,14 @@ record TagLookup(ImageName name, Optional<List<String>> login) {
         long nowS = Environment.now().getEpochSecond();
         if (!Files.exists(asked)) {
             Disk.save(asked, nowS);
-            CompletableFuture.runAsync(
+            CompletableFuture<Void> lookup = CompletableFuture.runAsync(
                             () -> Disk.save(answer, ask()),
                             work -> Environment.start(Thread.ofPlatform()
                                     .daemon()
                                     .name("calx-tag")
                                     .unstarted(work)))
-                    .exceptionally(_ -> null)
-                    .completeOnTimeout(null, MAX_BLOCKING.toMillis(), TimeUnit.MILLISECONDS)
+                    .exceptionally(_ -> null);
+            Waits.completeOnTimeout(lookup, null, MAX_BLOCKING.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         }
         boolean isLate = nowS - Disk.load(asked, Long.class).orElse(0L) > MAX_TIME.toSeconds();
