@@ -100,6 +100,16 @@ public final class Deliveries {
         }
     }
 
+    /** Books a delivery's next hour as if there had been no outage, or says why not. */
+    public RejectReason meter(MeterDelivery order) {
+        return meter(order, LongUnaryOperator.identity());
+    }
+
+    /** The same for several hours. */
+    public RejectReason meter(MeterDeliveryHours order) {
+        return meter(order, LongUnaryOperator.identity());
+    }
+
     /**
      * Books a delivery's next hour, or says why not.
      *
