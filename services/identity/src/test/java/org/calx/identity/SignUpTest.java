@@ -201,6 +201,7 @@ class SignUpTest {
                 .contains("only another admin");
         admin.client.call(method, json("'user_id':%d,'roles':['admin','provider']", admin.id));
 
+        assertThat(mail.take("boss@rack.example").subject()).contains("roles", "changed");
         assertThat(admin.client.call("private/identity.get_teams", "{}").toString())
                 .contains("\"admin\"", "\"provider\"");
         assertThat(admin.client

@@ -37,6 +37,9 @@ public record ListEntry(
 
     /** Without its last day, so that an officer's decision on a denial in force stays when it is extended. */
     ListEntry undated() {
+        if (lastDay().isEmpty()) {
+            return this;
+        }
         return new ListEntry(
                 id,
                 person,
