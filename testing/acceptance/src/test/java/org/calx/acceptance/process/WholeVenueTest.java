@@ -108,10 +108,29 @@ class WholeVenueTest {
         venue.succeed("restore " + folder.resolve("v.zip") + " DIR");
         venue.succeed("go-live DIR");
         venue.up();
+        dismissTheUnknownHistory();
         assertThat(belongings()).isEqualTo(before);
         goOnTheNextDay();
 
         assumeTrue(job != null, "all passed but the rental, which needs root and bubblewrap: " + scan.text());
+    }
+
+    /** Without an archive, only the operator knows that nothing happened after the backup. */
+    private void dismissTheUnknownHistory() {
+        Poll.slowlyUntil(
+                "the lost history is an open item",
+                () -> venue.run("recover DIR").text().contains("  the history after"));
+        String item = venue.run("recover DIR")
+                .text()
+                .lines()
+                .filter(line -> line.contains("  the history after"))
+                .findFirst()
+                .orElseThrow()
+                .split(" ")[0];
+        assertThat(venue.run("status DIR").exitCode()).isNotZero();
+        Poll.slowlyUntil(
+                "every service answers", () -> !venue.run("recover DIR").text().contains("calx: "));
+        venue.succeed("recover DIR --reason nothing-happened --dismiss " + item);
     }
 
     private InstalledVenue.Client customer(String name, int account, String scopes) {
