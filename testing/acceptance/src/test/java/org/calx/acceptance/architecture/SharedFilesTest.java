@@ -21,6 +21,7 @@ class SharedFilesTest {
     /** Each file with the reason why it is no fact of a service. */
     private static final Map<String, String> ALLOWED = Map.of(
             "admitted-accounts.txt", "an operator's setting, which no service writes",
+            "entry_points.txt", "a member of the Python wheel that a gateway serves",
             "open-fixings.tsv", "the publisher's own state",
             "statement-12-2027-01-15.txt", "an example in the reference",
             "zh.txt", "the ending of a customer's statement");
