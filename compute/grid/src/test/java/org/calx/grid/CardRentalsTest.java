@@ -173,6 +173,21 @@ class CardRentalsTest {
     }
 
     @Test
+    void aDeadlineIsNotPromisedOnCreditThatCannotPayTheProvider() {
+        List.of(ALICE, SELLER).forEach(account -> market.unlisted("set_group", new SetGroup(account, "family")));
+        var request = Map.of(
+                "request_id",
+                "job",
+                "max_total",
+                100,
+                "file",
+                "resources: {model: H100, gpus: 4, hours: 2}\ncommand: train\ndeadline: 7h");
+
+        assertThatThrownBy(() -> market.call(ALICE, "run_batch", request, Object.class))
+                .hasMessageContaining("that its machines would hold");
+    }
+
+    @Test
     void theCommissionIsTakenOnlyFromWhatAProviderGets() throws IOException {
         Files.writeString(folder.resolve("grid.conf"), "\ncommission.percent = 2.5\n", StandardOpenOption.APPEND);
         market.restart();

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.service.account.PaymentPurpose;
@@ -146,6 +147,11 @@ public final class CardCredit {
         return cardAccountId == 0 || isFrozen(accountId) ? 0 : Math.max(0, freeMicros(accountId));
     }
 
+    /** What an account can spend of its credit now on a cluster's own hours. */
+    public long usableMicros(int accountId, Cluster cluster) {
+        return obstacle(accountId, cluster.accountId, cluster).isPresent() ? 0 : usableMicros(accountId);
+    }
+
     /** Whether a fraud warning keeps an account's credit from being spent or refunded. */
     public boolean isFrozen(int accountId) {
         return grid.sql().number("SELECT COUNT(*) FROM card_freeze WHERE account = ?", accountId) > 0;
@@ -268,17 +274,21 @@ public final class CardCredit {
         if (lease.origin == Lease.Origin.RESALE) {
             return Optional.of("does not buy resold hours");
         }
-        if (isRelated(lease.accountId, lease.seller)
-                || isRelated(lease.accountId, grid.cluster(lease.clusterId).accountId)) {
+        return obstacle(lease.accountId, lease.seller, grid.cluster(lease.clusterId))
+                .or(() -> funding(lease.contract())
+                        .filter(funding -> funding.accountId != lease.accountId || funding.payerId != cardAccountId)
+                        .map(_ -> "cannot extend this lease"));
+    }
+
+    private Optional<String> obstacle(int buyer, int seller, Cluster cluster) {
+        if (isRelated(buyer, seller) || isRelated(buyer, cluster.accountId)) {
             return Optional.of("does not pay your own or a related provider");
         }
-        if (!grid.providers.isAdmitted(grid.cluster(lease.clusterId))) {
+        if (!grid.providers.isAdmitted(cluster)) {
             // A buyer can name any stranger, who could then cash a stolen card out.
             return Optional.of("pays only providers that the operator has admitted");
         }
-        return funding(lease.contract())
-                .filter(funding -> funding.accountId != lease.accountId || funding.payerId != cardAccountId)
-                .map(_ -> "cannot extend this lease");
+        return Optional.empty();
     }
 
     /** Whether two accounts are one party. */

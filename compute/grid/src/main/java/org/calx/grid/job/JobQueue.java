@@ -203,7 +203,7 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
 
     /** A hold that the exchange would reject leaves a lease behind, so it is not asked for. */
     private void requireMoney(Job job, BigDecimal total) {
-        if (grid.cardCredit.usableMicros(job.accountId) >= Amounts.micros("total", total)) {
+        if (rentals.cardCreditMicros(job) >= Amounts.micros("total", total)) {
             return;
         }
         Account account = grid.accounts.get(job.accountId);

@@ -99,6 +99,14 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
         return new DeadlineFallbacks(this, draft, draft.wish).quote(jobs);
     }
 
+    /** The card credit that can pay for the machines that a waiting job would get. */
+    public long cardCreditMicros(Job job) {
+        return grid.cardCredit.usableMicros(job.accountId) == 0
+                ? 0
+                : grid.cardCredit.usableMicros(
+                        job.accountId, choose(job, job.wish).match().cluster());
+    }
+
     /** What would be held at the start of a job that waits. */
     public BigDecimal held(Job job) {
         Match match = choose(job, job.wish).match();
