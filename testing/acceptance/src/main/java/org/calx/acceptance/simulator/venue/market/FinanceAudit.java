@@ -182,7 +182,12 @@ final class FinanceAudit implements Check {
         JsonNode agentId = world.staff().read("public/finance.get_info", "").get("agent_id");
         double held = 0;
         double shown = 0;
+        double named = 0;
         for (Customer customer : records.users()) {
+            named += world.incidents()
+                    .exceptions()
+                    .held("finance", customer.accountId())
+                    .doubleValue();
             held += sum(
                             rows(
                                     rows(customer.api().read("private/calx.get_holds", ""), "agent_id", agentId),
@@ -219,7 +224,11 @@ final class FinanceAudit implements Check {
         if (rows(movements, "state", "sent", "rejected").stream()
                 .noneMatch(each -> FinanceRecords.isPayment(each) || is(each, "state", "sent"))) {
             records.expectBetween(
-                    "finance-holds", "what the finance service holds beyond its deals", held - shown, 0, lines);
+                    "finance-holds",
+                    "what the finance service holds beyond its deals",
+                    held - shown,
+                    -named,
+                    lines + named);
         }
     }
 }

@@ -41,6 +41,7 @@ final class MarkWatch implements Check {
     private final Board board;
     private final Set<String> ordered = new TreeSet<>();
     private Map<String, Double> lastGaps = Map.of();
+    private final Map<String, Double> lastMarks = new TreeMap<>();
     private double lastIndex;
 
     MarkWatch(World world, Board board) {
@@ -83,7 +84,11 @@ final class MarkWatch implements Check {
                     && !ticker.hasNonNull("daily_limits")
                     && index == lastIndex
                     && Math.abs(mark - expected) > TICK;
-            boolean isHeld = PriceSetters.isQuoted(ticker.path("mark_evidence"))
+            boolean hasStepped = ticker.hasNonNull("daily_limits")
+                    && Math.signum(index - lastIndex) * (mark / lastMarks.getOrDefault(month, mark) - 1) > MAX_GAP;
+            lastMarks.put(month, mark);
+            boolean isHeld = !hasStepped
+                    && PriceSetters.isQuoted(ticker.path("mark_evidence"))
                     && !ordered.contains(month)
                     && Math.abs(index / lastIndex - 1) > MAX_GAP
                     && gaps.get(month) > lastGaps.getOrDefault(month, 1.0) + MAX_GAP;
