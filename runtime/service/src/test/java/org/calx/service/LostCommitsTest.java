@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store in PostgreSQL goes back to an earlier commit, as in a failover to a standby that lagged. */
 class LostCommitsTest {
@@ -146,6 +147,34 @@ class LostCommitsTest {
         service.retryLater();
 
         assertThat(service.moved).containsExactly(100L, 30L, 30L, 80L);
+        assertThat(service.reported()).isEmpty();
+    }
+
+    /** The lease ended after 30, and a party left. The store bills 45 for it. */
+    @ParameterizedTest
+    @ValueSource(ints = {BUYER, SELLER})
+    void aPaymentThatAClosedAccountBlocksIsAnItemThatEndsIt(int closedId) {
+        service.hold(100);
+        copy(store, lagging);
+        service.pay(30);
+        if (closedId == BUYER) {
+            service.release(70);
+        }
+        service.closeAccount(closedId);
+        failOver();
+        service.consent();
+        service.pay(45);
+        service.release(55);
+        service.retryLater();
+        assertThat(service.items().toString()).contains("because account " + closedId + " is closed");
+
+        service.start(store);
+        service.decide(service.items().getLast(), ItemDecision.REVERSE);
+        service.retryLater();
+
+        assertThat(service.results).containsExactly(RejectReason.NONE);
+        assertThat(service.paidMicros).isEqualTo(30);
+        assertThat(service.heldMicros).isZero();
         assertThat(service.reported()).isEmpty();
     }
 

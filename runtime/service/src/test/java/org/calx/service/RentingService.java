@@ -14,6 +14,7 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.app.config.ConfigFile;
+import org.calx.model.AccountStatus;
 import org.calx.model.CollateralOrder.RaiseAllowance;
 import org.calx.model.Currency;
 import org.calx.model.InstrumentSpec;
@@ -135,11 +136,15 @@ final class RentingService implements Service, ServiceProvider {
                 SENDER,
                 null,
                 Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false),
-                Detail.LISTINGS);
+                Detail.ACCOUNTS);
         runtime.start(this, store);
         LostCommits.checkTimeline(this, store);
         results.clear();
         run();
+    }
+
+    void closeAccount(int accountId) {
+        venue.done(venue.operator.setAccountStatus(accountId, AccountStatus.CLOSED));
     }
 
     void hold(long micros) {
@@ -200,9 +205,11 @@ final class RentingService implements Service, ServiceProvider {
 
     /** Decides the first of them. */
     void decide(ItemDecision decision) {
-        call(
-                RecoveryApi.DECIDE,
-                new DecideItem(items().getFirst().itemId(), decision, Optional.empty(), Optional.of("test")));
+        decide(items().getFirst(), decision);
+    }
+
+    void decide(OpenItemView item, ItemDecision decision) {
+        call(RecoveryApi.DECIDE, new DecideItem(item.itemId(), decision, Optional.empty(), Optional.of("test")));
         run();
     }
 

@@ -131,9 +131,13 @@ final class FinanceRecovery implements DealHooks {
         return kept;
     }
 
-    /** A fund's and an estate's own work finds what they owe, and holds it again. */
+    /** An estate's own work finds what it owes, and holds it again. So does a fund's, if it now owes less than it paid. */
     private boolean repeatHold(Books books, Document deal, Purpose purpose, LostMove move) {
-        if (purpose == Purpose.REDEMPTION || purpose == Purpose.ESTATE) {
+        if (purpose == Purpose.ESTATE
+                || purpose == Purpose.REDEMPTION
+                        && deal instanceof Fund fund
+                        && new Funds(books).repeatDealing(fund, move.timeNs())
+                                < move.cash().micros()) {
             return false;
         }
         if (deal instanceof Facility loan) {

@@ -39,6 +39,7 @@ import org.calx.finance.state.Cash;
 import org.calx.finance.state.Settings;
 import org.calx.finance.units.UnitBids;
 import org.calx.finance.units.Units;
+import org.calx.model.JournalKind;
 import org.calx.service.Outage;
 import org.calx.service.Problem;
 import org.calx.service.ServiceRuntime;
@@ -201,6 +202,16 @@ final class FinanceService implements NettedService {
 
         if (event instanceof ExchangeEvent.MarketPhaseChanged || event instanceof ExchangeEvent.AccountStatusSet) {
             run(sql, books -> new Deadlines(books).advance(false));
+        }
+        if (event instanceof ExchangeEvent.Posted entry
+                && (entry.kind() == JournalKind.GAINS_HAIRCUT || entry.kind() == JournalKind.ASSESSMENT)
+                && entry.currency() == settings.currency()) {
+            run(sql, books -> new Funds(books)
+                    .onHaircut(
+                            entry.debitAccountId(),
+                            entry.creditAccountId(),
+                            entry.amountMicros(),
+                            new UnitLoans(books)::owners));
         }
         if (event instanceof ExchangeEvent.CapacityCertified) {
             ledgerLink.onChange();

@@ -12,6 +12,8 @@ import org.calx.service.Problem;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.account.PaymentPurpose;
 import org.calx.service.internal.PaymentLinks;
+import org.calx.service.internal.recovery.CashCommand;
+import org.calx.service.internal.recovery.ClosedAccounts;
 import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.money.Payment.State;
 import org.calx.service.money.Payment.Step;
@@ -211,9 +213,35 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
                         .toList();
         for (Payment payment : due) {
             sql.update("UPDATE calx_payment SET state = 'SENT' WHERE id = ?", payment.id());
-            in(currencies.apply(payment)).send(sql, payment);
+            Payments own = in(currencies.apply(payment));
+            own.reportClosedAccount(sql, payment);
+            own.send(sql, payment);
         }
         return due.size();
+    }
+
+    private void reportClosedAccount(Transaction sql, Payment payment) {
+        boolean isPayerClosed = isClosed(payment.accountId());
+        if (isPayerClosed || payment.step() == Step.PAY && isClosed(payment.toAccountId())) {
+            CashCommand cash = new CashCommand(
+                    payment.accountId(),
+                    payment.toAccountId(),
+                    currency,
+                    payment.amount().micros(),
+                    0);
+            String purpose = payment.subject().purpose().toLowerCase(Locale.ROOT) + " "
+                    + payment.subject().id();
+            new ClosedAccounts(sql).report(Long.toString(payment.id()), purpose, cash, isPayerClosed);
+        }
+    }
+
+    private boolean isClosed(int accountId) {
+        return accountId > 0
+                && runtime.venue()
+                        .accounts()
+                        .find(accountId)
+                        .filter(account -> account.status() == AccountStatus.CLOSED)
+                        .isPresent();
     }
 
     /** What is owed and has been rejected, also while it is being sent again. */

@@ -1,17 +1,17 @@
 package org.calx.finance.fund;
 
 import java.math.RoundingMode;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.calx.api.client.OrderRequest;
 import org.calx.finance.api.Common.Purpose;
-import org.calx.finance.api.Investing.FundDay;
+import org.calx.finance.fund.DealingLog.Step;
 import org.calx.finance.internal.Standing;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
@@ -20,7 +20,6 @@ import org.calx.finance.state.Pot;
 import org.calx.finance.state.Settings;
 import org.calx.finance.units.Security;
 import org.calx.finance.units.Units;
-import org.calx.model.Currency;
 import org.calx.model.MarketPhase;
 import org.calx.model.OrderType;
 import org.calx.model.ProductParameters;
@@ -43,7 +42,6 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
     private static final int ROLL_GAP_DAYS = 4;
 
     private static final int DAILY_CONCESSION_PERCENT = 1;
-    private static final int MAX_HISTORY = 400;
     private static final int YEAR_DAYS = 365;
 
     static List<PositionView> positions(Books books, Fund fund) {
@@ -93,7 +91,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         }
         costs().bookFills();
         costs().crossWithReset();
-        closeDeals();
+        issuance().closeDeals();
         Map<InstrumentView, Long> trades = trades();
         // Until it has reduced its positions, it keeps their margin twice over.
         long bufferMicros = trades.isEmpty() ? 0 : account().requirementMicros(books.settings.currency());
@@ -134,25 +132,22 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         return new TradingCosts(books, fund, market);
     }
 
-    /** Fixes what is owed for the deals whose futures are traded, and keeps the units that may have to pay for the others from being sold. */
-    private void closeDeals() {
-        Security security = books.get(Security.class, fund.securityId);
-        security.reserved.clear();
-        fund.deals.forEach((account, deal) -> {
-            if (deal.open.isEmpty()) {
-                fund.takeUnusedFee(deal);
-                deal.createdUnits = 0;
+    private Issuance issuance() {
+        return new Issuance(books, fund);
+    }
+
+    private DealingLog log() {
+        return new DealingLog(books, fund);
+    }
+
+    /** Repeats the dealing that the store has lost, up to a log time. */
+    void repeatLost(long untilNs) {
+        if (!fund.log.lost.isEmpty()) {
+            log().repeat(untilNs, lastSettledDay());
+            if (fund.log.lost.isEmpty()) {
+                issuance().closeDeals();
             }
-            // Twice, since the NAV at which they pay may be lower.
-            long units = Math.max(deal.createdUnits, Math.ceilDiv(-2 * deal.valueMicros, Math.max(1, fund.navMicros)));
-            if (units > 0) {
-                security.reserved.put(account, units);
-            }
-            if (deal.open.isEmpty() && deal.valueMicros > 0) {
-                fund.oweProceeds(account, deal);
-            }
-        });
-        fund.deals.values().removeIf(deal -> deal.open.isEmpty() && deal.valueMicros == 0);
+        }
     }
 
     private void strike(int day, ObjLongConsumer<Fund> beforeDealing) {
@@ -177,34 +172,35 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
             fund.writeDown(-assets);
         }
         assets = Math.max(0, assets);
+        Optional<DealingLog.Nav> lost = log().takeLostNav(day);
+        int feeDays = Math.max(0, day - lost.map(DealingLog.Nav::day).orElse(fund.day));
         // What no unit and no deal owns goes to the manager, not to the next investor.
         long fee = security.issued == 0
                 ? assets
-                : Math.min(assets, Money.share(Money.times(assets, terms.fee()), day - fund.day, YEAR_DAYS));
+                : Math.min(assets, Money.share(Money.times(assets, terms.fee()), feeDays, YEAR_DAYS));
         fund.accrueFee(fee);
         assets -= fee;
         long navUp = fund.navMicros;
-        if (security.issued > 0) {
+        if (security.issued > 0 && lost.isEmpty()) {
             fund.addWindfall(
                     assets / security.issued - fund.navMicros,
                     openingMicros / security.issued,
                     closingMicros / security.issued);
+        }
+        if (security.issued > 0) {
             fund.navMicros = assets / security.issued;
             navUp = Math.ceilDiv(assets, security.issued);
             fund.benchmark *= Math.max(0, 1 + terms.leverage() * legsReturn());
         }
         fund.day = day;
-        long buyMicros = navUp + dealingFee(navUp);
+        Optional<DealingLog.Nav> published = lost.filter(nav -> nav.day() == day);
+        fund.navMicros = published.map(DealingLog.Nav::navMicros).orElse(fund.navMicros);
+        long buyMicros = published.map(DealingLog.Nav::buyMicros).orElse(navUp + dealingFee(navUp));
+        log().note(Step.NAV, fund.navMicros, buyMicros, fee, fund.windfallMicros, fund.benchmark);
         beforeDealing.accept(fund, buyMicros);
-        deal(security, buyMicros);
+        deal(security, buyMicros, published.isPresent());
         new Units(books).cancelOffers(security);
-        fund.history.add(new FundDay(
-                LocalDate.ofEpochDay(day),
-                Money.decimal(fund.navMicros),
-                Money.ratio(fund.benchmark * Fund.FIRST_NAV_MICROS / Currency.MICROS)));
-        if (fund.history.size() > MAX_HISTORY) {
-            fund.history.removeFirst();
-        }
+        fund.publish(day, fund.navMicros, fund.benchmark);
     }
 
     private double legsReturn() {
@@ -225,11 +221,14 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
     private record Flow(int accountId, long created, long redeemed, long charged) {}
 
     /** Deals the orders at the NAV, sets the targets, and gives each investor the trades that its order causes. */
-    private void deal(Security security, long buyMicros) {
+    private void deal(Security security, long buyMicros, boolean hasCharged) {
         long unitsBefore = security.issued;
         List<Flow> flows = new ArrayList<>();
-        fund.deals.forEach((account, deal) -> flows.add(charge(security, account, deal)));
-        redeemForDefaulters(security);
+        if (!hasCharged) {
+            fund.deals.forEach((account, deal) -> flows.add(charge(security, account, deal)));
+        }
+        long sellMicros = fund.navMicros - dealingFee(fund.navMicros);
+        redeemForDefaulters(security, sellMicros);
         long paidInMicros = 0;
         for (Fund.Order order :
                 fund.orders.stream().filter(each -> each.day() <= fund.day).toList()) {
@@ -239,16 +238,14 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
                             || Standing.defaultMicros(books, account) > 0
                     ? 0
                     : order.cash().micros() / buyMicros;
-            long redeemed =
-                    Math.clamp(security.held(account) - security.withheld.getOrDefault(account, 0L), 0, order.units());
-            paidInMicros += books.cash.payForUnits(
-                    Purpose.CREATION, fund.id, created, order.cash().take(created * buyMicros), fund.accountId);
-            books.cash.pay(Purpose.RETURN, "fund", fund.id, order.cash(), account);
-            security.lock(account, -Math.min(order.units(), security.locked.getOrDefault(account, 0L)));
-            security.issue(account, created - redeemed);
-            long proceedsMicros = redeemed * (fund.navMicros - dealingFee(fund.navMicros));
-            fund.deal(account).redeem(proceedsMicros);
-            fund.deal(account).createdUnits += created;
+            if (order.units() == 0) {
+                log().note(Step.CREATION, account, order.cash().micros(), buyMicros, created);
+            }
+            paidInMicros += issuance().create(order, created, buyMicros);
+            long redeemed = issuance().redeem(order, order.units(), sellMicros);
+            if (order.units() > 0) {
+                log().note(Step.REDEMPTION, account, order.units(), sellMicros, redeemed);
+            }
             flows.add(new Flow(account, created, redeemed, 0));
         }
         fund.orders.removeIf(order -> order.day() <= fund.day);
@@ -259,12 +256,11 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         costs().crossDeals();
         fund.openingSizes.clear();
         fund.seen.keySet().forEach(symbol -> fund.openingSizes.put(symbol, costs().sizeOfUnits(symbol)));
-        closeDeals();
+        issuance().closeDeals();
     }
 
     /** The exchange cannot reach units, so the fund redeems those that an account in default needs, before others pay its debt. */
-    private void redeemForDefaulters(Security security) {
-        long sellMicros = fund.navMicros - dealingFee(fund.navMicros);
+    private void redeemForDefaulters(Security security, long sellMicros) {
         for (int account : sellMicros > 0 ? security.holders.keySet() : Set.<Integer>of()) {
             long lackingMicros = Standing.defaultMicros(books, account) - fund.owedMicros(account);
             long units = Math.min(
@@ -273,6 +269,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
             if (units > 0) {
                 security.lock(account, units);
                 fund.orders.add(new Fund.Order(account, fund.day, new Pot(), units));
+                new LostRedemptions(books).note(fund, fund.orders.getLast());
             }
         }
     }
@@ -293,10 +290,10 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         long units = fund.navMicros == 0
                 ? 0
                 : Math.clamp(Math.ceilDiv(-deal.valueMicros, fund.navMicros), 0, security.held(account));
-        security.issue(account, -units);
-        security.lock(account, Math.min(0, security.free(account)));
-        deal.addResult(units * fund.navMicros);
-        deal.limitDebt(0);
+        issuance().charge(account, units, fund.navMicros);
+        if (units > 0) {
+            log().note(Step.CHARGE, account, units, fund.navMicros);
+        }
         return new Flow(account, 0, 0, units);
     }
 

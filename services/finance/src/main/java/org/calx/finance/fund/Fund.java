@@ -1,6 +1,7 @@
 package org.calx.finance.fund;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -13,6 +14,7 @@ import org.calx.model.Currency;
 /** A fund's state. Its account is the one that holds the futures. */
 public final class Fund extends Document {
     static final long FIRST_NAV_MICROS = 25 * Currency.MICROS;
+    private static final int MAX_HISTORY = 400;
 
     public long securityId;
 
@@ -58,6 +60,17 @@ public final class Fund extends Document {
 
     /** @param size in units of the underlying @param priceMicros the settlement price of the last NAV */
     record Seen(long size, long priceMicros) {}
+
+    /** The lenders who got the units of buy-ins, by the id of the borrower's payment, until that is made. */
+    @JsonProperty
+    TreeMap<Long, Integer> boughtFor = new TreeMap<>();
+
+    /** What it has paid for defaults and not got back, in micros, by defaulter and then by the account that bore it. */
+    @JsonProperty
+    TreeMap<Integer, TreeMap<Integer, Long>> haircuts = new TreeMap<>();
+
+    @JsonProperty
+    DealingLog.State log = new DealingLog.State();
 
     public List<FundDay> history = new ArrayList<>();
 
@@ -106,18 +119,47 @@ public final class Fund extends Document {
         feeOwedMicros -= micros;
     }
 
-    /** Gives the manager the dealing fee that a finished deal's trades have not used. */
-    void takeUnusedFee(Deal deal) {
-        long micros = deal.takeUnusedFee();
-        feeOwedMicros += micros;
-        seenAssetsMicros -= micros;
+    /** Ends a deal whose futures are traded: the manager gets the unused dealing fee, and a value above zero is owed. */
+    void finish(int account, Deal deal) {
+        long feeMicros = deal.takeUnusedFee();
+        feeOwedMicros += feeMicros;
+        seenAssetsMicros -= feeMicros;
+        deal.createdUnits = 0;
+        if (deal.valueMicros > 0) {
+            seenAssetsMicros -= deal.valueMicros;
+            owe(account, deal.takeValue());
+        }
     }
 
-    /** Turns a finished deal's value into a redemption to be paid. */
-    void oweProceeds(int account, Deal deal) {
-        long micros = deal.takeValue();
+    void owe(int account, long micros) {
         owed.merge(account, micros, Math::addExact);
-        seenAssetsMicros -= micros;
+    }
+
+    /** A repayment is negative. */
+    void addHaircut(int defaulterId, int account, long micros) {
+        TreeMap<Integer, Long> borne = haircuts.computeIfAbsent(defaulterId, _ -> new TreeMap<>());
+        borne.merge(account, micros, Math::addExact);
+        borne.remove(account, 0L);
+        haircuts.values().removeIf(TreeMap::isEmpty);
+    }
+
+    /** Takes over the fee and the windfall of a NAV that the store has lost. */
+    void repeatNav(long feeMicros, long notedWindfallMicros) {
+        feeOwedMicros += feeMicros;
+        seenAssetsMicros -= feeMicros;
+        windfallMicros = notedWindfallMicros;
+    }
+
+    /** Adds a NAV to the history, unless that has reached its date. */
+    void publish(int navDay, long micros, double benchmarkRatio) {
+        LocalDate date = LocalDate.ofEpochDay(navDay);
+        if (history.isEmpty() || history.getLast().date().isBefore(date)) {
+            history.add(new FundDay(
+                    date, Money.decimal(micros), Money.ratio(benchmarkRatio * FIRST_NAV_MICROS / Currency.MICROS)));
+        }
+        if (history.size() > MAX_HISTORY) {
+            history.removeFirst();
+        }
     }
 
     /** Makes these assets the base from which the next trading costs are measured. */

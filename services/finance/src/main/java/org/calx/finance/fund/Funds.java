@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import org.calx.api.client.OrderRequest;
@@ -37,9 +38,31 @@ import org.calx.service.store.Transaction;
 public record Funds(Books books) {
     private static final int MAX_ORDERS_PER_ACCOUNT = 20;
 
-    /** Has lost orders to redeem repeated. Internal: not a supported API. */
+    /** Has lost orders to redeem, and lost dealing, repeated. Internal: not a supported API. */
     public static void recoverWith(Recovery recovery, BiConsumer<Transaction, Consumer<Books>> within) {
         LostRedemptions.declare(recovery, within);
+        DealingLog.declare(recovery, within);
+    }
+
+    /** Repeats a fund's lost dealing up to a log time, and returns the micros that it then owes. Internal: not a supported API. */
+    public long repeatDealing(Fund fund, long untilNs) {
+        dealing(fund).ifPresent(dealing -> dealing.repeatLost(untilNs));
+        return fund.redemptionsMicros() + fund.feeOwedMicros;
+    }
+
+    /**
+     * Books a payment in the default waterfall, or its repayment, if a fund is a party. Internal: not a supported API.
+     *
+     * @param owners gives a security's units by the account whose risk they are
+     */
+    public void onHaircut(int payerId, int payeeId, long micros, Function<Security, Map<Integer, Long>> owners) {
+        for (Fund fund : books.open(Fund.class)) {
+            if (fund.accountId == payerId) {
+                new Haircuts(books, fund).onPaid(payeeId, micros, owners.apply(security(fund)));
+            } else if (fund.accountId == payeeId) {
+                new Haircuts(books, fund).onRepaid(payerId, micros);
+            }
+        }
     }
 
     /** Stores the configured funds that are new. @throws UserError if one with investors is missing, or has another account */
@@ -81,6 +104,7 @@ public record Funds(Books books) {
         List<OrderRequest> orders = new ArrayList<>();
         withholdUnpaidUnits();
         for (Fund fund : books.unfrozen(Fund.class)) {
+            repeatDealing(fund, Long.MAX_VALUE);
             dealing(fund)
                     .filter(_ -> !books.cash.awaitsAnswer(fund.accountId))
                     .ifPresent(dealing -> orders.addAll(dealing.advance(beforeDealing)));
@@ -98,7 +122,10 @@ public record Funds(Books books) {
                 long units = payment.subject().units() > 0
                         ? payment.subject().units()
                         : security(fund).held(payment.accountId());
-                withheld.merge(payment.accountId(), units, Long::sum);
+                withheld.merge(fund.boughtFor.getOrDefault(payment.id(), payment.accountId()), units, Long::sum);
+            }
+            if (!fund.boughtFor.isEmpty() && !books.cash.isMoving(fund.accountId)) {
+                fund.boughtFor.clear();
             }
         }
     }

@@ -85,6 +85,11 @@ public final class Recovery {
         this.host = host;
         transactions = host::transact;
         noteHandlers.put(TailNotes.UNKNOWN, TailNotes::reportUnknown);
+        // The payment's next attempt carries out the decision.
+        ClosedAccounts.KINDS.forEach(kind -> remedies.put(kind, (_, _, _) -> {
+            isNeeded = true;
+            return Optional.empty();
+        }));
     }
 
     private void bookLogged(Transaction sql) {
@@ -241,7 +246,14 @@ public final class Recovery {
                 new Corrections(host, hooks, sql).advance();
             }
             return sql.number("SELECT COUNT(*) FROM calx_deal_balance")
-                            + OpenItems.TABLE.count(sql, "is_open = ? AND kind IN (?, ?)", true, PAYMENTS, EXCHANGE)
+                            + OpenItems.TABLE.count(
+                                    sql,
+                                    "is_open = ? AND kind IN (?, ?, ?, ?)",
+                                    true,
+                                    PAYMENTS,
+                                    EXCHANGE,
+                                    ClosedAccounts.PAYER,
+                                    ClosedAccounts.PAYEE)
                     > 0;
         });
         hasRead = true;
@@ -256,10 +268,14 @@ public final class Recovery {
 
     /** For the runtime: what is left of a command after the part that has moved already; empty if it stays as it is. */
     public Optional<CashCommand> setOff(Transaction sql, Set<String> frozen, String tag, CashCommand cash) {
-        return keys(sql, cash)
+        List<String> keys = keys(sql, cash).toList();
+        Optional<CashCommand> rest = keys.stream()
                 .filter(key -> !frozen.contains(key))
                 .flatMap(key -> new DealBalances(sql, key).setOff(tag, cash).stream())
                 .findFirst();
+        return new ClosedAccounts(sql)
+                .replace(tag, keys.getFirst(), rest.orElse(cash))
+                .or(() -> rest);
     }
 
     private Stream<String> keys(Transaction sql, CashCommand cash) {
@@ -272,7 +288,9 @@ public final class Recovery {
             new Corrections(host, hooks, sql).onResult(tag, reason, events);
         } else if (isNeeded) {
             DealBalances.onResult(sql, tag, reason == RejectReason.NONE);
-            if (reason == RejectReason.HOLD_EXCEEDED) {
+            if (reason == RejectReason.NONE) {
+                new ClosedAccounts(sql).onAccepted(tag);
+            } else if (reason == RejectReason.HOLD_EXCEEDED) {
                 LostNote.of(0, PaymentItems.SHORT_HOLD).store(sql, LostNote.ANY_SERVICE);
             }
         }

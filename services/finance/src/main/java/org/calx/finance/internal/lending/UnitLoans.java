@@ -3,7 +3,9 @@ package org.calx.finance.internal.lending;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.api.FinanceErrors;
@@ -277,5 +279,18 @@ public record UnitLoans(Books books) {
                 Money.decimal(loan.passedOnMicros),
                 loan.boughtUnits,
                 loan.cashUnits);
+    }
+
+    /** A security's units by account. Borrowed units that the borrower still holds count for their lender. */
+    public Map<Integer, Long> owners(Security security) {
+        Map<Integer, Long> owners = new TreeMap<>(security.holders);
+        for (UnitLoan loan : books.open(UnitLoan.class).reversed()) {
+            if (loan.isActive() && loan.securityId == security.id) {
+                long units = Math.min(loan.units, owners.getOrDefault(loan.accountId, 0L));
+                owners.merge(loan.accountId, -units, Long::sum);
+                owners.merge(loan.counterparty, units, Long::sum);
+            }
+        }
+        return owners;
     }
 }

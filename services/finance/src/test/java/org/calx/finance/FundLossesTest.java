@@ -1,0 +1,143 @@
+package org.calx.finance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.calx.finance.Venue.BORROWER;
+import static org.calx.finance.Venue.CUSTOMER;
+import static org.calx.finance.Venue.INVESTOR;
+import static org.calx.finance.Venue.LENDER;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.calx.finance.api.Investing.FundView;
+import org.calx.finance.api.Investing.Holding;
+import org.calx.model.Currency;
+import org.calx.model.MarketPhase;
+import org.calx.model.Side;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Lost data, rejected payments and haircuts move nothing between a fund's investors. */
+class FundLossesTest extends UnitLoanTestBase {
+    @ParameterizedTest
+    @CsvSource({"3650, 300", "3650, 200", "7300, 300"})
+    void aLostRedemptionKeepsThePriceThatWasPaid(long units, long laterTicks) throws IOException {
+        backUp();
+        BigDecimal before = venue.cash(LENDER);
+        redeem(units);
+        day(250);
+        day(laterTicks);
+        loseAndBook();
+
+        assertThat(units(LENDER)).isEqualTo(7_300 - units);
+        assertThat(venue.cash(LENDER).subtract(before))
+                .as("at 25.025 x 0.9999 x 0.999")
+                .isEqualByComparingTo(new BigDecimal("24.997474").multiply(BigDecimal.valueOf(units)));
+    }
+
+    /** The venue before the loss is the reference. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void lostOrdersKeepTheirUnitsAndTheResultsOfTheirTrades(int storedDays) throws IOException {
+        List<Runnable> days = List.of(
+                () -> venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 50000"),
+                () -> redeem(4_000),
+                () -> venue.act(INVESTOR, "redeem_units", "'symbol': 'H100-2X', 'units': 1000"),
+                () -> venue.act(CUSTOMER, "create_units", "'symbol': 'H100-2X', 'amount': 9000"));
+        for (int day = 0; day < days.size(); day++) {
+            long ticks = 255 + 5L * day;
+            days.get(day).run();
+            FundsTest.settle(venue, ticks);
+            if (day % 2 == 1) {
+                venue.minute();
+            }
+            if (day == storedDays) {
+                backUp();
+            }
+            venue.minute();
+            open(ticks);
+            venue.quote(ticks, 2, 400);
+        }
+        loseAndBook();
+    }
+
+    @Test
+    void aRejectedBuyInFreezesTheUnitsThatItBought() {
+        sellShort();
+        long micros = venue.heldMicros(CUSTOMER);
+        venue.act(CUSTOMER, "buy_in_units", "'id': " + id);
+        venue.finance.runtime.client().releaseFunds(CUSTOMER, micros, Currency.USD, 0);
+        day(250);
+
+        rejects(LENDER, "redeem_units", "'symbol': 'H100-2X', 'units': 6301", "frozen");
+        redeem(6_300);
+        venue.finance.runtime.client().holdFunds(CUSTOMER, micros, Currency.USD, 0);
+        venue.minute();
+        redeem(1_000);
+    }
+
+    /** The fund gains 200 x 730 x 0.50 = 73,000 from an account that has 63,000, and is the only winner. */
+    @Test
+    void aRepaidHaircutGoesToThoseWhoBoreItAndHaveLeft() {
+        // The auction of its machines keeps the default open.
+        venue.enrol(1);
+        borrow(FUND, 1_000, "0");
+        long sale = venue.act(LENDER, "offer_units", "'symbol': 'H100-2X', 'units': 1825, 'price': 25");
+        venue.act(INVESTOR, "buy_units", "'id': " + sale + ", 'units': 1825");
+        venue.order(BORROWER, Venue.FEBRUARY, Side.SELL, 250, 200);
+        venue.order(Venue.MAKER, Venue.FEBRUARY, Side.BUY, 250, 200);
+        venue.drain(BORROWER, 63_000);
+        venue.mark(300);
+        venue.order(Venue.MAKER, Venue.FEBRUARY, Side.SELL, 300, 200);
+        venue.order(BORROWER, Venue.FEBRUARY, Side.BUY, 300, 200);
+        venue.done(venue.operator.declareDefault(BORROWER, false));
+        venue.done(venue.operator.closeDefault(BORROWER, Currency.USD, 0));
+        giveBack(1_000);
+        redeem(5_475);
+        venue.act(INVESTOR, "redeem_units", "'symbol': 'H100-2X', 'units': 1825");
+        day(300);
+        BigDecimal lenders = venue.cash(LENDER);
+        BigDecimal investors = venue.cash(INVESTOR);
+
+        venue.done(venue.operator.deposit(BORROWER, Currency.USD, 8_000 * Currency.MICROS));
+        day(300);
+
+        assertThat(venue.cash(LENDER).subtract(lenders)).isEqualByComparingTo("6000");
+        assertThat(venue.cash(INVESTOR).subtract(investors)).isEqualByComparingTo("2000");
+    }
+
+    private void open(long ticks) {
+        venue.pass(Duration.ofDays(1));
+        venue.mark(ticks);
+        venue.phase(MarketPhase.OPEN);
+    }
+
+    private void redeem(long units) {
+        venue.act(LENDER, "redeem_units", "'symbol': 'H100-2X', 'units': " + units);
+    }
+
+    private void loseAndBook() throws IOException {
+        List<Object> before = state();
+        turnBack();
+        decide("book");
+        venue.minute();
+        venue.minute();
+        decideAll("book");
+        assertThat(state()).isEqualTo(before);
+    }
+
+    private List<Object> state() {
+        FundView fund = venue.list(0, "get_funds", FundView.class).getFirst();
+        return List.of(
+                fund.nav(),
+                fund.history(),
+                IntStream.rangeClosed(LENDER, Venue.FUND)
+                        .mapToObj(account ->
+                                List.of(venue.cash(account), venue.list(account, "get_holdings", Holding.class)))
+                        .toList());
+    }
+}
