@@ -68,17 +68,17 @@ class SidecarTest(unittest.TestCase):
     def messages(self, kind: str) -> list[dict[str, Any]]:
         return [each for each in map(json.loads, self.stream.getvalue().splitlines()) if each["type"] == kind]
 
-    def order(self, ref: int, is_buy: bool, lots: int) -> None:
+    def order(self, ref: int, is_buy: bool, lots: int, **owner: object) -> None:
         terms = {"symbol": "rb2705", "buy": is_buy, "price": 3_500_000_000, "lots": lots, "ioc": False}
-        self.session.take({"op": "order", "ref": ref, **terms}, self.now_s)
+        self.session.take({"op": "order", "ref": ref, **terms, **owner}, self.now_s)
 
     def ask(self, *refs: int) -> dict[str, Any]:
         self.session.take({"op": "query", "id": 1, "refs": list(refs)}, self.now_s)
         return self.messages("answer")[-1]
 
-    def requote(self, refs: range) -> None:
+    def requote(self, refs: range, **owner: object) -> None:
         for ref in refs:
-            self.order(ref, True, 1)
+            self.order(ref, True, 1, **owner)
             self.session.take({"op": "cancel", "ref": ref}, self.now_s)
             self.run_for(1)
 
@@ -96,6 +96,23 @@ class SidecarTest(unittest.TestCase):
         self.order(14, False, 1)
         self.start()
         self.assertEqual([Status.CANCELLED] * 10, [order.status for order in self.counter.orders.values()])
+
+    def test_a_client_leaves_half_to_the_others_and_can_still_close(self) -> None:
+        self.options = replace(self.options, cancels_per_day=20)
+        self.start()
+        self.order(1, True, 1, client="ann", closes=False)
+        self.run_for(1)
+        self.counter.fill(self.counter.working()[0], 1)
+        self.requote(range(2, 8), client="ann", closes=False)
+        self.start()
+        self.requote(range(8, 20), client="ann", closes=False)
+        self.assertEqual(9, self.cancels_left(), "half of 18")
+        self.assertIn("your share of the day's cancels in rb2705", self.messages("order")[-1]["reason"])
+        self.requote(range(20, 30), client="bob", closes=False)
+        self.assertEqual(4, self.cancels_left())
+        # With the last tenth, 6 are left. Her 12th needs 12 <= 3 x 4, and a 13th would need 13 <= 3 x 3.
+        self.requote(range(30, 40), client="ann", closes=True)
+        self.assertEqual(1, self.cancels_left())
 
     def test_without_a_budget_nothing_is_limited_and_only_a_missing_setting_warns(self) -> None:
         for limit, warnings in ((0, 0), (None, 1)):

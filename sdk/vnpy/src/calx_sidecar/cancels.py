@@ -16,6 +16,8 @@ from calx_sidecar.output import Output
 
 _COUNTING_EXCHANGES = {"SHFE", "INE", "DCE", "CZCE", "GFEX", "CFFEX"}
 _RESERVE_DIVISOR = 10
+# A client may spend as much as it leaves to the others, and this many times as much to close its position.
+_CLOSING_SHARES = 3
 # A trading day begins at 20:00, after the counters' settlement and before the night session's call.
 _DAY_LEAD = timedelta(hours=4)
 # 21:00 to 23:00, 09:00 to 11:30 and 13:00 to 15:00, in hours of the trading day.
@@ -55,10 +57,12 @@ class CancelBudget:
         self._output = output
         self._clock = clock
         self._day = trading_day(clock())
+        # By symbol, and by symbol and client.
         self._spent = self._load()
         self._replayed: Counter[str] | None = Counter()
         self._symbols: set[str] = set()
         self._open: dict[str, str] = {}
+        self._clients: dict[str, str] = {}
         self._ended: set[str] = set()
         self._unreported: set[str] = set()
 
@@ -89,13 +93,25 @@ class CancelBudget:
         self._count(symbol, orders)
         return True
 
-    def on_sent(self, symbol: str, orderid: str) -> None:
+    def exceeds_share(self, symbol: str, client: str, orders: int, closes: bool) -> bool:
+        """Whether these orders of a broker's client would leave too little of the budget to the others."""
+        if not client or symbol not in self._symbols:
+            return False
+        self._roll()
+        left = self._limit - self._spent[symbol] if closes else self._left(symbol)
+        return self._spent[f"{symbol} {client}"] + orders > left * (_CLOSING_SHARES if closes else 1)
+
+    def on_sent(self, symbol: str, orderid: str, client: str) -> None:
         """For each order that `try_spend` has allowed. `orderid` is empty if the gateway has not sent it."""
         if not orderid:
             self._count(symbol, -1)
         elif symbol in self._symbols:
             self._ended.discard(orderid)
             self._open[orderid] = symbol
+            if client:
+                self._clients[orderid] = f"{symbol} {client}"
+                self._spent[self._clients[orderid]] += 1
+                self._save()
 
     def on_order(self, data: OrderData, is_rejected: bool) -> None:
         """Takes any order of the account. With `is_rejected`, its status may be that of a cancel."""
@@ -109,7 +125,10 @@ class CancelBudget:
         if not data.is_active():
             del self._open[data.orderid]
             self._ended.add(data.orderid)
+            share = self._clients.pop(data.orderid, "")
             if is_rejected or data.status is not Status.CANCELLED:
+                if share:
+                    self._spent[share] -= 1
                 self._count(data.symbol, -1)
 
     def step(self) -> None:
@@ -127,7 +146,7 @@ class CancelBudget:
     def _roll(self) -> None:
         today = trading_day(self._clock())
         if today > self._day:
-            self._day, self._spent = today, Counter(self._open.values())
+            self._day, self._spent = today, Counter([*self._open.values(), *self._clients.values()])
             self._ended.clear()
             self._unreported.update(self._symbols)
             self._save()

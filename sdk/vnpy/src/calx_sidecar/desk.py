@@ -89,9 +89,12 @@ class Desk:
             )
         )
         only_closes = all(part.offset not in (Offset.OPEN, Offset.NONE) for part in parts)
-        if not self._budget.try_spend(contract.symbol, len(parts), is_urgent=request["ioc"] or only_closes):
+        client, closes = request.get("client", ""), request.get("closes", only_closes)
+        is_over_share = self._budget.exceeds_share(contract.symbol, client, len(parts), closes)
+        if is_over_share or not self._budget.try_spend(contract.symbol, len(parts), is_urgent=request["ioc"] or closes):
             # Without the prefix "not sent", for which the broker would also hold back the orders that close.
-            reason = f"the day's budget of cancels in {contract.symbol} is used up; it is renewed at 20:00 in Shanghai"
+            budget = "your share of the day's cancels" if is_over_share else "the day's budget of cancels"
+            reason = f"{budget} in {contract.symbol} is used up; it is renewed at 20:00 in Shanghai"
             self._output.send("order", ref=request["ref"], state=REJECTED, filled=0, reason=reason)
             return
         legs = [Leg(round(part.volume)) for part in parts]
@@ -102,7 +105,7 @@ class Desk:
         for part, leg in zip(parts, legs):
             vt_orderid = "" if is_refused else self._gateway.send_order(part)
             is_refused = not vt_orderid
-            self._budget.on_sent(contract.symbol, vt_orderid.partition(".")[2] if vt_orderid else "")
+            self._budget.on_sent(contract.symbol, vt_orderid.partition(".")[2] if vt_orderid else "", client)
             if is_refused:
                 if order.ref not in self._first_rejections:
                     self._first_rejections[order.ref] = self._causes.add("", now_s)

@@ -120,6 +120,15 @@ class ExitsTest extends FollowedVenue {
     }
 
     @Test
+    void aClientWithoutCancelsHoldsUpNoOther() {
+        show(Side.SELL, 251);
+        rig.venue("a").reject("your share of the day's cancels in " + JAN + " is used up");
+        order("ann", 1, 240, Map.of());
+        rig.venue("a").reject("");
+        assertThat(order("bob", 1, 251, Map.of()).filledLots()).isEqualTo(1);
+    }
+
+    @Test
     void theHouseFillsSuchACloseButNoBetterThanTheMark() {
         rig.apply(new Input.Extended(new Change.ExitRules(true)));
         trade("ann", JAN, 5, 250);

@@ -90,6 +90,11 @@ final class Child {
         return !account.isClients() && reason.contains("not_enough_funds");
     }
 
+    /** Whether a sidecar has rejected it because its client has had too many of the day's cancels. */
+    boolean hasUsedItsShare() {
+        return reason.startsWith("your share of the day's cancels");
+    }
+
     boolean rests() {
         return order.type() == ChildOrder.Type.LIMIT || order.type() == ChildOrder.Type.AT_CLOSE;
     }

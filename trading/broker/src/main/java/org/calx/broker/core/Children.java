@@ -2,12 +2,14 @@ package org.calx.broker.core;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.routing.Strategy;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.VenueFill;
+import org.calx.broker.venue.VenuePort;
 import org.calx.model.PositionEffect;
 
 /** The life of child orders: sending, cancelling, and what venues say about them. */
@@ -60,9 +62,21 @@ final class Children {
             state.call(
                     child.listing.route,
                     child.account,
-                    port -> port.send(child.order),
+                    sharedSend(child),
                     own -> own.send(child.order, effect));
         }
+    }
+
+    /** The house, and a broker's only client, may use all of the account's limits. */
+    private Consumer<VenuePort> sharedSend(Child child) {
+        Client client = child.parent.client;
+        int clientsBesideHouse = state.clients.size() - 1;
+        if (client == state.house() || clientsBesideHouse == 1) {
+            return port -> port.send(child.order);
+        }
+        String name = client.name();
+        boolean closes = -child.order.side().sign() * client.account.lots(child.parent.market.name()) >= child.lots;
+        return port -> port.sendFor(name, child.order, closes);
     }
 
     void cancel(Child child) {
@@ -208,8 +222,8 @@ final class Children {
         if (report.status() == ChildReport.Status.REJECTED && isPassing(child)) {
             pause(child);
         } else if (report.status() == ChildReport.Status.REJECTED) {
-            if (child.account.isClients() || state.exitRules != null && child.lacksSharedFunds()) {
-                // One client's lack of funds at the venue must not hold up the others.
+            if (child.account.isClients() || child.hasUsedItsShare() || state.exitRules != null && child.lacksSharedFunds()) {
+                // One client's lack of funds or cancels at the venue must not hold up the others.
                 parent.pausedUntilNs.put(child.listing.route.name(), state.nowNs + REJECT_PAUSE_NS);
             } else {
                 child.listing.rejectedUntilNs = state.nowNs + REJECT_PAUSE_NS;

@@ -38,6 +38,15 @@ public interface VenuePort extends AutoCloseable {
     /** Sends an order. The broker never sends an id twice. */
     void send(ChildOrder order);
 
+    /**
+     * The same for one of several clients, who share the account's limits.
+     *
+     * @param closes whether it only reduces that client's position
+     */
+    default void sendFor(String client, ChildOrder order, boolean closes) {
+        send(order);
+    }
+
     /** Asks to cancel an order, possibly one of an earlier process, and possibly more than once. */
     void cancel(ChildOrder order);
 

@@ -167,6 +167,11 @@ final class VnpyVenue implements VenuePort, SidecarAdapter.Listener {
 
     @Override
     public void send(ChildOrder order) {
+sendFor("", order, false);
+}
+
+@Override
+public void sendFor(String client, ChildOrder order, boolean closes) {
         if (!venue.isReady()) {
             listener.onReport(VenueSettings.notSent(order, "not connected"));
         } else if (!throttle.tryAcquire(System.nanoTime())) {
@@ -179,7 +184,7 @@ final class VnpyVenue implements VenuePort, SidecarAdapter.Listener {
                     order.side() == Side.BUY,
                     order.priceMicros(),
                     order.lots(),
-                    isImmediate);
+isImmediate, new SidecarAdapter.Owner(client, closes));
         }
     }
 

@@ -34,6 +34,16 @@ public final class SidecarAdapter implements AutoCloseable {
         void onLost(String reason);
     }
 
+    /**
+     * Whose order it is.
+     *
+     * @param client empty for the account's holder
+     * @param closes whether it only reduces that client's position
+     */
+    public record Owner(String client, boolean closes) {
+        static final Owner ACCOUNT = new Owner("", false);
+    }
+
     private final Sidecar sidecar;
     private final List<String> options;
     private final Path folder;
@@ -166,13 +176,19 @@ public final class SidecarAdapter implements AutoCloseable {
      * @param ref positive, and never used before
      */
     public void order(long ref, String symbol, boolean isBuy, long priceMicros, long lots, boolean isImmediate) {
-        send(request("order")
+        order(ref, symbol, isBuy, priceMicros, lots, isImmediate, Owner.ACCOUNT);
+    }
+
+    /** The same for an owner with a share of the day's cancels. */
+    public void order(long ref, String symbol, boolean isBuy, long priceMicros, long lots, boolean isImmediate, Owner owner) {
+        ObjectNode request = request("order")
                 .put("ref", ref)
                 .put("symbol", symbol)
                 .put("buy", isBuy)
                 .put("price", priceMicros)
                 .put("lots", lots)
-                .put("ioc", isImmediate));
+                .put("ioc", isImmediate);
+        send(owner.client.isEmpty() ? request : request.put("client", owner.client).put("closes", owner.closes));
     }
 
     /** The sidecar repeats the cancel until the order has ended. */
