@@ -169,6 +169,7 @@ final class Bridge implements NettedService {
                     ExitCode.USAGE, "the bridge has no chain; set rpc, chain-id, portal, relayer-key and account");
         }
         takeovers++;
+        lastS = 0;
         links.forEach(Link::onActive);
     }
 
@@ -177,17 +178,12 @@ final class Bridge implements NettedService {
         return false;
     }
 
-    /** A store that lacks a transfer whose cash has moved is a new or an old one, and would credit deposits again. */
     @Override
     public void onEvent(Transaction sql, long sequence, long timestampNs, ExchangeEvent event) {
         if (event instanceof ExchangeEvent.HoldChanged hold
                 && hold.agentSenderId() == senderId()
                 && hold.reference() != 0) {
-            Book book = new Book(sql, nowS());
-            if (book.find(hold.reference()).isEmpty()) {
-                book.haltForGood("the exchange has moved cash for transfer " + hold.reference()
-                        + ", which this store lacks; restore the store");
-            }
+            new LostTransfers(cash, new Book(sql, nowS())).onCashMoved(hold.reference());
         } else if (event instanceof ExchangeEvent.FixingPublished published) {
             Book book = new Book(sql, nowS());
             links.forEach(
@@ -216,6 +212,7 @@ final class Bridge implements NettedService {
         if (nowS() != lastS) {
             lastS = nowS();
             work += transact(book -> {
+                new LostTransfers(cash, book).haltIfUnlisted();
                 halted = links.stream().anyMatch(link -> link.health(book) == Health.HALTED);
                 return cash.doDue(book);
             });

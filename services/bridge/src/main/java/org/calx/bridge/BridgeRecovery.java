@@ -16,6 +16,8 @@ import org.calx.service.store.Transaction;
 /** The bridge's open items. */
 record BridgeRecovery(Bridge bridge) implements DealHooks {
 
+    static final String UNCONFIRMED = "the bridge books it again from the chain, so this cash must not stand as well";
+
     private static final String STORE = "store";
 
     void declare(ServiceApi api) {
@@ -69,9 +71,18 @@ record BridgeRecovery(Bridge bridge) implements DealHooks {
                 .isPresent();
     }
 
+    /** A payout that its chain has confirmed is paid from the lost hold. */
+    @Override
+    public List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
+        boolean needsHold = new Book(sql, 0)
+                .find(DealHooks.number(key))
+                .filter(transfer -> transfer.hasLostHold)
+                .isPresent();
+        return moves.stream().filter(move -> needsHold && move.cash().isHold()).toList();
+    }
+
     @Override
     public Optional<String> obstacle(Transaction sql, String key, List<LostMove> moves) {
-        return Optional.of("the bridge books it again from the chain, so this cash must not stand as well")
-                .filter(_ -> !moves.isEmpty() && !isOpen(sql, key));
+        return Optional.of(UNCONFIRMED).filter(_ -> !moves.isEmpty() && !isOpen(sql, key));
     }
 }

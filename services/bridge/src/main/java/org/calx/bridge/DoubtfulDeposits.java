@@ -41,6 +41,16 @@ record DoubtfulDeposits(Cash cash, Book chain) {
         String text = "message " + deposit.requestKey.replaceFirst(".* ", "") + " of chain " + chain.chainId()
                 + " brings " + new Money(deposit.micros) + " for account " + deposit.accountId
                 + " from an unknown address, and a lost customer may have had that number";
+        open(deposit, text);
+    }
+
+    /** The same for a deposit whose earlier credit is still being reversed. */
+    void reportRepeat(Transfer deposit, long earlierId) {
+        deposit.note = "waits until its earlier credit, transfer " + earlierId + ", is reversed";
+        open(chain.add(deposit), deposit.note);
+    }
+
+    private void open(Transfer deposit, String text) {
         new OpenItems(chain.sql())
                 .report(Difference.of(KIND, "transfer " + deposit.id, text, deposit.accountId)
                         .withRemedies("the account is credited", "it goes back to its sender when the signers approve")

@@ -54,6 +54,9 @@ record LostOrders(Cash cash, Book book) {
         payout.fixAmount(order.amount());
         payout.isLostPayout = true;
         book.countAsSettled(book.save(payout));
+        if (new LostTransfers(cash, book).adoptPayout(payout)) {
+            return true;
+        }
         List<Integer> accounts = book.accountsWith(order.to());
         report(
                 new Lost(Kind.WITHDRAWAL, payout.id),

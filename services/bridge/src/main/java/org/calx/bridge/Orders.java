@@ -147,14 +147,17 @@ record Orders(Settings settings, Cash cash) {
     }
 
     private void deposit(Book book, Message message, long reserveMicros) {
-        if (cash.status(message.accountId()) == AccountStatus.CLOSED) {
-            refund(book, message, "names no open account: " + message.accountId());
-            return;
-        }
         Transfer t = new Transfer(Kind.DEPOSIT, State.HOLDING, (int) message.accountId());
         t.fixAmount(message.micros());
         t.address = message.sender();
         t.requestKey = book.qualified("message " + message.number());
+        if (new LostTransfers(cash, book).adoptDeposit(t)) {
+            return;
+        }
+        if (cash.status(message.accountId()) == AccountStatus.CLOSED) {
+            refund(book, message, "names no open account: " + message.accountId());
+            return;
+        }
         if (t.accountId == settings.accountId()) {
             book.move(book.add(t), State.DONE, "fills the vault");
             return;

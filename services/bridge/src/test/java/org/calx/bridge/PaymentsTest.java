@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,6 +22,7 @@ import org.calx.bridge.tool.Cosigner;
 import org.calx.model.AccountStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class PaymentsTest extends BridgeTestBase {
 
@@ -154,6 +156,42 @@ class PaymentsTest extends BridgeTestBase {
         assertThat(world.info().path("halted").asString())
                 .isEqualTo("the vault holds 19999.00 and should hold 20000.00");
         assertThatThrownBy(() -> world.withdraw(ALICE, world.alice, 100)).hasMessageContaining("halted");
+    }
+
+    @Test
+    void aStoreThatHasGoneBackFreezesOnlyItsLostTransfers() throws IOException {
+        world.stop();
+        Files.copy(folder.resolve("bridge.db"), folder.resolve("backup.db"));
+        world.restart();
+        world.deposit(world.alice, ALICE, 500);
+        world.finalise();
+        world.withdraw(ALICE, world.bob, 100);
+        world.work();
+        world.settle();
+        world.withdraw(ALICE, world.bob, 30);
+        world.work();
+        world.work();
+        assertThat(world.heldMicros(ALICE)).isEqualTo(30 * DOLLAR);
+        world.stop();
+        Files.move(folder.resolve("backup.db"), folder.resolve("bridge.db"), StandardCopyOption.REPLACE_EXISTING);
+        world.restart();
+
+        world.deposit(world.alice, ALICE, 500);
+        world.settle();
+        world.withdraw(BOB, world.alice, 70);
+        world.work();
+        world.settle();
+        assertThat(health()).isEqualTo("running");
+        assertThat(List.of(world.gain(ALICE), world.gain(BOB))).containsExactly(870.0, -70.0);
+
+        List<JsonNode> items = world.call(0, "bridge.get_open_items").findValues("item_id");
+        assertThat(items).hasSize(3);
+        items.forEach(id -> world.call(0, "bridge.decide_open_item", "item_id", id.asLong(), "decision", "book"));
+        world.settle();
+        assertThat(world.call(0, "bridge.get_open_items")).isEmpty();
+        assertThat(world.problems()).isEmpty();
+        assertThat(world.heldMicros(ALICE)).isZero();
+        assertThat(List.of(world.gain(ALICE), world.gain(world.bob))).containsExactly(870.0, 130.0);
     }
 
     @Test

@@ -59,11 +59,7 @@ final class Children {
         } else {
             await(child, Child.Status.PENDING);
             PositionEffect effect = child.effect();
-            state.call(
-                    child.listing.route,
-                    child.account,
-                    sharedSend(child),
-                    own -> own.send(child.order, effect));
+            state.call(child.listing.route, child.account, sharedSend(child), own -> own.send(child.order, effect));
         }
     }
 
@@ -222,7 +218,9 @@ final class Children {
         if (report.status() == ChildReport.Status.REJECTED && isPassing(child)) {
             pause(child);
         } else if (report.status() == ChildReport.Status.REJECTED) {
-            if (child.account.isClients() || child.hasUsedItsShare() || state.exitRules != null && child.lacksSharedFunds()) {
+            if (child.account.isClients()
+                    || child.hasUsedItsShare()
+                    || state.exitRules != null && child.lacksSharedFunds()) {
                 // One client's lack of funds or cancels at the venue must not hold up the others.
                 parent.pausedUntilNs.put(child.listing.route.name(), state.nowNs + REJECT_PAUSE_NS);
             } else {

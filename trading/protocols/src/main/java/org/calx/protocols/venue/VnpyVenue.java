@@ -167,11 +167,11 @@ final class VnpyVenue implements VenuePort, SidecarAdapter.Listener {
 
     @Override
     public void send(ChildOrder order) {
-sendFor("", order, false);
-}
+        sendFor("", order, false);
+    }
 
-@Override
-public void sendFor(String client, ChildOrder order, boolean closes) {
+    @Override
+    public void sendFor(String client, ChildOrder order, boolean closes) {
         if (!venue.isReady()) {
             listener.onReport(VenueSettings.notSent(order, "not connected"));
         } else if (!throttle.tryAcquire(System.nanoTime())) {
@@ -184,7 +184,8 @@ public void sendFor(String client, ChildOrder order, boolean closes) {
                     order.side() == Side.BUY,
                     order.priceMicros(),
                     order.lots(),
-isImmediate, new SidecarAdapter.Owner(client, closes));
+                    isImmediate,
+                    new SidecarAdapter.Owner(client, closes));
         }
     }
 

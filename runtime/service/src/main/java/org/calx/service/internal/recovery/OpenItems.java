@@ -74,6 +74,11 @@ public record OpenItems(Transaction sql) {
         return TABLE.count(sql, "kind = ?", kind) > 0;
     }
 
+    /** The same with a key. */
+    public boolean hasHad(String kind, String key) {
+        return TABLE.count(sql, "item_key = ? AND kind = ?", key, kind) > 0;
+    }
+
     /** The keys of the deals that must not change. */
     public Set<String> frozen() {
         return Set.copyOf(sql.query(

@@ -180,7 +180,8 @@ public final class SidecarAdapter implements AutoCloseable {
     }
 
     /** The same for an owner with a share of the day's cancels. */
-    public void order(long ref, String symbol, boolean isBuy, long priceMicros, long lots, boolean isImmediate, Owner owner) {
+    public void order(
+            long ref, String symbol, boolean isBuy, long priceMicros, long lots, boolean isImmediate, Owner owner) {
         ObjectNode request = request("order")
                 .put("ref", ref)
                 .put("symbol", symbol)
@@ -188,7 +189,10 @@ public final class SidecarAdapter implements AutoCloseable {
                 .put("price", priceMicros)
                 .put("lots", lots)
                 .put("ioc", isImmediate);
-        send(owner.client.isEmpty() ? request : request.put("client", owner.client).put("closes", owner.closes));
+        send(
+                owner.client.isEmpty()
+                        ? request
+                        : request.put("client", owner.client).put("closes", owner.closes));
     }
 
     /** The sidecar repeats the cancel until the order has ended. */

@@ -1,0 +1,116 @@
+package org.calx.bridge;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.bridge.api.Shapes.State;
+import org.calx.service.internal.recovery.CashCommand;
+import org.calx.service.internal.recovery.DealHooks;
+import org.calx.service.internal.recovery.Difference;
+import org.calx.service.internal.recovery.LostMove;
+import org.calx.service.internal.recovery.OpenItem;
+import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.internal.recovery.RecoveryApi.ItemState;
+
+/** Transfers whose cash the log has moved, and that the store lacks. Each has an open item, which its chain's message can explain. */
+record LostTransfers(Cash cash, Book book) {
+    /** With a transfer's id, the fact that the store lacks it. */
+    private static final String LACKED = "lacked ";
+
+    void onCashMoved(long id) {
+        if (book.find(id).isEmpty()) {
+            book.setFact(LACKED + id, id);
+        }
+    }
+
+    /** A new store gets no items for its predecessor's payments, so it would credit every deposit again. Call it before any round. */
+    void haltIfUnlisted() {
+        List<Long> ids = book.sql()
+                .query(
+                        "SELECT content FROM fact WHERE name LIKE ? ORDER BY name",
+                        row -> Long.parseLong(row.getString(1)),
+                        LACKED + "%");
+        ids.stream()
+                .filter(id -> !items().hasHad(Recovery.PAYMENTS, DealHooks.ofReference(id)))
+                .findFirst()
+                .ifPresent(id -> book.haltForGood("the exchange has moved cash for transfer " + id
+                        + ", which this store lacks; restore the store"));
+        if (!ids.isEmpty()) {
+            book.sql().update("DELETE FROM fact WHERE name LIKE ?", LACKED + "%");
+        }
+    }
+
+    /** Stores a deposit without crediting it, and returns true, if a lost transfer has given its account that amount. */
+    boolean adoptDeposit(Transfer deposit) {
+        List<OpenItem> credits = items().open(Recovery.PAYMENTS).stream()
+                .filter(item -> logged(item).stream()
+                        .anyMatch(paid -> paid.accountId() == cash.settings().accountId()
+                                && !paid.isHold()
+                                && !paid.isRelease()
+                                && paid.toAccountId() == deposit.accountId
+                                && paid.micros() == deposit.micros))
+                .filter(item -> book.on(Book.ALL_CHAINS).find(idOf(item)).isEmpty())
+                .toList();
+        Optional<OpenItem> undecided =
+                credits.stream().filter(item -> item.state == ItemState.OPEN).findFirst();
+        if (undecided.isPresent()) {
+            deposit.id = idOf(undecided.get());
+            deposit.chainId = book.chainId();
+            deposit.createdS = book.nowS();
+            book.move(deposit, State.DONE, null);
+            confirm(undecided.get());
+        } else if (!credits.isEmpty()) {
+            new DoubtfulDeposits(cash, book).reportRepeat(deposit, idOf(credits.getFirst()));
+        }
+        return !credits.isEmpty();
+    }
+
+    /** Gives an executed payout to the account whose cash was held under its id. Returns whether there is one. */
+    boolean adoptPayout(Transfer payout) {
+        Optional<OpenItem> item = items().find(Recovery.PAYMENTS, DealHooks.ofReference(payout.id))
+                .filter(found -> found.state == ItemState.OPEN);
+        List<CashCommand> moved = item.map(LostTransfers::logged).orElse(List.of());
+        if (moved.isEmpty()
+                || !moved.stream()
+                        .allMatch(each -> each.micros() == payout.micros
+                                && each.accountId() != cash.settings().accountId()
+                                && (each.isHold()
+                                        || each.toAccountId() == cash.settings().accountId()))) {
+            return false;
+        }
+        payout.accountId = moved.getFirst().accountId();
+        if (moved.getLast().isHold()) {
+            payout.hasLostHold = true;
+            cash.start(book, payout, State.PAYING);
+        } else {
+            book.save(payout);
+        }
+        confirm(item.orElseThrow());
+        return true;
+    }
+
+    private void confirm(OpenItem item) {
+        items().report(Difference.of(
+                        Recovery.PAYMENTS,
+                        item.difference.deal(),
+                        item.difference.description().replace("; " + BridgeRecovery.UNCONFIRMED, ""),
+                        item.difference.accounts().toArray(Integer[]::new))
+                .withKey(item.difference.key())
+                .withRemedies("it stands, since its chain confirms it", null));
+    }
+
+    private static List<CashCommand> logged(OpenItem item) {
+        return item.moves.stream()
+                .filter(move -> move.witness() == LostMove.Witness.LOG)
+                .map(LostMove::cash)
+                .toList();
+    }
+
+    private static long idOf(OpenItem item) {
+        return DealHooks.number(item.difference.key());
+    }
+
+    private OpenItems items() {
+        return new OpenItems(book.sql());
+    }
+}
