@@ -5,11 +5,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.internal.LostLease;
 import org.calx.grid.internal.LostLeases;
+import org.calx.grid.internal.LostRentSales;
 import org.calx.grid.job.Volumes;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Document;
@@ -22,6 +24,7 @@ import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.Difference;
 import org.calx.service.internal.recovery.LostMove;
+import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.internal.recovery.OpenItem;
 import org.calx.service.internal.recovery.OpenItems;
 import org.calx.service.internal.recovery.Recovery;
@@ -173,6 +176,11 @@ final class GridRecovery implements DealHooks {
         return Stream.of(grid.leases, grid.contracts, grid.orders).anyMatch(table -> table.find(DealHooks.number(key))
                 .filter(Document::isOpen)
                 .isPresent());
+    }
+
+    @Override
+    public UnaryOperator<CashCommand> redirection(List<LostNote> notes) {
+        return new LostRentSales(grid).redirection(notes);
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.calx.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
 import static org.calx.grid.Market.HOUR;
 import static org.calx.grid.Market.RIVAL;
 import static org.calx.grid.Market.SELLER;
@@ -140,11 +141,7 @@ class LostLeasesTest extends TaxTestBase {
     void theArchiveIsAWitnessToo() {
         market.skip(2 * HOUR);
         restore(
-                LostMove.note(
-                        0,
-                        LostMove.Witness.ARCHIVE,
-                        new CashCommand(ALICE, CashCommand.HELD, Currency.USD, 38_080_000, 1),
-                        CashEvents.Place.NONE),
+                archived(CashCommand.HELD, 38_080_000),
                 LostNote.of(0, "rent 1 1 38080000", startS, "2380000 1 3 8", startS + 2 * HOUR, "STANDARD A H100"));
         report(cluster, "a", 1);
         decide("book");
@@ -152,6 +149,31 @@ class LostLeasesTest extends TaxTestBase {
         assertThat(items()).isEmpty();
         assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
         assertThat(market.gain(SELLER)).isEqualByComparingTo("18.564");
+    }
+
+    @Test
+    void rentWhoseSaleARestoreHasUndoneIsPaidToItsProvider() {
+        market.skip(2 * HOUR);
+        restore(
+                archived(CashCommand.HELD, 38_080_000),
+                LostNote.of(0, "rent 1 1 38080000", startS, "2380000 1 3 8", startS + 2 * HOUR, "STANDARD A H100"),
+                LostNote.of(0, "sold_rent", SELLER, 1, BOB, 10_000_000, SELLER),
+                archived(BOB, 10_000_000));
+        report(cluster, "a", 1);
+        decide("book");
+
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
+        assertThat(market.gain(SELLER)).isEqualByComparingTo("18.564");
+        assertThat(market.gain(BOB)).isZero();
+    }
+
+    private static LostNote archived(int payee, long micros) {
+        return LostMove.note(
+                0,
+                LostMove.Witness.ARCHIVE,
+                new CashCommand(ALICE, payee, Currency.USD, micros, 1),
+                CashEvents.Place.NONE);
     }
 
     @Test

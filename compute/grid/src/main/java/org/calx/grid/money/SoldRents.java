@@ -9,6 +9,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.LostRentSales;
 import org.calx.grid.internal.SoldRent;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
@@ -130,7 +131,7 @@ record SoldRents(Grid grid, Bills bills) {
             if (restMicros > 0 && boundUnits > 0) {
                 long boundMicros = Math.multiplyExact(restMicros, boundUnits)
                         / own.stream().mapToLong(placement -> placement.units).sum();
-                restMicros -= take(seller, rent, earnedMicros(rent), boundMicros, pay);
+                restMicros -= take(seller, payee, rent, earnedMicros(rent), boundMicros, pay);
             }
         }
         bills.earn(payee, restMicros - micros);
@@ -143,7 +144,7 @@ record SoldRents(Grid grid, Bills bills) {
         long restMicros = micros;
         for (SoldRent rent : seller.soldRents.values()) {
             if (rent.leaseId == leaseId) {
-                restMicros -= take(seller, rent, rent.faceMicros, restMicros, pay);
+                restMicros -= take(seller, sellerId, rent, rent.faceMicros, restMicros, pay);
             }
         }
         if (restMicros < micros) {
@@ -152,12 +153,18 @@ record SoldRents(Grid grid, Bills bills) {
         return restMicros;
     }
 
-    private long take(Account seller, SoldRent rent, long dueMicros, long maxMicros, ObjLongConsumer<Integer> pay) {
+    private long take(
+            Account seller, int payee, SoldRent rent, long dueMicros, long maxMicros, ObjLongConsumer<Integer> pay) {
         long micros = Math.max(0, Math.min(maxMicros, dueMicros - rent.paidMicros - rent.leftMicros));
         if (micros > 0) {
             grid.changed(seller);
             rent.paidMicros += micros;
             bills.earn(rent.investorId, micros);
+            seller.soldRents.forEach((saleId, sold) -> {
+                if (sold == rent) {
+                    new LostRentSales(grid).note(seller.accountId, saleId, rent.investorId, micros, payee);
+                }
+            });
             pay.accept(rent.investorId, micros);
         }
         return micros;

@@ -2,6 +2,7 @@ package org.calx.service.internal.recovery;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.calx.model.Currency;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ServiceErrors;
@@ -52,6 +53,11 @@ public interface DealHooks {
     /** Why these movements cannot stand, such as a draw on a loan whose terms are lost. */
     default Optional<String> obstacle(Transaction sql, String key, List<LostMove> moves) {
         return Optional.empty();
+    }
+
+    /** Gives an archived payment the payee that it has now, if the restore has undone the deal that sent it to another. */
+    default UnaryOperator<CashCommand> redirection(List<LostNote> notes) {
+        return UnaryOperator.identity();
     }
 
     /** What a decided booking must still wait for, such as a witness's report. The deal stays frozen meanwhile. */

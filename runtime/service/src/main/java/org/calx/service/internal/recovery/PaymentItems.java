@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.service.internal.recovery.LostMove.Witness;
@@ -33,10 +34,11 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
                 .filter(note -> Recovery.PAYMENT_NOTE.equals(note.word(0)))
                 .forEach(note -> purposes.put(note.number(1), note));
         Map<String, List<LostMove>> deals = new LinkedHashMap<>();
+        UnaryOperator<CashCommand> redirection = hooks.redirection(notes);
         for (LostNote note : notes) {
             switch (note.word(0)) {
                 case Recovery.PAYMENT_NOTE -> purposes.put(note.number(1), note);
-                case LostMove.NOTE -> add(sql, note, purposes, deals);
+                case LostMove.NOTE -> add(sql, note, purposes, redirection, deals);
                 case "earlier_sums" -> deals.putIfAbsent(DealBalances.ofAccount(note.id(1)), new ArrayList<>());
                 case SHORT_HOLD -> dismissedShortDeals(sql).forEach(key -> deals.putIfAbsent(key, new ArrayList<>()));
                 default -> {}
@@ -51,9 +53,14 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
                 .filter(key -> new OpenItems(sql).find(Recovery.PAYMENTS, key).isEmpty());
     }
 
-    private void add(Transaction sql, LostNote note, Map<Long, LostNote> purposes, Map<String, List<LostMove>> deals) {
+    private void add(
+            Transaction sql,
+            LostNote note,
+            Map<Long, LostNote> purposes,
+            UnaryOperator<CashCommand> redirection,
+            Map<String, List<LostMove>> deals) {
         LostMove.Noted noted = ApiJson.MAPPER.readValue(note.rest(1), LostMove.Noted.class);
-        CashCommand cash = noted.cash();
+        CashCommand cash = noted.witness() == Witness.ARCHIVE ? redirection.apply(noted.cash()) : noted.cash();
         Optional<LostNote> named = Optional.ofNullable(purposes.get(cash.reference()));
         String key = named.map(found -> found.rest(4)).orElseGet(() -> keyOf(sql, cash));
         LostMove move = new LostMove(

@@ -111,8 +111,9 @@ final class ItemOperator implements Check {
     private void recover(Object... arguments) {
         SimulatedVenue.Result result =
                 world.venue().calx("recover", world.venue().folder(), arguments);
-        world.note("calx venue recover --dir " + List.of(arguments) + " -> "
-                + (result.out() + result.err()).strip().replace('\n', ' '));
+        for (String item : (result.out() + result.err()).strip().split("\n(?=\\S)")) {
+            world.note("calx venue recover " + List.of(arguments) + " -> " + item.replace('\n', ' '));
+        }
     }
 
     private static String name(JsonNode item) {
