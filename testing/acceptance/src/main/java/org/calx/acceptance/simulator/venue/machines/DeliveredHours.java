@@ -21,6 +21,9 @@ record DeliveredHours(Scene scene) implements Check {
     /** An agent whose calls time out is blind for some minutes. */
     private static final long FAULT_LAG_S = 600;
 
+    /** An agent that is back within this time counts on, as after its own restart. */
+    private static final long MAX_BRIEF_CUT_S = 120;
+
     @Override
     public void daily() {
         scene.deals
@@ -43,7 +46,8 @@ record DeliveredHours(Scene scene) implements Check {
         long faults = scene.history.faults(fromS, toS).count();
         long slackS = lease.gpus() * (LAG_S * (1 + downtimes) + FAULT_LAG_S * faults);
         String counted = "got %s GPU-seconds, and the venue counts %s".formatted(deliveredS, lease.usedS());
-        if (lease.usedS() > deliveredS + forgottenLoansUnitS(deal, fromS, toS) + slackS) {
+        if (lease.usedS()
+                > deliveredS + forgottenLoansUnitS(deal, fromS, toS) + slackS + lease.gpus() * briefCutsS(lease)) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "undelivered-hours-billed",
@@ -76,6 +80,20 @@ record DeliveredHours(Scene scene) implements Check {
                     deal,
                     "got %s of its %s GPU-seconds from working nodes".formatted(deliveredS, soldS));
         }
+    }
+
+    private long briefCutsS(LeaseView lease) {
+        return powerCuts(lease)
+                .filter(cut -> cut.start().getEpochSecond() < lease.endS())
+                .mapToLong(cut -> scene.world.incidents().endOf(cut).getEpochSecond()
+                        - cut.start().getEpochSecond())
+                .filter(seconds -> seconds <= MAX_BRIEF_CUT_S)
+                .sum();
+    }
+
+    private Stream<Incident> powerCuts(LeaseView lease) {
+        return scene.world.incidents().since(Instant.ofEpochSecond(lease.startS()), Incident.Kind.PROVIDER).stream()
+                .filter(cut -> cut.target().equals(Breakdowns.POWER + lease.provider()));
     }
 
     /** Jobs that outlast their lease run on their owner's other hours, which are billed. In a fault their agent learns that only later. */
@@ -125,9 +143,8 @@ record DeliveredHours(Scene scene) implements Check {
 
     /** Whether an agent went off for hours while the venue was away, so that its own fault delays its reports. */
     private boolean hasUnsentReports(LeaseView lease) {
-        return scene.world.incidents().since(Instant.ofEpochSecond(lease.startS()), Incident.Kind.PROVIDER).stream()
-                .filter(cut -> cut.target().equals(Breakdowns.POWER + lease.provider())
-                        && scene.history.lasted(cut, Duration.ofHours(1)))
+        return powerCuts(lease)
+                .filter(cut -> scene.history.lasted(cut, Duration.ofHours(1)))
                 .anyMatch(cut -> !scene.history.wasCalm(
                         cut.start().getEpochSecond(), cut.start().getEpochSecond()));
     }
