@@ -9,6 +9,7 @@ import static org.calx.grid.api.GridErrors.WRONG_STATE;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Transferring.ReceivedLease;
 import org.calx.grid.api.Transferring.TransferLease;
+import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.model.AccountStatus;
@@ -73,7 +74,11 @@ record TransferMethods(GridService service, ServiceMethods<Grid> methods) {
             throw WRONG_STATE.because(
                     "only a reserved or running lease can be transferred, once it is paid, and neither spot nor a job's own");
         }
-        if (lease.resale != null || !lease.offers.isEmpty() || lease.pendingEndS > 0 || !lease.jobs.isEmpty()) {
+        if (lease.resale != null
+                || !lease.offers.isEmpty()
+                || lease.pendingEndS > 0
+                || !lease.jobs.isEmpty()
+                || LeaseUse.drawnUnitS(lease, grid.nowS(), grid.nowS() + 1) > 0) {
             throw WRONG_STATE.because("lease " + lease.id + " has jobs, is offered for resale or is being extended");
         }
         if (grid.cardCredit.hasPaidFor(lease)) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.ContractApi.ContractPricing;
 import org.calx.grid.internal.ContractApi.FirmContractView;
@@ -82,6 +83,22 @@ class OutageTest extends ContractTestBase {
         assertThat(contract().cureDueS()).contains(before.cureDueS().orElseThrow() + 5 * DAY);
         // 960 GPU-hours at the min credit, a tenth of 2.50.
         assertThat(contract().damages().subtract(before.damages())).isGreaterThanOrEqualTo(new BigDecimal("240"));
+    }
+
+    @Test
+    void aMoveToASpareAfterwardsDoesNotExcuseTheFailure() {
+        sign(2, ContractPricing.FIXED, "2.50");
+        passUntil(START_S + DAY);
+        cluster.replace(
+                "n2", IntStream.range(0, 8).mapToObj(gpu -> "SPARE-" + gpu).toList());
+        cluster.set("n1", Health.NodeState.FAILED);
+        stopFor(2 * DAY);
+        market.pass(1);
+        market.pass(1);
+        market.settle();
+        assertThat(cluster.plan().leases().getFirst().slots().getFirst().node()).isEqualTo("n2");
+        // 384 GPU-hours at the min credit, a tenth of 2.50.
+        assertThat(contract().damages()).isBetween(new BigDecimal("96"), new BigDecimal("96.01"));
     }
 
     @Test

@@ -68,6 +68,26 @@ class OwnHoursTest extends OwnHoursTestBase {
     }
 
     @Test
+    void hoursThatAJobIsUsingCannotBeGivenAway() {
+        long leaseId = rent(8, 0, 10).leaseId();
+        long jobId = run(2, "hours", 6);
+        passSeconds();
+
+        assertThatThrownBy(() -> call(
+                        "transfer_lease",
+                        "request_id",
+                        "t",
+                        "lease_id",
+                        leaseId,
+                        "to_account",
+                        BOB,
+                        "reference",
+                        "a gift"))
+                .hasMessageContaining("has jobs");
+        passUndisturbed(jobId, 2 * HOUR);
+    }
+
+    @Test
     void withoutCashItStopsWhenItsHoursAreGone() {
         LeaseView hours = rent(8, 0, 10);
         create("gpus", 8);

@@ -19,9 +19,9 @@ record ExcusedHours(Grid grid) {
         long unitS = 0;
         long countedS = fromS;
         for (Outage outage : grid.outages().outages()) {
-            long startS = Math.max(countedS, outage.fromS());
+            long startS = Math.max(countedS, hasLostReports(outage) ? outage.fromS() : excusedFromS(lease, outage));
             long endS = Math.min(toS, outage.toS() + RESTART_S);
-            if (startS < endS && (beginsIn(lease, outage) || hasLostReports(outage))) {
+            if (startS < endS) {
                 unitS += Math.max(0, lease.units * (endS - startS) - lease.usedUnitS(startS, endS));
                 countedS = endS;
             }
@@ -29,10 +29,19 @@ record ExcusedHours(Grid grid) {
         return unitS;
     }
 
-    /** It may have been booked just before, and not have reached its agent. */
-    private static boolean beginsIn(Lease lease, Outage outage) {
+    /**
+     * From when a lease waited for the venue; {@link Long#MAX_VALUE} if it did not. It may have been booked or moved just before, and not
+     * have reached its agent. A move to a spare node does not excuse the failure that came before it.
+     */
+    private static long excusedFromS(Lease lease, Outage outage) {
         return lease.placements.stream()
-                .anyMatch(each -> each.fromS >= outage.fromS() - RESTART_S && each.fromS <= outage.toS() + RESTART_S);
+                .mapToLong(each -> each.fromS)
+                .filter(fromS -> fromS >= outage.fromS() - RESTART_S && fromS <= outage.toS() + RESTART_S)
+                .map(fromS -> lease.placements.stream().anyMatch(earlier -> earlier.fromS < fromS)
+                        ? Math.max(fromS, outage.fromS())
+                        : outage.fromS())
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     private boolean hasLostReports(Outage outage) {

@@ -209,7 +209,13 @@ final class JobWatch implements Check {
                 .callsOf(job.owner(), "cancel_job", "release")
                 .anyMatch(call ->
                         Math.abs(call.time().getEpochSecond() - endS) < LAG_S || isDelayedWish(call, job, deal));
+        boolean hasGivenHoursAway = deal.usesOwnHours()
+                && deal.noted("its nodes are not free")
+                && scene.history
+                        .callsOf(job.owner(), "sell", "resell", "set_idle_floor", "transfer_lease")
+                        .anyMatch(call -> deal.noted("of lease " + call.params().path("lease_id") + " "));
         if (isOwnWish
+                || hasGivenHoursAway
                 || lease.tier() == Tier.SPOT
                 || !scene.history.wasCalm(Math.min(endS, lease.endS()), endS)
                 || view.get("attempt").asInt() > last.key.attempt()) {
