@@ -18,6 +18,8 @@ import org.calx.grid.protocol.Health;
 import org.calx.grid.protocol.Usage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The compute market is away while its provider delivers. */
 class OutageTest extends ContractTestBase {
@@ -99,6 +101,23 @@ class OutageTest extends ContractTestBase {
         assertThat(cluster.plan().leases().getFirst().slots().getFirst().node()).isEqualTo("n2");
         // 384 GPU-hours at the min credit, a tenth of 2.50.
         assertThat(contract().damages()).isBetween(new BigDecimal("96"), new BigDecimal("96.01"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"288, 0", "360, 0.20"}) // 0.8 GPU-hours at 0.25
+    void aHandoverMayTakeFiveMinutes(long lateS, String credit) {
+        long leaseId = sign(2, ContractPricing.FIXED, "2.50")
+                .months()
+                .getFirst()
+                .leaseId()
+                .orElseThrow();
+        passUntil(START_S + HOUR);
+        cluster.report(
+                List.of(new Usage.Interval(leaseId, "n1", START_S, START_S + lateS, 0, Optional.empty())), List.of());
+        for (int hour = 0; hour < 24; hour++) {
+            market.pass(HOUR);
+        }
+        assertThat(contract().damages()).isEqualByComparingTo(credit);
     }
 
     @Test

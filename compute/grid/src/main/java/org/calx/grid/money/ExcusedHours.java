@@ -16,17 +16,27 @@ record ExcusedHours(Grid grid) {
 
     /** The excused unit-seconds of a lease between two times. */
     long unitS(Lease lease, long fromS, long toS) {
-        long unitS = 0;
-        long countedS = fromS;
+        long countedS = Math.max(fromS, Math.min(toS, handoverEndS(lease)));
+        long unitS = missingUnitS(lease, fromS, countedS);
         for (Outage outage : grid.outages().outages()) {
             long startS = Math.max(countedS, hasLostReports(outage) ? outage.fromS() : excusedFromS(lease, outage));
             long endS = Math.min(toS, outage.toS() + RESTART_S);
             if (startS < endS) {
-                unitS += Math.max(0, lease.units * (endS - startS) - lease.usedUnitS(startS, endS));
+                unitS += missingUnitS(lease, startS, endS);
                 countedS = endS;
             }
         }
         return unitS;
+    }
+
+    private static long missingUnitS(Lease lease, long fromS, long toS) {
+        return fromS < toS ? Math.max(0, lease.units * (toS - fromS) - lease.usedUnitS(fromS, toS)) : 0;
+    }
+
+    /** Resold hours change hands without notice. A reseller must not earn credits by cutting its hours into many parts. */
+    private static long handoverEndS(Lease lease) {
+        long endS = lease.startS + RESTART_S;
+        return lease.contractId != 0 && missingUnitS(lease, endS, endS + 1) == 0 ? endS : lease.startS;
     }
 
     /**
