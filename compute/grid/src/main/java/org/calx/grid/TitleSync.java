@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.grid.internal.Draw;
 import org.calx.grid.state.Digests;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Node;
@@ -70,6 +71,8 @@ record TitleSync(Grid grid) {
         if (old.payee != old.node.payee() && fromS < old.toS) {
             Placement rest = Placement.on(old.node, old.units, fromS, old.toS);
             rest.costMicros = old.costMicros;
+            rest.draws = Draw.after(old.draws, fromS);
+            old.draws = Draw.before(old.draws, fromS);
             old.cut(fromS, grid.nowS());
             grid.changed(old.lease).placements.add(rest);
             grid.book(old.lease, rest);

@@ -121,6 +121,53 @@ class OwnHoursTest extends OwnHoursTestBase {
     }
 
     @Test
+    void noWorkloadPaysForMakingRoomThatIsTooSmall() {
+        LeaseView hours = rent(6, 0, 10);
+        InstanceView box = create("gpus", 2);
+        long jobId = run(2, "hours", 6);
+        passSeconds();
+
+        // The node has on-demand room for only one of the two.
+        run(6, "lease_id", hours.leaseId());
+        passSeconds();
+        passUndisturbed(box.jobId().orElseThrow(), 2 * HOUR);
+
+        assertThat(market.lease(ALICE, box.leaseId().orElseThrow()).usedS()).isZero();
+        assertThat(market.lease(
+                                ALICE,
+                                call("get_job", "job_id", jobId)
+                                        .at("/job/lease_id")
+                                        .asLong())
+                        .usedS())
+                .isZero();
+    }
+
+    @Test
+    void aJobKeepsItsHoursIfTheRestOfItsNodeIsSoldForLater() {
+        LeaseView hours = rent(4, 0, 10);
+        long jobId = run(4, "hours", 6);
+        passSeconds();
+        market.rent(BOB, Market.h100(4, 2, Tier.STANDARD).from(market.nowS + HOUR));
+
+        run(4, "lease_id", hours.leaseId());
+        passSeconds();
+
+        passUndisturbed(jobId, 4 * HOUR);
+    }
+
+    @Test
+    void aNewOwnerOfTheGpusChangesNothingForTheWorkload() {
+        rent(8, 0, 10);
+        InstanceView box = create("gpus", 8);
+        host.pass(HOUR);
+        TitledDisputes.giveTitles(market, BOB);
+        passSeconds();
+        passUndisturbed(box.jobId().orElseThrow(), HOUR);
+
+        assertThat(market.lease(ALICE, box.leaseId().orElseThrow()).usedS()).isZero();
+    }
+
+    @Test
     void itDoesNotStartBeforeThatRentIsHeld() {
         LeaseView hours = rent(4, 0, 10);
         long boxJob = create("gpus", 4).jobId().orElseThrow();

@@ -24,6 +24,23 @@ public record Draw(long leaseId, int units, long fromS, long toS, long budgetPri
         return new Draw(leaseId, units, fromS, endS, budgetPriceMicros);
     }
 
+    /** The parts of draws before a time. */
+    public static List<Draw> before(List<Draw> draws, long atS) {
+        return draws.stream()
+                .filter(draw -> draw.fromS < atS)
+                .map(draw -> draw.until(Math.min(atS, draw.toS)))
+                .toList();
+    }
+
+    /** The parts of draws from a time on. */
+    public static List<Draw> after(List<Draw> draws, long atS) {
+        return draws.stream()
+                .filter(draw -> draw.toS > atS)
+                .map(draw ->
+                        new Draw(draw.leaseId, draw.units, Math.max(atS, draw.fromS), draw.toS, draw.budgetPriceMicros))
+                .toList();
+    }
+
     /** Adds it to a list, as a part of the draw that it continues if there is one. */
     public void addTo(List<Draw> draws) {
         for (int at = 0; at < draws.size(); at++) {

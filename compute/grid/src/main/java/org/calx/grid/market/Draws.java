@@ -4,13 +4,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.Draw;
 import org.calx.grid.internal.LeaseUse;
 import org.calx.grid.internal.LostLeases;
 import org.calx.grid.money.UserBudgets;
+import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
@@ -71,7 +72,7 @@ record Draws(Grid grid, Leases leases) {
                 lostS = Math.min(lostS, redraw(placement, hours));
             } else if (placement.drawEdgeAfterS(placement.toS) != Long.MAX_VALUE) {
                 // The workload has left this node, and the hours that it had there.
-                placement.draws = before(placement, placement.toS);
+                placement.draws = Draw.before(placement.draws, placement.toS);
                 grid.changed(lease);
                 lostS = nowS;
             }
@@ -89,7 +90,7 @@ record Draws(Grid grid, Leases leases) {
         Lease lease = placement.lease;
         long openS = lease.use.unpaidS == 0 ? grid.nowS() : Math.min(grid.nowS(), lease.use.unpaidS);
         long fromS = Math.max(openS, placement.fromS);
-        List<Draw> draws = before(placement, fromS);
+        List<Draw> draws = new ArrayList<>(Draw.before(placement.draws, fromS));
         // Hours that its buyer has committed to are not given back for free.
         boolean isFreed = lease.committedToS <= fromS || placement.drawnUnitS(fromS, lease.committedToS) > 0;
         if (!grid.ownership.isOverdue(lease)) {
@@ -97,7 +98,8 @@ record Draws(Grid grid, Leases leases) {
                             placement,
                             isFreed ? fromS : lease.committedToS,
                             goesOn(lease) ? Long.MAX_VALUE : lease.endS,
-                            booking -> hours.takenUnits(booking, canGiveWay(placement, booking)))
+                            booking -> hours.takenUnits(
+                                    booking, canGiveWay(placement, booking) && canBeCleared(booking, hours)))
                     .forEach(draw -> draw.addTo(draws));
         }
         if (Set.copyOf(draws).equals(Set.copyOf(placement.draws))) {
@@ -132,22 +134,7 @@ record Draws(Grid grid, Leases leases) {
     /** Moves the start of a placement that has not begun to a later time, and frees the hours that it would have drawn before. */
     static void postpone(Placement placement, long fromS) {
         placement.fromS = fromS;
-        placement.draws = placement.draws.stream()
-                .filter(draw -> draw.toS() > fromS)
-                .map(draw -> new Draw(
-                        draw.leaseId(),
-                        draw.units(),
-                        Math.max(fromS, draw.fromS()),
-                        draw.toS(),
-                        draw.budgetPriceMicros()))
-                .toList();
-    }
-
-    private static List<Draw> before(Placement placement, long atS) {
-        return placement.draws.stream()
-                .filter(draw -> draw.fromS() < atS)
-                .map(draw -> draw.until(Math.min(atS, draw.toS())))
-                .collect(Collectors.toCollection(ArrayList::new));
+        placement.draws = Draw.after(placement.draws, fromS);
     }
 
     /** A workload leaves hours to a job or login that names their lease, unless that would stop it. */
@@ -157,8 +144,42 @@ record Draws(Grid grid, Leases leases) {
         int free = placement.node.spec.units() - placement.node.bookedUnits(atS, placement.lease.tier != Tier.SPOT);
         return booked == placement.units && placement.lease.use.unpaidS == 0
                 || free + booked >= placement.units
-                        && (placement.lease.renewal == null || Renewals.leftS(placement.lease) > 0)
+                        && (placement.lease.renewal == null
+                                ? hasRoomToItsEnd(placement, source, atS)
+                                : Renewals.leftS(placement.lease) > 0)
                         && new Fallbacks(grid, leases).obstacle(placement.lease).isEmpty();
+    }
+
+    /** A job with stated hours would lose for good those that it cannot buy at once. */
+    private static boolean hasRoomToItsEnd(Placement placement, Placement source, long atS) {
+        return placement.draws.stream()
+                .filter(draw -> draw.leaseId() == source.lease.id)
+                .map(draw -> Placement.on(
+                        placement.node, draw.units(), Math.max(atS, draw.fromS()), Math.min(placement.toS, draw.toS())))
+                .allMatch(part -> part.fitsUntilS(part.fromS, part.toS, placement.lease.tier != Tier.SPOT) == part.toS);
+    }
+
+    /** Whether enough workloads can leave a booking for one of its waiting jobs. Otherwise those that left would pay in vain. */
+    private boolean canBeCleared(Placement source, OwnHours hours) {
+        OptionalInt waiting = source.lease.jobs.stream()
+                .filter(job -> job.state != JobState.RUNNING)
+                .mapToInt(job -> OwnHours.unitsOf(job, source))
+                .min();
+        if (waiting.isEmpty()) {
+            return true;
+        }
+        long atS = Math.max(grid.nowS(), source.fromS);
+        int lacking = Math.min(0, hours.takenUnits(source, false) + waiting.getAsInt() - source.units);
+        int movable = 0;
+        for (Placement workload : source.node.bookings) {
+            int drawn = workload.draws.stream()
+                    .filter(draw -> draw.leaseId() == source.lease.id)
+                    .mapToInt(draw -> draw.unitsAt(atS))
+                    .sum();
+            lacking += drawn;
+            movable += drawn > 0 && canGiveWay(workload, source) ? drawn : 0;
+        }
+        return lacking <= Math.clamp(source.node.spec.units() - source.node.bookedUnits(atS, true), 0, movable);
     }
 
     /** Whether it runs for as long as it has hours, and not for a stated time. */
