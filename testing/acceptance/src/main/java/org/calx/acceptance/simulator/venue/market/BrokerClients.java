@@ -47,6 +47,7 @@ final class BrokerClients {
     private Instant opened;
     private BrokerProcess broker;
     private int orderCount;
+    private BigDecimal advanced = BigDecimal.ZERO;
 
     BrokerClients(Board board) {
         this.board = board;
@@ -84,6 +85,7 @@ final class BrokerClients {
                 world.venue().runFor(FUNDING);
             }
             compareLots(world);
+            fundShortfalls(world);
             CLIENTS.forEach(client -> compareMargin(world, client));
             for (int step = dealer.random().nextInt(6, 12); step > 0; step--) {
                 String client = dealer.pick(CLIENTS);
@@ -94,6 +96,20 @@ final class BrokerClients {
                 expectCash(world, client, before - costOfOrdersAfter(client, earlierOrders));
             }
             compareLots(world);
+        }
+    }
+
+    /** As the manual asks of a broker. In a shared account, one client's debt would otherwise keep the others from closing. */
+    private void fundShortfalls(World world) {
+        BigDecimal lacking = cents(broker.call("GET", "accounts", "")
+                .valueStream()
+                .mapToDouble(credit ->
+                        Math.max(0, number(credit, "margin") - number(credit, "cash") - number(credit, "floating")))
+                .sum());
+        if (lacking.compareTo(advanced) > 0) {
+            world.bank().deposit(account, lacking.subtract(advanced));
+            advanced = lacking;
+            world.venue().runFor(FUNDING);
         }
     }
 
