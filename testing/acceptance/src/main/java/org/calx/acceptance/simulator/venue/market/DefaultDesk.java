@@ -77,6 +77,7 @@ final class DefaultDesk implements Check {
                     auction(customer);
                 } else if (day <= MAX_DAYS || isLastDay) {
                     finish(customer, isLastDay ? MAX_DAYS : day);
+                    world.venue().runFor(EstateDesk.CLOSE_OUT);
                 }
                 continue;
             }
