@@ -36,13 +36,16 @@ export function Holdings({ symbols, navOf }: { symbols: string[]; navOf?: (symbo
     const offer = (typed: { units: string; price: string }) =>
       send('offer_units', { symbol, units: Number(typed.units), price: Number(typed.price) });
     const terms = { units, rate: field.decimal() };
-    const lend = (typed: { units: string; rate: string; unitPremium?: string }) =>
-      send('lend_units', {
+    const lend = async (typed: { units: string; rate: string; unitPremium?: string }) => {
+      // The venue's rejection would give the limit as a fraction.
+      if (shareOf(typed.rate) > 1) throw new Error(t.rateTooHigh);
+      await send('lend_units', {
         symbol,
         units: Number(typed.units),
         rate: shareOf(typed.rate),
         ...(typed.unitPremium && { premium: Number(typed.unitPremium) }),
       });
+    };
     return (
       held > redeeming && (
         <>

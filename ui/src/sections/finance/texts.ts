@@ -347,6 +347,7 @@ const BOTH = {
   noUnitLoans: ['Nobody lends units.', '暂无可借份额。'],
   unit_loan: ['Unit loan', '份额借贷'],
   lendUnits: ['Lend', '借出'],
+  rateTooHigh: ['The yearly rate can be at most 100%.', '年利率最高为 100%。'],
   borrowUnits: ['Borrow', '借入'],
   returnUnits: ['Return', '归还'],
   recall: ['Recall', '召回'],

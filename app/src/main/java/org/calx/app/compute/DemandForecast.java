@@ -55,6 +55,7 @@ record DemandForecast(Path file, KeepRule rule, Consumer<String> notices) {
         } catch (InputException e) {
             throw new UserError(ExitCode.USAGE, e.getMessage(), e);
         }
+        require(!all.isEmpty(), "has no numbers in its column gpus");
         require(all.size() == 1, "must have one series, not " + all.size());
         SeriesFile.Series series = all.values().iterator().next();
         series.notes().forEach(note -> notices.accept(file + ": " + note));

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.table.Columns;
+import org.calx.table.TableFault;
 import org.calx.table.TextFile;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -59,7 +60,14 @@ final class PriceSuggestion {
     private static JsonNode read(Path file) {
         try {
             return JsonMapper.shared().readTree(TextFile.read(file));
-        } catch (IOException | JacksonException | IllegalArgumentException e) {
+        } catch (TableFault e) {
+            throw new UserError(ExitCode.USAGE, e.getMessage(), e);
+        } catch (JacksonException e) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    file + " is not JSON; it must be the unchanged output of calx lab federation join",
+                    e);
+        } catch (IOException | IllegalArgumentException e) {
             throw new UserError(
                     ExitCode.USAGE, "cannot read " + file + " as the output of calx lab federation join", e);
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.calx.app.UserError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,9 @@ class PriceSuggestionTest {
 
         assertThat(PriceSuggestion.describe(file, "b200")).contains("4.57 USD", "3 providers", "do not sell it yet");
         assertThatThrownBy(() -> PriceSuggestion.describe(file, "B300")).hasMessageContaining("has prices of B200");
+        assertThatThrownBy(() -> PriceSuggestion.describe(folder.resolve("modle.json"), "B200"))
+                .isInstanceOf(UserError.class)
+                .hasMessageContaining("no such file");
         for (String other : List.of("", "[1]", "{", "{\"prices\": [{\"model\": 1}]}")) {
             Files.writeString(file, other);
             assertThatThrownBy(() -> PriceSuggestion.describe(file, "B200")).hasMessageContaining("federation join");

@@ -68,6 +68,7 @@ class FundLossesTest extends UnitLoanTestBase {
     @Test
     void aRejectedBuyInFreezesTheUnitsThatItBought() {
         sellShort();
+        rejects(CUSTOMER, "return_units", "'units': 1, 'id': " + id, "can return 0");
         long micros = venue.heldMicros(CUSTOMER);
         venue.act(CUSTOMER, "buy_in_units", "'id': " + id);
         venue.finance.runtime.client().releaseFunds(CUSTOMER, micros, Currency.USD, 0);

@@ -64,7 +64,7 @@ class UnitLoansTest extends UnitLoanTestBase {
         rejects(LENDER, "cancel_lending", "'id': " + id, "recall");
         rejects(LENDER, "buy_in_units", "'id': " + id, "no unit loan");
         rejects(INVESTOR, "recall_units", "'id': " + id, "no unit loan");
-        rejects(CUSTOMER, "return_units", "'units': 7301, 'id': " + id, "can return 7300");
+        rejects(CUSTOMER, "return_units", "'units': 7301, 'id': " + id, "only 7300 units are out");
         rejects(CUSTOMER, "lend_units", "'symbol': 'H100-2X', 'units': 1, 'rate': 0, 'premium': 1", "tranches");
     }
 

@@ -28,6 +28,12 @@ public record AutomaticArima(int season) implements Forecaster {
         int most = Math.max(FEWEST_VALUES, MOST_SEASONS * season);
         double[] recent =
                 history.length <= most ? history : Arrays.copyOfRange(history, history.length - most, history.length);
+        // A history that repeats itself exactly leaves nothing to estimate after its seasonal difference.
+        if (season > 1
+                && recent.length > season
+                && Arrays.equals(recent, 0, recent.length - season, recent, season, recent.length)) {
+            return new AutomaticArima(1).fit(history);
+        }
         ArimaFit best = null;
         for (ArimaOrder order : candidates()) {
             ArimaFit fit = ArimaEstimator.fit(order, recent);

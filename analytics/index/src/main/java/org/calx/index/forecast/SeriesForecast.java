@@ -165,7 +165,7 @@ public record SeriesForecast(
         Arrays.setAll(steps, at -> values[at + 1] - values[at]);
         double[] sizes = Arrays.stream(steps).map(Math::abs).sorted().toArray();
         // Spikes are pulled in, or a few of them would hide what recurs.
-        double most = 3 * sizes[sizes.length / 2];
+        double most = 3 * typicalStep(sizes, season);
         double together = 0;
         double alone = 0;
         for (int at = 0; at < steps.length; at++) {
@@ -174,6 +174,13 @@ public record SeriesForecast(
             together += at >= season ? step * Math.clamp(steps[at - season], -most, most) : 0;
         }
         return alone > 0 && together / alone > SEASONAL_CORRELATION;
+    }
+
+    /** The median of sorted sizes. Counts such as GPUs mostly stay the same, so for those that change each season it is that of the changes. */
+    private static double typicalStep(double[] sizes, int season) {
+        double median = sizes[sizes.length / 2];
+        double[] changes = Arrays.stream(sizes).filter(size -> size > 0).toArray();
+        return median == 0 && changes.length >= sizes.length / season ? changes[changes.length / 2] : median;
     }
 
     /** Places where the step from the value before is more than eight median absolute deviations from the median step. */

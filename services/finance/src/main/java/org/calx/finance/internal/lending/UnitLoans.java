@@ -195,6 +195,9 @@ public record UnitLoans(Books books) {
     public long giveBack(int borrower, ReturnUnits request) {
         LoanSettlement settlement = new LoanSettlement(
                 books, active(books.get(UnitLoan.class, request.id(), each -> each.accountId == borrower)));
+        if (request.units() > settlement.loan().units) {
+            throw FinanceErrors.NOT_COVERED.because("only " + settlement.loan().units + " units are out on this loan");
+        }
         if (request.units() > settlement.returnableUnits()) {
             throw FinanceErrors.NOT_COVERED.because("the account can return " + settlement.returnableUnits()
                     + " units now; buy any others that it owes, or ask for a buy-in");
