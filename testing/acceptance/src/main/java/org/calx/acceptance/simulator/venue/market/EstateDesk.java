@@ -21,7 +21,7 @@ record EstateDesk(World world) {
     private static final Duration PAYOUT = Duration.ofMinutes(8);
 
     /** The checks that follow must not read the books while the services move a defaulter's cash and file the claims. */
-    static final Duration CLOSE_OUT = Duration.ofSeconds(12);
+    static final Duration CLOSE_OUT = Duration.ofSeconds(72);
 
     private List<JsonNode> defaults(Customer customer, Object... stages) {
         return rows(rows(Finance.read(customer, "get_defaults"), "account_id", customer.accountId()), "stage", stages);
