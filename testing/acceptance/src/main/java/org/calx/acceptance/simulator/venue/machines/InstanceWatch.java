@@ -41,6 +41,8 @@ final class InstanceWatch implements Check {
             "restricted",
             "frozen",
             "default",
+            "debt",
+            "kill switch",
             "unlisted",
             "cannot sell",
             "countr",
