@@ -55,7 +55,12 @@ record DeliveredHours(Scene scene) implements Check {
                     counted,
                     scene.history.circumstances(fromS, toS));
         }
-        long unpaidS = deliveredS - concededUnitS(deal) - carriedUnitS(deal, fromS, toS) - slackS - lease.usedS();
+        long unpaidS = deliveredS
+                - concededUnitS(deal)
+                - carriedUnitS(deal, fromS, toS)
+                - preemptedUnitS(deal, toS)
+                - slackS
+                - lease.usedS();
         if (unpaidS > 0
                 && !hasUnsentReports(lease)
                 && scene.history.wasCalm(scene.nowS(), scene.nowS())
@@ -101,6 +106,19 @@ record DeliveredHours(Scene scene) implements Check {
         if (deal.continuedId == 0 || !deal.usesOwnHours()) {
             return 0;
         }
+        return untilRepairUnitS(deal, fromS, toS);
+    }
+
+    /** Its buyer was told that billing has stopped, as after a release. */
+    private long preemptedUnitS(Deal deal, long toS) {
+        return deal.view.notes().stream()
+                .filter(note -> note.text().startsWith("preempted"))
+                .mapToLong(note -> untilRepairUnitS(deal, note.timeS(), toS))
+                .sum();
+    }
+
+    /** What a lease got from a time on, while a fault kept the news of that time from its agent. */
+    private long untilRepairUnitS(Deal deal, long fromS, long toS) {
         return scene.history
                 .faults(fromS, fromS)
                 .mapToLong(fault -> deliveredUnitS(
