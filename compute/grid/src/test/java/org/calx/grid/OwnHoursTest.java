@@ -211,6 +211,20 @@ class OwnHoursTest extends OwnHoursTestBase {
     }
 
     @Test
+    void resellingTheNextHoursDoesNotTouchThePresentOnes() {
+        LeaseView hours = rent(8, 0, 3);
+        LeaseView next = rent(8, 3, 1);
+        long jobId = run(8, "lease_id", hours.leaseId());
+        passSeconds();
+
+        call("resell", "lease_id", next.leaseId(), "price", 1);
+        market.rent(BOB, Market.h100(8, 1, Tier.STANDARD).from(next.startS()));
+        passSeconds();
+
+        passUndisturbed(jobId, 2 * HOUR);
+    }
+
+    @Test
     void otherwiseItWaitsUntilThatWorkloadEnds() {
         LeaseView hours = rent(8, 0, 10);
         long boxJob = create("gpus", 8).jobId().orElseThrow();

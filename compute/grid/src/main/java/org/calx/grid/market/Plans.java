@@ -106,6 +106,8 @@ public final class Plans {
                         && lease.origin != Lease.Origin.AUCTION
                         && lease.preemptedS == 0
                         && LeaseUse.placeStartS(lease) <= nowS + Lifecycle.LEAD_S)
+                // A later part that was resold whole must not take its place's running hours with it.
+                .filter(lease -> lease.startS < lease.endS || lease.startS <= nowS)
                 .sorted(Comparator.comparingLong(lease -> lease.startS))
                 .collect(Collectors.groupingBy(Lease::place, TreeMap::new, Collectors.toList()));
         places.values().removeIf(place -> endS(place.getLast(), nowS) <= Math.max(nowS, place.getLast().startS));
