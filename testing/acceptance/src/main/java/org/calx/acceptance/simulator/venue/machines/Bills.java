@@ -189,7 +189,10 @@ record Bills(Scene scene) implements Check {
                 || id > 0 && scene.world.allCustomers().stream().noneMatch(each -> each.accountId() == id);
         Map<Integer, BigDecimal> boughtRent = scene.history.boughtRent(providers);
         boolean hasTitles = providers.stream().anyMatch(scene.history::hasTitles);
-        BigDecimal paid = cash.paidBy(buyer);
+        // The card account also pays a reseller's loss, under the number of the hours that were bought with cash.
+        boolean isCardSellers = !sources.isEmpty()
+                && cash.paidBy(id -> id == deal.buyer.accountId()).compareTo(bill.gross()) == 0;
+        BigDecimal paid = isCardSellers ? bill.gross() : cash.paidBy(buyer);
         boolean mayOwnGpus = hasTitles && scene.history.ownsTitles(deal.buyer);
         // A buyer who has bought this provider's rent pays up to that much to itself.
         BigDecimal ownRent = boughtRent.getOrDefault(deal.buyer.accountId(), BigDecimal.ZERO);

@@ -145,17 +145,20 @@ record DeliveredHours(Scene scene) implements Check {
                 .sum();
     }
 
-    /** What other leases lent a workload in a lost time. It did use those GPUs, and the venue may no longer know their leases. */
+    /**
+     * What other leases lent a workload in a lost time or a fault. It did use those GPUs. The venue may no longer know their leases, or
+     * the agent has not heard that the loan has ended.
+     */
     private long forgottenLoansUnitS(Deal deal, long fromS, long toS) {
         return scene.history
                 .faults(fromS, toS)
-                .filter(History::isLoss)
-                .flatMapToLong(loss -> scene.clusters
+                .filter(fault -> History.isLoss(fault) || deal.noted("goes on with on-demand hours"))
+                .flatMapToLong(fault -> scene.clusters
                         .truths()
                         .mapToLong(truth -> truth.borrowedUnitS(
                                 deal.place(),
-                                loss.lostSince().getEpochSecond(),
-                                loss.start().getEpochSecond())))
+                                fault.lostSince().getEpochSecond(),
+                                scene.world.incidents().endOf(fault).getEpochSecond())))
                 .sum();
     }
 
