@@ -55,7 +55,9 @@ record DeliveredHours(Scene scene) implements Check {
                     counted,
                     scene.history.circumstances(fromS, toS));
         }
-        long unpaidS = deliveredS
+        long soldS = lease.gpus() * (toS - fromS);
+        // Without the venue, an agent keeps holding GPUs that the next part of the same hours no longer has.
+        long unpaidS = (faults > 0 ? Math.min(deliveredS, soldS) : deliveredS)
                 - concededUnitS(deal)
                 - carriedUnitS(deal, fromS, toS)
                 - preemptedUnitS(deal, toS)
@@ -73,7 +75,7 @@ record DeliveredHours(Scene scene) implements Check {
                     counted,
                     causes);
         }
-        long soldS = lease.gpus() * (toS - fromS);
+
         boolean couldDeliver = faults == 0
                 && !deal.hasLostHistory
                 && !deal.noted("bought in")
