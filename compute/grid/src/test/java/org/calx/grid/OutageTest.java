@@ -121,6 +121,20 @@ class OutageTest extends ContractTestBase {
     }
 
     @Test
+    void aNodeThatIsRepairedDuringAnOutageIsPaidFromItsRepair() {
+        long leaseId = market.rent(ALICE, Market.h100(8, 120, Tier.STANDARD)).leaseId();
+        cluster.set("n1", Health.NodeState.FAILED);
+        cluster.heartbeat();
+        stopFor(2 * DAY);
+
+        cluster.report(
+                List.of(new Usage.Interval(leaseId, "n1", market.nowS - DAY, market.nowS, 8, Optional.empty())),
+                List.of());
+
+        assertThat(market.lease(ALICE, leaseId).usedS()).isEqualTo(8 * DAY);
+    }
+
+    @Test
     void timeThatIsReportedTooLateIsAnsweredAsRejected() {
         long startS = market.nowS;
         long leaseId = market.rent(ALICE, Market.h100(8, 120, Tier.STANDARD)).leaseId();

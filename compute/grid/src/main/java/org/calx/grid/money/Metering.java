@@ -30,6 +30,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
 import org.calx.model.PublicKey;
+import org.calx.service.Outage;
 import org.calx.service.method.ApiException;
 
 /** Takes providers' signed usage reports, and buyers' disputes of them. */
@@ -146,7 +147,7 @@ public final class Metering {
         }
         if (placement.node != null) {
             placement.node.outages.forEach(
-                    outage -> placement.usage.set(Math.max(fromS, outage.fromS()), Math.min(toS, outage.toS()), 0));
+                    outage -> dropFailedTime(placement, Math.max(fromS, outage.fromS()), Math.min(toS, outage.toS())));
         }
         long droppedUnitS = units * (toS - fromS) - placement.usage.sum(fromS, toS);
         if (droppedUnitS <= 0) {
@@ -156,6 +157,16 @@ public final class Metering {
                 + (fromS < frozenS
                         ? "time before " + Instant.ofEpochSecond(frozenS) + " is complete or past the report deadline"
                         : "the node was reported as failed"));
+    }
+
+    /** While the venue was away, the agent could not report a repair, so its usage counts for that time. */
+    private void dropFailedTime(Placement placement, long fromS, long toS) {
+        long atS = fromS;
+        for (Outage away : grid.outages().outages()) {
+            placement.usage.set(atS, Math.min(toS, away.fromS()), 0);
+            atS = Math.max(atS, away.toS());
+        }
+        placement.usage.set(atS, toS, 0);
     }
 
     /** Spreads an interval's energy evenly over its hours. */
