@@ -41,7 +41,7 @@ final class MarkWatch implements Check {
     private final Board board;
     private final Set<String> ordered = new TreeSet<>();
     private Map<String, Double> lastGaps = Map.of();
-    private final Map<String, Double> lastMarks = new TreeMap<>();
+
     private double lastIndex;
 
     MarkWatch(World world, Board board) {
@@ -84,10 +84,9 @@ final class MarkWatch implements Check {
                     && !ticker.hasNonNull("daily_limits")
                     && index == lastIndex
                     && Math.abs(mark - expected) > TICK;
-            boolean hasStepped = ticker.hasNonNull("daily_limits")
-                    && Math.signum(index - lastIndex) * (mark / lastMarks.getOrDefault(month, mark) - 1) > MAX_GAP;
-            lastMarks.put(month, mark);
-            boolean isHeld = !hasStepped
+            double limit = ticker.at(expected < mark ? "/daily_limits/lowest" : "/daily_limits/highest")
+                    .asDouble(0);
+            boolean isHeld = Math.abs(mark - limit) > 2 * TICK
                     && PriceSetters.isQuoted(ticker.path("mark_evidence"))
                     && !ordered.contains(month)
                     && Math.abs(index / lastIndex - 1) > MAX_GAP
