@@ -18,7 +18,6 @@ import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.provider.engine.Run;
 import tools.jackson.databind.JsonNode;
 
 /** An instance runs until a limit that its quote has stated, and its disk stays for as long as it was promised. */
@@ -30,9 +29,6 @@ final class InstanceWatch implements Check {
 
     /** The circumstance of a lease that ran out during a fault of the venue. */
     static final String VENUE_AWAY = "venue-away";
-
-    /** An agent reports a start within this time. */
-    private static final long REPORT_S = 5;
 
     /** The reasons for a stop that a quote states, or that its owner has set: money, the provider's offer, idleness. */
     private static final List<String> STATED_LIMITS = List.of(
@@ -116,13 +112,6 @@ final class InstanceWatch implements Check {
         box.view = box.owner.api().read(GRID + "get_instance", "'name': '%s'", box.program.name());
         String state = box.view.get("state").asString();
         List<Execution> runs = scene.runsOf(box.program);
-        if ("failed".equals(state)
-                && runs.size() == 1
-                && runs.getFirst().state() == Run.State.LOST
-                && runs.getFirst().endS() - runs.getFirst().startS < REPORT_S) {
-            // Its owner was never shown that it ran.
-            return true;
-        }
         if (runs.stream().skip(1).anyMatch(run -> !run.foundInFolder.contains(box.program.mark()))) {
             scene.violate(Promise.DATA_STAYS, "disk-emptied", box, "started again without its files");
         }
