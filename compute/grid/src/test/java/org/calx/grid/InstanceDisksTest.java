@@ -6,6 +6,8 @@ import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.HOUR;
 import static org.calx.grid.Market.SELLER;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -246,6 +248,28 @@ class InstanceDisksTest extends InstanceTestBase {
         host.tick();
         market.call(ALICE, "delete_instance", BOX, InstanceView.class);
         assertSettledAt("0");
+    }
+
+    @Test
+    void aFirstStartThatNoAgentCouldReportKeepsItsDisk() {
+        market.grid.watchingGaps(() -> Instant.ofEpochSecond(market.nowS));
+        market.restart();
+        host.tick();
+        market.call(
+                ALICE,
+                "start_instance",
+                pairs("name", "box", "request_id", "a", "image", "a/b", "model", "H100", "disk_gb", 10, "budget", 2),
+                InstanceView.class);
+        market.work();
+
+        market.grid.close();
+        market.nowS += 3 * HOUR;
+        market.venue.pass(Duration.ofHours(3));
+        market.restart();
+        market.skip(1);
+        market.skip(1);
+
+        assertThat(box().state()).isEqualTo(InstanceState.STOPPED);
     }
 
     @Test

@@ -238,12 +238,20 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         Job job = grid.jobs.find(instance.jobId).orElseThrow();
         Lease lease = grid.leases.find(instance.leaseId).orElseThrow();
         String reason = reason(job, lease);
+        boolean wasVenueAway = job.isCutShort
+                && grid.outages().outages().stream()
+                        .anyMatch(away -> away.toS() > lease.startS && away.fromS() < lease.endS);
+        // It may have run, and written files, while its agent could not report that.
+        boolean isUnheard = lease.state != LeaseState.REJECTED
+                && (wasVenueAway
+                        || job.isCutShort && grid.cluster(lease.clusterId).isSilent());
         // A start that its buyer has cut short proves nothing against the provider.
         grid.changed(instance).hasFailedStart |= !job.hasRun
+                && !wasVenueAway
                 && job.exitCode == null
                 && (job.state == JobState.FAILED || lease.endS - lease.startS >= Renewals.STEP_S);
-        boolean isDiskUnused =
-                !instance.hasDisk || instance.isFirstStart && job.attempt == 1 && FailedStarts.isHostFault(job);
+        boolean isDiskUnused = !instance.hasDisk && !isUnheard
+                || instance.isFirstStart && job.attempt == 1 && FailedStarts.isHostFault(job);
         if (!instance.hasRun && isDiskUnused && !job.hasRun && job.exitCode == null) {
             instances.discard(instance, InstanceState.FAILED, reason);
             if (instance.isSaved()) {

@@ -142,7 +142,8 @@ public final class Plans {
     /** Until when the agent must keep a place whose last lease this is. */
     private long endS(Lease lease, long nowS) {
         if (Fallbacks.isResumable(lease, nowS)) {
-            return nowS + LAG_S;
+            // While the exchange does not answer, nobody would pay for hours beyond those that are requested.
+            return (lease.pendingMicros > 0 ? Math.min(nowS, Math.max(lease.endS, lease.pendingEndS)) : nowS) + LAG_S;
         }
         return Successions.idleHours(grid, lease).stream()
                 .mapToLong(placement -> placement.toS)
