@@ -86,7 +86,7 @@ final class MarkWatch implements Check {
                     && Math.abs(mark - expected) > TICK;
             double limit = ticker.at(expected < mark ? "/daily_limits/lowest" : "/daily_limits/highest")
                     .asDouble(0);
-            boolean isHeld = Math.abs(mark - limit) > 2 * TICK
+            boolean isHeld = Math.abs(limit / mark - 1) > MAX_GAP
                     && PriceSetters.isQuoted(ticker.path("mark_evidence"))
                     && !ordered.contains(month)
                     && Math.abs(index / lastIndex - 1) > MAX_GAP
