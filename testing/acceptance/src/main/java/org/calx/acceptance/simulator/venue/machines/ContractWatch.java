@@ -162,15 +162,21 @@ record ContractWatch(Scene scene) implements Check {
     private boolean hasLostHours(Deal deal) {
         LeaseView lease = deal.view;
         long toS = Math.min(lease.endS(), scene.nowS() - SETTLING_S);
+        // Hours that the venue could not begin earn no credit.
+        long fromS = scene.history
+                .faults(lease.startS(), lease.startS())
+                .mapToLong(fault ->
+                        Math.min(toS, scene.world.incidents().endOf(fault).getEpochSecond()))
+                .reduce(lease.startS(), Math::max);
         long deliveredS = scene.clusters
                 .truths()
-                .mapToLong(truth -> truth.deliveredUnitS(deal.id(), lease.startS(), toS))
+                .mapToLong(truth -> truth.deliveredUnitS(deal.place(), fromS, toS))
                 .sum();
         return deal.isOfMachines()
                 && !deal.noted("disputed")
                 && !deal.hasLostHistory
                 && scene.history.wasCalm(toS, scene.nowS())
-                && deliveredS < lease.gpus() * (toS - lease.startS() - Draws.HOUR_S);
+                && deliveredS < lease.gpus() * (toS - fromS - Draws.HOUR_S);
     }
 
     /** What the security has covered has been paid in cash. */
