@@ -70,8 +70,9 @@ final class DrillTrader implements AutoCloseable {
     }
 
     private static Optional<InstrumentView> tradable(OperatorClient operator) {
-        // The last month is the one that cannot expire during the drill.
-        return operator.venue().listings().live().reversed().stream()
+        // The curve's slope takes later months' price bands away from the fixing. The drill starts weeks before this
+        // one expires.
+        return operator.venue().listings().live().stream()
                 .filter(instrument -> instrument.lossMicrosPerLot() != null
                         && !instrument.spec.kind().hasLegs())
                 .findFirst();
