@@ -106,7 +106,8 @@ public final class ServiceRuntime implements Executor, ServiceApi.GuardedThread,
         return new CallGuard(this, api, callOrder);
     }
 
-    boolean hasAccounts() {
+    /** Whether {@link #venue} keeps accounts. Internal: not a supported API. */
+    public boolean hasAccounts() {
         return detail != Detail.LISTINGS;
     }
 

@@ -18,6 +18,7 @@ import org.calx.service.store.Engine;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.support.Money;
+import org.calx.view.Detail;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,7 @@ class LostCommitsTest {
     @ParameterizedTest
     @ValueSource(ints = {BUYER, SELLER})
     void aPaymentThatAClosedAccountBlocksIsAnItemThatEndsIt(int closedId) {
+        service.detail = Detail.ACCOUNTS;
         service.hold(100);
         copy(store, lagging);
         service.pay(30);

@@ -68,6 +68,9 @@ final class RentingService implements Service, ServiceProvider {
     long heldMicros;
     int losses;
 
+    /** What the next process keeps of the venue. */
+    Detail detail = Detail.LISTINGS;
+
     private final ClockedVenue venue = new ClockedVenue(Instant.parse("2027-01-15T12:00:00Z"), TODAY);
     private ServiceRuntime runtime;
     private long nowNs;
@@ -136,7 +139,7 @@ final class RentingService implements Service, ServiceProvider {
                 SENDER,
                 null,
                 Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false),
-                Detail.ACCOUNTS);
+                detail);
         runtime.start(this, store);
         LostCommits.checkTimeline(this, store);
         results.clear();

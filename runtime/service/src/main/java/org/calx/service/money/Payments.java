@@ -237,6 +237,7 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
 
     private boolean isClosed(int accountId) {
         return accountId > 0
+                && runtime.hasAccounts()
                 && runtime.venue()
                         .accounts()
                         .find(accountId)
