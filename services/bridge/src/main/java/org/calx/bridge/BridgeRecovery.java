@@ -71,16 +71,6 @@ record BridgeRecovery(Bridge bridge) implements DealHooks {
                 .isPresent();
     }
 
-    /** A payout that its chain has confirmed is paid from the lost hold. */
-    @Override
-    public List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
-        boolean needsHold = new Book(sql, 0)
-                .find(DealHooks.number(key))
-                .filter(transfer -> transfer.hasLostHold)
-                .isPresent();
-        return moves.stream().filter(move -> needsHold && move.cash().isHold()).toList();
-    }
-
     @Override
     public Optional<String> obstacle(Transaction sql, String key, List<LostMove> moves) {
         return Optional.of(UNCONFIRMED).filter(_ -> !moves.isEmpty() && !isOpen(sql, key));

@@ -61,6 +61,11 @@ record DoubtfulDeposits(Cash cash, Book chain) {
     /** Takes the book of all chains. The coins of a dismissed item are the venue's, which has settled it in another way. */
     String decide(OpenItem item, DecideItem decision) {
         Transfer deposit = chain.find(item.difference.dataAs(Long.class)).orElseThrow();
+        if (decision.decision() != ItemDecision.DISMISS && new LostTransfers(cash, chain).awaitsReversal(deposit)) {
+            throw ApiException.invalid(
+                    "decision",
+                    "must wait until the earlier credit is reversed; if that credit is to stand, dismiss both items");
+        }
         if (decision.decision() == ItemDecision.REVERSE) {
             new Orders(cash.settings(), cash)
                     .refund(

@@ -42,15 +42,7 @@ record LostTransfers(Cash cash, Book book) {
 
     /** Stores a deposit without crediting it, and returns true, if a lost transfer has given its account that amount. */
     boolean adoptDeposit(Transfer deposit) {
-        List<OpenItem> credits = items().open(Recovery.PAYMENTS).stream()
-                .filter(item -> logged(item).stream()
-                        .anyMatch(paid -> paid.accountId() == cash.settings().accountId()
-                                && !paid.isHold()
-                                && !paid.isRelease()
-                                && paid.toAccountId() == deposit.accountId
-                                && paid.micros() == deposit.micros))
-                .filter(item -> book.on(Book.ALL_CHAINS).find(idOf(item)).isEmpty())
-                .toList();
+        List<OpenItem> credits = credits(deposit);
         Optional<OpenItem> undecided =
                 credits.stream().filter(item -> item.state == ItemState.OPEN).findFirst();
         if (undecided.isPresent()) {
@@ -63,6 +55,28 @@ record LostTransfers(Cash cash, Book book) {
             new DoubtfulDeposits(cash, book).reportRepeat(deposit, idOf(credits.getFirst()));
         }
         return !credits.isEmpty();
+    }
+
+    /** Whether the account still has the cash of a lost transfer that may have been this deposit. */
+    boolean awaitsReversal(Transfer deposit) {
+        return credits(deposit).stream().anyMatch(item -> item.state == ItemState.REVERSING);
+    }
+
+    /** The log may also have a credit's reversal, if the store has gone back twice. */
+    private List<OpenItem> credits(Transfer deposit) {
+        int ownId = cash.settings().accountId();
+        return items().open(Recovery.PAYMENTS).stream()
+                .filter(item -> hasPaid(item, ownId, deposit.accountId, deposit.micros)
+                        && !hasPaid(item, deposit.accountId, ownId, deposit.micros))
+                .filter(item -> book.on(Book.ALL_CHAINS).find(idOf(item)).isEmpty())
+                .toList();
+    }
+
+    private static boolean hasPaid(OpenItem item, int payerId, int payeeId, long micros) {
+        return logged(item).stream()
+                .filter(paid -> !paid.isHold() && !paid.isRelease())
+                .anyMatch(paid ->
+                        paid.accountId() == payerId && paid.toAccountId() == payeeId && paid.micros() == micros);
     }
 
     /** Gives an executed payout to the account whose cash was held under its id. Returns whether there is one. */
@@ -80,7 +94,7 @@ record LostTransfers(Cash cash, Book book) {
         }
         payout.accountId = moved.getFirst().accountId();
         if (moved.getLast().isHold()) {
-            payout.hasLostHold = true;
+            items().adoptHold(item.orElseThrow(), moved.getLast());
             cash.start(book, payout, State.PAYING);
         } else {
             book.save(payout);

@@ -46,9 +46,6 @@ final class Transfer {
     /** Whether the chain paid it in a lost history. It counts as settled from then on, also while its account has yet to pay. */
     public boolean isLostPayout;
 
-    /** Whether it is such a payout, and is paid from a hold that only the log has. */
-    public boolean hasLostHold;
-
     /** Signatures from outside, by signer. */
     public Map<String, String> signatures = new TreeMap<>();
 

@@ -22,6 +22,8 @@ import org.calx.bridge.tool.Cosigner;
 import org.calx.model.AccountStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class PaymentsTest extends BridgeTestBase {
@@ -158,11 +160,10 @@ class PaymentsTest extends BridgeTestBase {
         assertThatThrownBy(() -> world.withdraw(ALICE, world.alice, 100)).hasMessageContaining("halted");
     }
 
-    @Test
-    void aStoreThatHasGoneBackFreezesOnlyItsLostTransfers() throws IOException {
-        world.stop();
-        Files.copy(folder.resolve("bridge.db"), folder.resolve("backup.db"));
-        world.restart();
+    @ParameterizedTest
+    @ValueSource(strings = {"book", "dismiss"})
+    void aStoreThatHasGoneBackFreezesOnlyItsLostTransfers(String decision) throws IOException {
+        backUp();
         world.deposit(world.alice, ALICE, 500);
         world.finalise();
         world.withdraw(ALICE, world.bob, 100);
@@ -172,9 +173,7 @@ class PaymentsTest extends BridgeTestBase {
         world.work();
         world.work();
         assertThat(world.heldMicros(ALICE)).isEqualTo(30 * DOLLAR);
-        world.stop();
-        Files.move(folder.resolve("backup.db"), folder.resolve("bridge.db"), StandardCopyOption.REPLACE_EXISTING);
-        world.restart();
+        turnBack();
 
         world.deposit(world.alice, ALICE, 500);
         world.settle();
@@ -184,14 +183,84 @@ class PaymentsTest extends BridgeTestBase {
         assertThat(health()).isEqualTo("running");
         assertThat(List.of(world.gain(ALICE), world.gain(BOB))).containsExactly(870.0, -70.0);
 
-        List<JsonNode> items = world.call(0, "bridge.get_open_items").findValues("item_id");
-        assertThat(items).hasSize(3);
-        items.forEach(id -> world.call(0, "bridge.decide_open_item", "item_id", id.asLong(), "decision", "book"));
+        assertThat(itemIds()).hasSize(3);
+        itemIds().forEach(id -> decide(id, decision));
         world.settle();
         assertThat(world.call(0, "bridge.get_open_items")).isEmpty();
         assertThat(world.problems()).isEmpty();
         assertThat(world.heldMicros(ALICE)).isZero();
         assertThat(List.of(world.gain(ALICE), world.gain(world.bob))).containsExactly(870.0, 130.0);
+    }
+
+    @Test
+    void aDepositWaitsWhileItsEarlierCreditIsBeingReversed() throws IOException {
+        world.allow(ALICE, SENDER, 0);
+        reverseLostCreditBeforeTheChainIsRead();
+        world.restart();
+        world.settle();
+        assertThat(itemIds()).hasSize(2);
+        long repeat = itemIds().getLast();
+        Runnable book = () ->
+                world.call(0, "bridge.decide_open_item", "item_id", repeat, "decision", "book", "account_id", ALICE);
+
+        assertThatThrownBy(book::run).hasMessageContaining("earlier credit");
+        assertThatThrownBy(() -> decide(repeat, "reverse")).hasMessageContaining("earlier credit");
+        assertThat(world.gain(ALICE)).isEqualTo(500);
+
+        world.allow(ALICE, SENDER, 500);
+        decide(itemIds().getFirst(), "reverse");
+        world.settle();
+        assertThat(world.gain(ALICE)).isZero();
+        book.run();
+        world.settle();
+        assertThat(world.gain(ALICE)).isEqualTo(500);
+        assertThat(itemIds()).isEmpty();
+    }
+
+    @Test
+    void aCreditThatWasReversedInLostTimeDoesNotCountForItsDeposit() throws IOException {
+        reverseLostCreditBeforeTheChainIsRead();
+        assertThat(world.gain(ALICE)).isZero();
+
+        turnBack();
+        world.settle();
+
+        assertThat(world.gain(ALICE)).isEqualTo(500);
+    }
+
+    /** The bridge has no node until its next start. */
+    private void reverseLostCreditBeforeTheChainIsRead() throws IOException {
+        backUp();
+        world.deposit(world.alice, ALICE, 500);
+        world.finalise();
+        world.nodes = List.of();
+        turnBack();
+        world.work();
+        decide(itemIds().getFirst(), "reverse");
+        world.settle();
+        world.nodes = List.of(world.chain);
+    }
+
+    private void backUp() throws IOException {
+        world.stop();
+        Files.copy(folder.resolve("bridge.db"), folder.resolve("backup.db"));
+        world.restart();
+    }
+
+    private void turnBack() throws IOException {
+        world.stop();
+        Files.copy(folder.resolve("backup.db"), folder.resolve("bridge.db"), StandardCopyOption.REPLACE_EXISTING);
+        world.restart();
+    }
+
+    private List<Long> itemIds() {
+        return world.call(0, "bridge.get_open_items").findValues("item_id").stream()
+                .map(JsonNode::asLong)
+                .toList();
+    }
+
+    private void decide(long itemId, String decision) {
+        world.call(0, "bridge.decide_open_item", "item_id", itemId, "decision", decision, "reason", "test");
     }
 
     @Test

@@ -92,6 +92,11 @@ public record OpenItems(Transaction sql) {
         save(item);
     }
 
+    /** Notes that the store relies on one of an item's lost holds again, so that no decision releases it. */
+    public void adoptHold(OpenItem item, CashCommand hold) {
+        new DealBalances(sql, item.key()).add(hold.withMicros(-hold.micros()));
+    }
+
     /** Ends an item. */
     public void close(OpenItem item, String outcome) {
         item.note = outcome;
