@@ -137,6 +137,16 @@ final class Market implements AutoCloseable {
         venue.done(allowed);
     }
 
+    /** A gateway serves at this moment. The time since the last call counts as an outage. */
+    void reportGateway() {
+        CompletableFuture<CommandOutcome> reported = gateway.reportPresence(0);
+        while (!reported.isDone()) {
+            gateway.poll();
+        }
+        venue.done(reported);
+        work();
+    }
+
     /** Lets the service and the exchange finish what they have begun. */
     void work() {
         for (int idle = 0, cycle = 0; idle < 2; cycle++) {

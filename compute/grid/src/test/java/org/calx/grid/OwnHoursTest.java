@@ -9,6 +9,7 @@ import static org.calx.grid.Market.h100;
 import static org.calx.grid.Market.terms;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Instancing.InstanceView;
@@ -16,6 +17,7 @@ import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.JobState;
@@ -251,6 +253,24 @@ class OwnHoursTest extends OwnHoursTestBase {
         assertThat(market.billed(ALICE))
                 .as("48 GPU-hours less the 8 that were resold")
                 .isEqualByComparingTo("80");
+    }
+
+    @Test
+    void aJobThatWaitsForAVolumeGoesOnInTheNextHoursToo() {
+        host.features.addAll(List.of(Syncing.VOLUMES, Syncing.FILES));
+        long leaseId = rent(8, 0, 1).leaseId();
+        rent(8, 1, 3);
+        String file = "command: train\nvolumes: {data: data}";
+        call("run_batch", "request_id", "a", "file", file, "lease_id", leaseId);
+        long second = call("run_batch", "request_id", "b", "file", file, "lease_id", leaseId, "may_wait", true)
+                .get("job_id")
+                .asLong();
+        host.pass(2 * HOUR);
+
+        host.report(host.plan.jobs().getFirst(), JobState.SUCCEEDED, Optional.of(0));
+        passSeconds();
+
+        assertThat(host.plan.jobs()).extracting(JobOrder::jobId).containsExactly(second);
     }
 
     @Test

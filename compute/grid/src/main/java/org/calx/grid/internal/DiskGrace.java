@@ -41,7 +41,8 @@ public record DiskGrace(Grid grid) {
     }
 
     private static boolean isEligible(Instance instance) {
-        return instance.isKept() && instance.hasDisk && instance.freeDiskS < MAX_FREE_S;
+        // A start may have written files that its agent could not report.
+        return instance.isKept() && (instance.hasDisk || instance.isPlaced()) && instance.freeDiskS < MAX_FREE_S;
     }
 
     /** Extends a disk's live lease if that is due. It needs an open transaction. */

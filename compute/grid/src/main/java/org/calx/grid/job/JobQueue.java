@@ -189,7 +189,12 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
     /** The lease that a job gets now, which is rented unless it is the buyer's. @throws ApiException if there is none */
     Lease lease(Job job, Wish wish, String requestId) {
         if (wish.leaseId() != 0) {
-            return Jobs.usable(rentals.hours().held(job.accountId, wish.leaseId()));
+            Lease named = rentals.hours().held(job.accountId, wish.leaseId());
+            // A job that has waited goes where those on its lease have gone meanwhile.
+            while (job.wish != null && named.use.heirId != 0) {
+                named = rentals.hours().held(job.accountId, named.use.heirId);
+            }
+            return Jobs.usable(named);
         }
         Lease lease = rentals.rent(job, wish, requestId);
         lease.maxPriceMicros =

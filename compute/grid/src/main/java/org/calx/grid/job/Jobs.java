@@ -17,6 +17,7 @@ import org.calx.grid.api.Running.Submit;
 import org.calx.grid.internal.FailedStarts;
 import org.calx.grid.internal.Hours;
 import org.calx.grid.internal.LeaseUse;
+import org.calx.grid.internal.Reconnects;
 import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.market.Leases;
 import org.calx.grid.protocol.Syncing;
@@ -190,7 +191,7 @@ public final class Jobs {
 
     private boolean isOverdue(Job job) {
         if (job.state == JobState.RUNNING) {
-            return job.timeLimitS > 0 && grid.nowS() - job.startedS >= job.timeLimitS;
+            return new Reconnects(grid).isPastTimeLimit(job);
         }
         Lease lease = grid.leases.get(job.leaseId);
         return hasLostSecrets(job)
@@ -231,14 +232,15 @@ public final class Jobs {
                 && (report.state() == JobState.RUNNING || report.exitCode().isPresent())) {
             job.startedAttempt = job.attempt;
         }
-        job.loggedAttempt = report.state().isFinal() ? job.attempt : job.loggedAttempt;
+        boolean isFinal = report.state().isFinal();
+        job.loggedAttempt = isFinal ? job.attempt : job.loggedAttempt;
 
         job.hasRun |= report.state() == JobState.RUNNING;
         if (new Restarts(grid).onReport(job, report)) {
             return new JobAck(report.logOffset() + data.length);
         }
-        job.sealedSecrets = report.state().isFinal() ? null : job.sealedSecrets;
-        if (job.isOpen() && report.state().isFinal()) {
+        job.sealedSecrets = isFinal ? null : job.sealedSecrets;
+        if (job.isOpen() && isFinal) {
             job.exitCode = report.exitCode().orElse(null);
             job.startedS = job.state == JobState.RUNNING ? job.startedS : grid.nowS();
             finish(job, report.state(), message);
@@ -246,9 +248,7 @@ public final class Jobs {
             if (job.isCheck && job.exitCode != null) {
                 new GradeChecks(grid, this).judge(job);
             }
-        } else if (job.isCutShort
-                && report.exitCode().isPresent()
-                && report.state().isFinal()) {
+        } else if (job.isCutShort && report.exitCode().isPresent() && isFinal) {
             // It had ended by itself before its lease did, while its agent was away.
             job.isCutShort = false;
             job.exitCode = report.exitCode().get();

@@ -10,6 +10,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.api.Tasks.VolumeView;
 import org.calx.grid.internal.JobDeadline;
+import org.calx.grid.internal.Reconnects;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Account;
@@ -45,8 +46,9 @@ public record Volumes(Grid grid, FileStore files) {
         Job job = grid.jobs.find(volume.jobId()).orElseThrow();
         return job.isOpen()
                 || job.isDelivering()
-                        && !grid.cluster(grid.leases.find(job.leaseId).orElseThrow().clusterId)
-                                .isSilent();
+                        && !new Reconnects(grid)
+                                .isGone(grid.cluster(
+                                        grid.leases.find(job.leaseId).orElseThrow().clusterId));
     }
 
     /** The job that may save each volume that is in use. */

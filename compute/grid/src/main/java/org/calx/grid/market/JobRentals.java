@@ -17,6 +17,7 @@ import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.FailedStarts;
 import org.calx.grid.internal.Hours;
 import org.calx.grid.internal.Needs;
+import org.calx.grid.internal.Reconnects;
 import org.calx.grid.internal.Shape;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.internal.WorkloadStates;
@@ -310,7 +311,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
         long nowS = grid.nowS();
         Job job = lease.jobs.getFirst();
         Cluster old = grid.cluster(lease.clusterId);
-        if (job.isDelivering() && !old.isSilent()
+        if (job.isDelivering() && !new Reconnects(grid).isGone(old)
                 || !grid.isActive(lease.accountId)
                 || lease.placements.size() >= Lease.MAX_PLACEMENTS + lease.units) {
             return;

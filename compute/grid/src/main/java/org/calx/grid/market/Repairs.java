@@ -14,6 +14,7 @@ import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.Needs;
+import org.calx.grid.internal.Reconnects;
 import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
@@ -40,6 +41,9 @@ public final class Repairs {
 
     /** Replaces a live lease's failed nodes from its cluster, or else buys it in. @return whether all its nodes now work */
     boolean repair(Lease lease) {
+        if (lease.current(grid.nowS()).stream().anyMatch(each -> new Reconnects(grid).isUnheard(each.node))) {
+            return false;
+        }
         boolean whole = lease.fault == null;
         for (Placement placement : lease.current(grid.nowS())) {
             if (placement.node.isDown()) {

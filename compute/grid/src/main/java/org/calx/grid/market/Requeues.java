@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.Reconnects;
 import org.calx.grid.internal.Wish;
 import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.money.Accruals;
@@ -61,7 +62,7 @@ record Requeues(Grid grid, Leases leases) {
             return false;
         }
         if (job.isDelivering()
-                && !grid.cluster(lease.clusterId).isSilent()
+                && !new Reconnects(grid).isGone(grid.cluster(lease.clusterId))
                 && nowS < grid.outages().endS(job.interruptedS, DELIVERY_S)) {
             return true;
         }
