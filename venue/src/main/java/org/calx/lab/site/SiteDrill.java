@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -224,10 +225,12 @@ public final class SiteDrill implements AutoCloseable {
         Sites sites = Sites.require(west.folder());
         long endNs = System.nanoTime() + plan.duration().toNanos();
         while (System.nanoTime() - endNs < 0 || lagsMs.isEmpty()) {
-            lagsMs.add(west.linkStatus(sites)
-                    .orElseThrow(() -> new IllegalStateException("the standby does not answer"))
-                    .get("lagMs")
-                    .longValue());
+            // A busy standby may miss one question's timeout, which is no reason to give up the drill.
+            DrillSite.await("the standby to report its lag", () -> {
+                Optional<JsonNode> lagMs = west.linkStatus(sites).map(status -> status.get("lagMs"));
+                lagMs.map(JsonNode::longValue).ifPresent(lagsMs::add);
+                return lagMs.isPresent();
+            });
             LockSupport.parkNanos(SAMPLE_NS);
         }
     }
