@@ -314,7 +314,15 @@ public final class Upgrade implements AutoCloseable {
             report.accept(
                     "to activate protocol version " + newest + ", run calx venue upgrade where the operator's key is");
         } else {
-            operate(this::activate).forEach(report);
+            try {
+                operate(this::activate).forEach(report);
+            } catch (OperatorError e) {
+                throw new UserError(
+                        ExitCode.FAILED,
+                        e.getMessage() + ". The venue keeps this build; to finish activating protocol version " + newest
+                                + ", run calx venue upgrade again",
+                        e);
+            }
         }
     }
 
