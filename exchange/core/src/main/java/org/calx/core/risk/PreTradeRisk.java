@@ -328,7 +328,7 @@ public final class PreTradeRisk {
 
     /**
      * The most lots, fewer than those refused, that {@link #checkExposure} would let work at this price; 0 if not even one.
-     * Every check of exposure gets harder with more lots, so halving finds it.
+     * It is found by halving, which can miss a larger order that passes only because it lowers risk.
      */
     public long acceptableLots(
             int quoteGroup, int accountId, int instrumentId, Side side, long priceTicks, long refusedLots) {

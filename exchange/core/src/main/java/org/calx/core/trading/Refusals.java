@@ -8,6 +8,7 @@ import org.calx.core.reference.Products;
 import org.calx.core.risk.PreTradeRisk;
 import org.calx.model.ClearingOrder.SetStressMargin;
 import org.calx.model.Currency;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
 
@@ -16,6 +17,10 @@ import org.calx.model.Side;
  * refused for another reason needs no more than its reason.
  */
 final class Refusals {
+    /** Bounds the work that a refusal costs. */
+    private static final int MAX_SCANNED_LOTS = 32;
+
+    private final TradingTables tables;
     private final Products products;
     private final Instruments instruments;
     private final Clearing clearing;
@@ -23,6 +28,7 @@ final class Refusals {
     private final ExchangeEvents events;
 
     Refusals(TradingTables tables) {
+        this.tables = tables;
         products = tables.products();
         instruments = tables.instruments();
         clearing = tables.clearing();
@@ -134,6 +140,16 @@ final class Refusals {
     private long acceptable(
             int quoteGroup, int accountId, int instrumentId, Side side, long priceTicks, long lots, long filledLots) {
         long accepted = risk.acceptableLots(quoteGroup, accountId, instrumentId, side, priceTicks, lots);
+        if (tables.has(ProtocolVersion.KEPT_PROMISES)
+                && instruments.row(instrumentId).product().stress().isOn()) {
+            // An order that lowers risk can pass where a smaller one does not, which halving misses.
+            for (long tried = Math.min(lots - 1, MAX_SCANNED_LOTS); tried > accepted; tried--) {
+                if (risk.checkExposure(quoteGroup, accountId, instrumentId, side, priceTicks, tried)
+                        == RejectReason.NONE) {
+                    return tried + filledLots;
+                }
+            }
+        }
         return accepted == 0 ? 0 : accepted + filledLots;
     }
 }

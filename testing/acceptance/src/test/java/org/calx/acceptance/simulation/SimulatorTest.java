@@ -39,6 +39,13 @@ class SimulatorTest {
         assertThat(Integer.parseInt(spreads.group(1))).isGreaterThan(SEEDS / 4);
     }
 
+    /** In this run 14 lots are refused, and of all smaller orders only one of 5 lots would pass. */
+    @Test
+    void aRefusalNamesASizeThatPassesAlthoughSmallerOnesFail() {
+        assertThat(run(Assembly::new, ExitCode.OK, "--seeds", "1", "--seed", "23", "--commands", "8000"))
+                .startsWith("{\"seeds\":1,");
+    }
+
     @Test
     void aFewSeedsKeepEveryPromise() {
         String seed = Long.toString(Seeds.get());
