@@ -156,7 +156,8 @@ record Bills(Scene scene) implements Check {
                         .get("release_fee_percent")
                         .decimalValue());
         BigDecimal returned = mayPayRelativeByCard(deal) ? bill.usage : BigDecimal.ZERO;
-        boolean isOwed = lostS > soldS / 100 + Draws.HOUR_S;
+        long unbegunS = lease.gpus() * (scene.history.heardS(lease.startS(), lease.endS()) - lease.startS());
+        boolean isOwed = lostS - unbegunS > soldS / 100 + Draws.HOUR_S;
         if (isOwed && bill.credits.signum() == 0
                 || Money.exceeds(
                         bill.credits,

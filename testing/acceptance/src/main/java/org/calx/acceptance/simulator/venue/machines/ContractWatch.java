@@ -163,11 +163,7 @@ record ContractWatch(Scene scene) implements Check {
         LeaseView lease = deal.view;
         long toS = Math.min(lease.endS(), scene.nowS() - SETTLING_S);
         // Hours that the venue could not begin earn no credit.
-        long fromS = scene.history
-                .faults(lease.startS(), lease.startS())
-                .mapToLong(fault ->
-                        Math.min(toS, scene.world.incidents().endOf(fault).getEpochSecond()))
-                .reduce(lease.startS(), Math::max);
+        long fromS = scene.history.heardS(lease.startS(), toS);
         long deliveredS = scene.clusters
                 .truths()
                 .mapToLong(truth -> truth.deliveredUnitS(deal.place(), fromS, toS))

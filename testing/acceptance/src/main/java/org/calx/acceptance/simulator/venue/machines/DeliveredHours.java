@@ -121,14 +121,7 @@ record DeliveredHours(Scene scene) implements Check {
 
     /** What a lease got from a time on, while a fault kept the news of that time from its agent. */
     private long untilRepairUnitS(Deal deal, long fromS, long toS) {
-        return scene.history
-                .faults(fromS, fromS)
-                .mapToLong(fault -> deliveredUnitS(
-                        deal,
-                        fromS,
-                        Math.min(toS, scene.world.incidents().endOf(fault).getEpochSecond())))
-                .max()
-                .orElse(0);
+        return deliveredUnitS(deal, fromS, scene.history.heardS(fromS, toS));
     }
 
     /** What a lease got in a lost time, if an item has listed its usage. */

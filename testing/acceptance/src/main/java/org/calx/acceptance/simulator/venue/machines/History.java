@@ -127,6 +127,14 @@ final class History implements Check {
         return faults(fromS, toS).findAny().isEmpty();
     }
 
+    /** When an agent can first have heard of what the venue did at a time, but at most a later time. */
+    long heardS(long atS, long maxS) {
+        return faults(atS, atS)
+                .mapToLong(
+                        fault -> Math.min(maxS, world.incidents().endOf(fault).getEpochSecond()))
+                .reduce(atS, Math::max);
+    }
+
     boolean lasted(Incident incident, Duration time) {
         return incident.start().plus(time).isBefore(world.incidents().endOf(incident));
     }
