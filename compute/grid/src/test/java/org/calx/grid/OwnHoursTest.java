@@ -170,6 +170,20 @@ class OwnHoursTest extends OwnHoursTestBase {
     }
 
     @Test
+    void noWorkloadMakesRoomForAJobThatWaitsForAnotherOne() {
+        LeaseView hours = rent(6, 0, 10);
+        InstanceView box = create("gpus", 2);
+        run(4, "lease_id", hours.leaseId());
+        passSeconds();
+
+        run(4, "lease_id", hours.leaseId());
+        market.skip(1);
+        market.skip(1);
+
+        assertThat(market.lease(ALICE, box.leaseId().orElseThrow()).held()).isZero();
+    }
+
+    @Test
     void itDoesNotStartBeforeThatRentIsHeld() {
         LeaseView hours = rent(4, 0, 10);
         long boxJob = create("gpus", 4).jobId().orElseThrow();

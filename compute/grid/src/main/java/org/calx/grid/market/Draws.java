@@ -169,7 +169,7 @@ record Draws(Grid grid, Leases leases) {
             return true;
         }
         long atS = Math.max(grid.nowS(), source.fromS);
-        int lacking = Math.min(0, hours.takenUnits(source, false) + waiting.getAsInt() - source.units);
+        int lacking = hours.takenUnits(source, false) + Math.min(waiting.getAsInt(), source.units) - source.units;
         int movable = 0;
         for (Placement workload : source.node.bookings) {
             int drawn = workload.draws.stream()

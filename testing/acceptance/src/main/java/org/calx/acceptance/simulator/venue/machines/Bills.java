@@ -174,13 +174,7 @@ record Bills(Scene scene) implements Check {
     }
 
     private void checkCash(Deal deal, Charges bill, CashFlows cash, BigDecimal percent) {
-        Set<Customer> providers = scene.clusters.all().stream()
-                .filter(cluster -> cluster.name.equals(deal.view.provider())
-                        || deal.noted("bought in")
-                        || deal.noted("started on " + cluster.name)
-                        || cluster.engine.truth().deliveredUnitS(deal.id(), deal.view.startS(), deal.view.endS()) > 0)
-                .map(cluster -> cluster.owner)
-                .collect(Collectors.toSet());
+        Set<Customer> providers = providersOf(deal);
         List<Deal> sources = resaleSources(deal);
         if (hasOtherFlows(deal, providers, sources)) {
             return;
@@ -233,6 +227,16 @@ record Bills(Scene scene) implements Check {
                 checkResale(deal, bill, cash.paidTo(provider), sources, percent);
             }
         }
+    }
+
+    private Set<Customer> providersOf(Deal deal) {
+        return scene.clusters.all().stream()
+                .filter(cluster -> cluster.name.equals(deal.view.provider())
+                        || deal.noted("bought in")
+                        || deal.noted("started on " + cluster.name)
+                        || cluster.engine.truth().deliveredUnitS(deal.id(), deal.view.startS(), deal.view.endS()) > 0)
+                .map(cluster -> cluster.owner)
+                .collect(Collectors.toSet());
     }
 
     /** Whether the buyer also pays itself under the lease's number, or pays for something else. */

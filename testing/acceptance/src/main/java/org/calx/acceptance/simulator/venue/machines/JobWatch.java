@@ -186,6 +186,15 @@ final class JobWatch implements Check {
                 && !scene.history.wasCalm(atS, atS);
     }
 
+    /** Whether its owner has parted with hours that it used, on a node that had no others for sale. */
+    private boolean hasGivenHoursAway(Workload job, Deal deal) {
+        return deal.usesOwnHours()
+                && deal.noted("its nodes are not free")
+                && scene.history
+                        .callsOf(job.owner(), "sell", "resell", "set_idle_floor", "transfer_lease")
+                        .anyMatch(call -> deal.noted("of lease " + call.params().path("lease_id") + " "));
+    }
+
     private void checkCutShort(Workload job, JobState state, JsonNode view, Execution last, Deal deal) {
         String message = view.path("message").asString("");
         LeaseView lease = deal.view;
@@ -209,13 +218,8 @@ final class JobWatch implements Check {
                 .callsOf(job.owner(), "cancel_job", "release")
                 .anyMatch(call ->
                         Math.abs(call.time().getEpochSecond() - endS) < LAG_S || isDelayedWish(call, job, deal));
-        boolean hasGivenHoursAway = deal.usesOwnHours()
-                && deal.noted("its nodes are not free")
-                && scene.history
-                        .callsOf(job.owner(), "sell", "resell", "set_idle_floor", "transfer_lease")
-                        .anyMatch(call -> deal.noted("of lease " + call.params().path("lease_id") + " "));
         if (isOwnWish
-                || hasGivenHoursAway
+                || hasGivenHoursAway(job, deal)
                 || lease.tier() == Tier.SPOT
                 || !scene.history.wasCalm(Math.min(endS, lease.endS()), endS)
                 || view.get("attempt").asInt() > last.key.attempt()) {
