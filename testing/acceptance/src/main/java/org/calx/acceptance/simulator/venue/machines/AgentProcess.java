@@ -28,6 +28,9 @@ final class AgentProcess {
     /** Ends a run of cycles that each find more to do, as against a full disk. */
     private static final int MAX_CYCLES_IN_A_ROW = 20;
 
+    /** Cycles before one skip, since each can end in a new second. */
+    private static final int MAX_CATCH_UPS = 2;
+
     /** A lease renews within this time before its end. */
     private static final long RENEWAL_S = Draws.HOUR_S / 2;
 
@@ -46,6 +49,7 @@ final class AgentProcess {
     private boolean isDue = true;
     private boolean isCycling;
     private int cyclesInARow;
+    private int catchUps;
     private long cycledS;
 
     AgentProcess(World world, Cluster cluster) {
@@ -59,6 +63,7 @@ final class AgentProcess {
     void wake() {
         isDue = true;
         cyclesInARow = 0;
+        catchUps = 0;
     }
 
     /** Makes it cycle at a time, such as the start of a lease. */
@@ -92,6 +97,11 @@ final class AgentProcess {
         if (!world.venue().parts().isRunning(part)
                 && world.venue().parts().exits().stream().noneMatch(exit -> exit.startsWith(part))) {
             switchOn();
+        }
+        if (!isDue && !isCycling && cycledS < nowS && catchUps < MAX_CATCH_UPS) {
+            // The market's timed work may have changed the plan since, without a call or a hold.
+            catchUps++;
+            isDue = true;
         }
         boolean isBehind = isCycling || hasWork() || nowS - cycledS > RENEWAL_S;
         if (isBehind && world.venue().parts().isRunning(part)) {

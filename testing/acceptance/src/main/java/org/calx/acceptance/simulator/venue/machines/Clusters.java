@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.LoggedEvent;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.api.event.ExchangeEvent;
@@ -78,6 +79,11 @@ final class Clusters implements Check {
         if (call.method().contains("/grid.")) {
             wake();
         }
+    }
+
+    @Override
+    public void afterRepair(Incident incident) {
+        wake();
     }
 
     private void wake() {

@@ -79,6 +79,7 @@ record DeliveredHours(Scene scene) implements Check {
         boolean couldDeliver = faults == 0
                 && !deal.hasLostHistory
                 && !deal.noted("bought in")
+                && !deal.noted("preempted")
                 && !scene.wasDown(lease.provider(), fromS, toS);
         if (couldDeliver && !scene.isOfJob(lease) && deliveredS < soldS - slackS) {
             scene.violate(

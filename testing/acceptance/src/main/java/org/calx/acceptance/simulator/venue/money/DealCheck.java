@@ -139,7 +139,8 @@ record DealCheck(World world, Activity activity, Differences differences) implem
     /** Exchanges of currencies are not among the service's movements. */
     private Stream<JsonNode> financeLines(Customer customer) {
         return lines(customer, "finance")
-                .filter(where("purpose", "currency_exchange").negate());
+                .filter(where("purpose", "currency_exchange", "fx_quote", "fx_deal")
+                        .negate());
     }
 
     private Stream<JsonNode> lines(Customer customer, String service) {
