@@ -31,10 +31,12 @@ public final class PaperBook {
 
     private static final class Entry {
         private final PaperOrder order;
+        private final long orderId;
         private long shownLots;
         private long remainingLots;
 
-        private Entry(PaperOrder order) {
+        private Entry(PaperOrder order, long orderId) {
+            this.orderId = orderId;
             this.order = order;
             shownLots = order.shownLots();
             remainingLots = order.shownLots() + order.hiddenLots();
@@ -110,7 +112,15 @@ public final class PaperBook {
 
     /** Puts an order behind those of its price. */
     public void add(PaperOrder order) {
-        Entry entry = new Entry(order);
+        add(order, 0);
+    }
+
+    /**
+     * The same with the order's number. If both sides of a trade are in one quote group, the later order counts first towards its limits;
+     * without numbers, the bid does.
+     */
+    public void add(PaperOrder order, long orderId) {
+        Entry entry = new Entry(order, orderId);
         levels(order.side())
                 .computeIfAbsent(order.limitTicks(), unused -> new ArrayDeque<>())
                 .add(entry);
@@ -187,8 +197,9 @@ public final class PaperBook {
         tradedLots += lots;
         lastBidTicks = bid.order.limitTicks();
         lastAskTicks = ask.order.limitTicks();
-        fill(accounts, bid.order, lots);
-        fill(accounts, ask.order, lots);
+        boolean isAskLater = ask.orderId > bid.orderId;
+        fill(accounts, (isAskLater ? ask : bid).order, lots);
+        fill(accounts, (isAskLater ? bid : ask).order, lots);
         cutToPosition(bid.order.accountId());
         cutToPosition(ask.order.accountId());
     }

@@ -73,17 +73,19 @@ public final class ExecutableOrders implements PaperBook.Owners {
                 .toList();
         for (OrderView order : orders) {
             accounts.put(order.accountId, order.account);
-            paper.add(new PaperOrder(
-                    order.accountId,
-                    order.side,
-                    order.priceTicks,
-                    order.atMarket,
-                    order.shownLots(),
-                    withHiddenLots ? order.remainingLots() - order.shownLots() : 0,
-                    order.displayLots(),
-                    order.selfMatch != SelfMatch.TRADE,
-                    order.reduceOnly && !(order.positionEffect.closes() && order.account.keepsLotsApart),
-                    order.account.quoteGroups().containsKey(order.quoteGroup) ? order.quoteGroup : 0));
+            paper.add(
+                    new PaperOrder(
+                            order.accountId,
+                            order.side,
+                            order.priceTicks,
+                            order.atMarket,
+                            order.shownLots(),
+                            withHiddenLots ? order.remainingLots() - order.shownLots() : 0,
+                            order.displayLots(),
+                            order.selfMatch != SelfMatch.TRADE,
+                            order.reduceOnly && !(order.positionEffect.closes() && order.account.keepsLotsApart),
+                            order.account.quoteGroups().containsKey(order.quoteGroup) ? order.quoteGroup : 0),
+                    order.orderId);
         }
         return paper;
     }

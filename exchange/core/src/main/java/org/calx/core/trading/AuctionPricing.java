@@ -10,6 +10,7 @@ import org.calx.model.AuctionPrice;
 import org.calx.model.OrderType;
 import org.calx.model.PaperBook;
 import org.calx.model.PaperOrder;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.QuoteUsage;
 
 /** Finds the price of a crossed book from its executable lots; before protocol version 11 from all its lots. */
@@ -45,7 +46,7 @@ final class AuctionPricing {
                     !ImpliedPrices.isBetter(side, lastTicks, ticks);
                     ticks = book.nextTicks(side, ticks)) {
                 for (int slot = book.firstAt(side, ticks); slot != Orders.NONE; slot = book.nextInQueue(slot)) {
-                    paper.add(copy(slot));
+                    paper.add(copy(slot), tables.has(ProtocolVersion.KEPT_PROMISES) ? orders.orderId(slot) : 0);
                 }
             }
         }

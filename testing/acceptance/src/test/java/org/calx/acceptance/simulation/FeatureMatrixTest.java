@@ -70,6 +70,11 @@ class FeatureMatrixTest {
     }
 
     @Test
+    void anAuctionIndicatesTheLotsOfAQuoteGroupThatTradesWithItselfAtItsDeltaLimit() {
+        compareHaltLevels(731);
+    }
+
+    @Test
     @Tag("long")
     void newSeedsKeepThePromisesToo() {
         forSeeds(FIRST_SEED + SEEDS, 1_000, FeatureMatrixTest::compareHaltLevels);

@@ -292,7 +292,8 @@ final class ModelPaper {
             take(ask, lots);
             if (!ModelSelfTrades.isPrevented(bid.order, ask.order)
                     && !ModelSelfTrades.isPrevented(ask.order, bid.order)) {
-                for (ModelOrder order : List.of(bid.order, ask.order)) {
+                boolean isAskFirst = state.keepsPromises && ask.order.orderId > bid.order.orderId;
+                for (ModelOrder order : isAskFirst ? List.of(ask.order, bid.order) : List.of(bid.order, ask.order)) {
                     traded.merge(order, lots, Long::sum);
                     fill(order, lots);
                 }
