@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The real agent as a process of the simulation. A real one polls twice a second. To be cheap, this one cycles only
- * after a skip, for its heartbeat, and when something may have changed, and it delays skips until it has caught up.
+ * around a skip, for its heartbeat, and when something may have changed, and it delays skips until it has caught up.
  */
 final class AgentProcess {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(150);
