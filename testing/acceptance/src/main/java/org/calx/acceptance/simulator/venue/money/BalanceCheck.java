@@ -126,7 +126,11 @@ record BalanceCheck(World world, Ledger ledger, Activity activity, Differences d
         }
     }
 
+    /** The fraction of a cent that a closed account leaves of its card credit is rounding too, and is not in the ledger. */
     private void compareIncome(List<JsonNode> balances, String accounts, BigDecimal credit) {
+        long maxCents = accounts.contains("Rounding")
+                ? world.allCustomers().stream().filter(Customer::hasLeft).count()
+                : 0;
         differences.compare(
                 "books",
                 accounts,
@@ -134,7 +138,8 @@ record BalanceCheck(World world, Ledger ledger, Activity activity, Differences d
                         balances.stream()
                                 .filter(row -> row.get("account").asString().matches(accounts)),
                         "closing"),
-                credit.negate());
+                credit.negate(),
+                BigDecimal.valueOf(maxCents, 2));
     }
 
     @Override
