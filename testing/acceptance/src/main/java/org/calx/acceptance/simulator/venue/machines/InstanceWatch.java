@@ -214,7 +214,12 @@ final class InstanceWatch implements Check {
                     box,
                     "stopped without a notification: " + message);
         }
-        if (deal.view.tier() != Tier.SPOT && STATED_LIMITS.stream().noneMatch(message::contains)) {
+        boolean canPayAnHour = !Money.exceeds(
+                Money.value(deal.view.price(), deal.view.usedS() + deal.view.gpus() * Draws.HOUR_S),
+                box.view.get("budget").decimalValue());
+        if (canPayAnHour
+                && deal.view.tier() != Tier.SPOT
+                && STATED_LIMITS.stream().noneMatch(message::contains)) {
             cause(deal.view, message)
                     .ifPresent(cause -> scene.violate(
                             Promise.WORK_KEEPS_RUNNING,
