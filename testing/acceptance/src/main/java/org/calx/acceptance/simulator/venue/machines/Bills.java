@@ -288,16 +288,22 @@ record Bills(Scene scene) implements Check {
         // adjustments.
         boolean hasSetOffs = isPrincipal()
                 && scene.history.calls("dispute_fee", "accept_answer").findAny().isPresent();
+        // A converted lease has its contract's number, under which its provider also compensates later buyers.
+        BigDecimal received = new CashFlows(cash.payments().stream()
+                        .filter(each -> !deal.noted("converted from")
+                                || each.payerId() == deal.buyer.accountId()
+                                || !provider.test(each.payerId()))
+                        .toList())
+                .paidTo(provider);
         boolean isWrongShare = Money.exceeds(commission, taken)
                 || Money.exceeds(taken, commission.add(isPrincipal() ? bill.tax : BigDecimal.ZERO));
-        if (isWrongShare && !hasSetOffs
-                || Money.differs(cash.paidTo(provider), bill.gross().subtract(taken))) {
+        if (isWrongShare && !hasSetOffs || Money.differs(received, bill.gross().subtract(taken))) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "wrong-payout",
                     deal,
                     "is billed %s and fees of %s, of which the provider got %s and the venue %s"
-                            .formatted(bill.usage, bill.fees, cash.paidTo(provider), taken));
+                            .formatted(bill.usage, bill.fees, received, taken));
         }
     }
 
