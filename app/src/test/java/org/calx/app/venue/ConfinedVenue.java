@@ -141,7 +141,7 @@ final class ConfinedVenue implements AutoCloseable {
         }
         // The gateway replaces its file of API keys, so it has that folder, with the others' keys covered.
         List<Path> covered = part.kind() == Admin.GATEWAY
-                ? in("keys", "(?!master\\.key|api-keys|service-\\w+\\.token).*")
+                ? in("keys", "(?!master\\.key|api-keys|gateway\\.|service-\\w+\\.token).*")
                 : List.of();
         Stream.concat(covered.stream(), Stream.of(folder.resolve("venue.conf")))
                 .forEach(file -> command.addAll(List.of("--ro-bind", "/dev/null", file.toString())));
