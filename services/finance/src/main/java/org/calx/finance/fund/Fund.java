@@ -137,9 +137,9 @@ public final class Fund extends Document {
 
     /** A repayment is negative. */
     void addHaircut(int defaulterId, int account, long micros) {
-        TreeMap<Integer, Long> borne = haircuts.computeIfAbsent(defaulterId, _ -> new TreeMap<>());
-        borne.merge(account, micros, Math::addExact);
-        borne.remove(account, 0L);
+        TreeMap<Integer, Long> losses = haircuts.computeIfAbsent(defaulterId, _ -> new TreeMap<>());
+        losses.merge(account, micros, Math::addExact);
+        losses.remove(account, 0L);
         haircuts.values().removeIf(TreeMap::isEmpty);
     }
 

@@ -19,8 +19,8 @@ record Haircuts(Books books, Fund fund) {
 
     /** A closed account can receive nothing, so the fund keeps its share. */
     void onRepaid(int defaulterId, long micros) {
-        Map<Integer, Long> borne = fund.haircuts.getOrDefault(defaulterId, new TreeMap<>());
-        shares(Math.min(micros, sum(borne)), borne).forEach((account, part) -> {
+        Map<Integer, Long> losses = fund.haircuts.getOrDefault(defaulterId, new TreeMap<>());
+        shares(Math.min(micros, sum(losses)), losses).forEach((account, part) -> {
             fund.addHaircut(defaulterId, account, -part);
             if (books.venue.accounts().find(account).stream()
                     .noneMatch(view -> view.status() == AccountStatus.CLOSED)) {
