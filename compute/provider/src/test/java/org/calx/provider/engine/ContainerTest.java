@@ -189,7 +189,8 @@ class ContainerTest extends ContainerTestBase {
         String image = registry.publish(folder, "{" + ENV + "}", LAYER);
         Assignment first = hold("ada");
         Job filling = job(first, """
-                echo work >mine; echo layer >/app/mine; rm /marker; cat /dev/zero >/big || echo ready; exec sleep 600
+                echo work >mine; echo layer >/app/mine; rm /marker; ! cat /dev/zero >/big || exit
+                sync /big; while mkdir /d$((i += 1)); do :; done; echo ready; exec sleep 600
                 """, Map.of());
         Poll.until("the job starts", () -> engine().submit(first, filling, image, new DiskOrder(7, 32 << 20, false)));
         awaitReady(filling);

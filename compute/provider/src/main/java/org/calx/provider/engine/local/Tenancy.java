@@ -95,6 +95,9 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         if (imageId != null && run.diskId().isEmpty()) {
             containers.pin(run.job().name(), imageId);
         }
+        if (run.diskId().isPresent()) {
+            new SpareRoom(tools, space.layer()).prepareStart();
+        }
         Layer layer = layer(run, space);
         layer.mount(image, space.layer(), !tools.environment().containsKey(Layer.NO_ID_MAPPING));
         Path scripts = login(run).create();
