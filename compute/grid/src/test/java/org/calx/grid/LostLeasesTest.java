@@ -1,6 +1,7 @@
 package org.calx.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.BOB;
 import static org.calx.grid.Market.HOUR;
@@ -15,9 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.money.LeaseFacts;
 import org.calx.grid.protocol.Usage.Interval;
 import org.calx.model.Currency;
 import org.calx.model.GapKind;
+import org.calx.service.internal.EstateFacts.RentSale;
 import org.calx.service.internal.Losses;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.CashEvents;
@@ -166,6 +169,92 @@ class LostLeasesTest extends TaxTestBase {
         assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
         assertThat(market.gain(SELLER)).isEqualByComparingTo("18.564");
         assertThat(market.gain(BOB)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rentWhoseSaleAFailoverHasTakenIsPaidOnce(boolean isLeaseLost) throws IOException {
+        loseSale(isLeaseLost);
+        meterAndBook();
+        assertThat(items()).singleElement().asString().contains("lease 1", "account 2 has received 10.00");
+
+        decide("reverse");
+        assertRentShares("18.564", "0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anInvestorKeepsTheRentOfALostSaleThatComesBack(boolean isLeaseLost) throws IOException {
+        loseSale(isLeaseLost);
+        sellRent();
+        meterAndBook();
+
+        assertRentShares("8.564", "10");
+    }
+
+    @Test
+    void rentIsPaidOnceIfItsSaleComesBackAfterARestore() {
+        market.rent(ALICE, h100(8, 1, Tier.STANDARD));
+        restore(LostNote.of(0, "sold_rent", SELLER, 1, BOB, 10_000_000, SELLER), archived(BOB, 10_000_000));
+        sellRent();
+        market.settle();
+        meterAndBook();
+
+        decide("reverse");
+        assertRentShares("8.564", "10");
+    }
+
+    @Test
+    void anInvestorRepaysOnceIfTheStoreGoesBackTwice() throws IOException {
+        market.loseCommitsOf(() -> {
+            assertThatNoException().isThrownBy(() -> loseSale(true));
+            meterAndBook();
+            decide("reverse");
+        });
+        report(cluster, "a", 1);
+        meterAndBook();
+
+        assertRentShares("18.564", "0");
+    }
+
+    private void loseSale(boolean isLeaseLost) throws IOException {
+        if (!isLeaseLost) {
+            market.rent(ALICE, h100(8, 1, Tier.STANDARD));
+            market.pass(HOUR);
+        }
+        market.loseCommitsOf(() -> {
+            if (isLeaseLost) {
+                market.rent(ALICE, h100(8, 1, Tier.STANDARD));
+            }
+            sellRent();
+            market.settle();
+        });
+        assertThat(market.gain(BOB)).isEqualByComparingTo("10");
+        if (isLeaseLost) {
+            report(cluster, "a", 1);
+        }
+    }
+
+    /** Bob has bought the first 10 of the rent, as the finance service would report it. */
+    private void sellRent() {
+        GridService service = (GridService) market.grid.service;
+        RentSale sale = new RentSale(1, 1, SELLER, BOB, 0, 10_000_000, 0, true, true, List.of());
+        service.grid.transact(() -> new LeaseFacts(service.grid, service.bills).sync(List.of(sale)));
+    }
+
+    private void meterAndBook() {
+        decide("book");
+        market.settle();
+        rounds();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
+    }
+
+    private void assertRentShares(String providers, String investors) {
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
+        assertThat(market.gain(SELLER)).isEqualByComparingTo(providers);
+        assertThat(market.gain(BOB)).isEqualByComparingTo(investors);
+        assertThat(market.grid.runtime.problems()).isEmpty();
     }
 
     private static LostNote archived(int payee, long micros) {

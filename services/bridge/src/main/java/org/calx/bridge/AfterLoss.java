@@ -46,7 +46,7 @@ final class AfterLoss {
                 .toList();
     }
 
-    private static boolean isUnknown(Book chain, Message message) {
+    static boolean isUnknown(Book chain, Message message) {
         return message.kind() == Message.Kind.EXECUTED
                 && chain.find(message.subject())
                         .filter(t -> t.order != null && t.order.hash().equals(message.orderHash()))

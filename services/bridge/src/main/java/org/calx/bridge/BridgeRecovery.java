@@ -3,13 +3,17 @@ package org.calx.bridge;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.calx.bridge.api.Shapes.Kind;
 import org.calx.bridge.api.Shapes.State;
 import org.calx.model.Currency;
+import org.calx.service.Requests;
 import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.Difference;
 import org.calx.service.internal.recovery.LostMove;
+import org.calx.service.internal.recovery.OpenItem;
 import org.calx.service.internal.recovery.OpenItems;
 import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.method.ApiException;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 
@@ -17,6 +21,9 @@ import org.calx.service.store.Transaction;
 record BridgeRecovery(Bridge bridge) implements DealHooks {
 
     static final String UNCONFIRMED = "the bridge books it again from the chain, so this cash must not stand as well";
+
+    /** The kind of note that gives a withdrawal's account, transfer and request key. */
+    static final String REQUEST_NOTE = "withdrawal_request";
 
     private static final String STORE = "store";
 
@@ -31,6 +38,12 @@ record BridgeRecovery(Bridge bridge) implements DealHooks {
                 DoubtfulDeposits.KIND,
                 (sql, item, decision) -> Optional.of(
                         new DoubtfulDeposits(bridge.cash, new Book(sql, bridge.nowS())).decide(item, decision)));
+        recovery.onLostNote(
+                REQUEST_NOTE,
+                (sql, note) ->
+                        Requests.once(sql, note.id(1), note.rest(3), Kind.WITHDRAWAL.name(), () -> note.number(2)));
+        recovery.onLostNote(
+                Refunds.NOTE, (sql, note) -> new Refunds(bridge.cash, new Book(sql, bridge.nowS())).onLost(note));
         recovery.compareBy(this::reportHalt);
         recovery.onDecision(STORE, (sql, _, _) -> {
             sql.update("DELETE FROM fact WHERE name = ?", Book.UNUSABLE);
@@ -69,6 +82,16 @@ record BridgeRecovery(Bridge bridge) implements DealHooks {
                 .filter(transfer -> Set.of(State.HOLDING, State.SENDING, State.LOCKED, State.PAYING, State.RETURNING)
                         .contains(transfer.state))
                 .isPresent();
+    }
+
+    @Override
+    public void checkDismissal(Transaction sql, OpenItem item) {
+        Book book = new Book(sql, bridge.nowS());
+        if (!AfterLoss.unchecked(book, bridge.chainIds()).isEmpty()
+                && new LostTransfers(bridge.cash, book).isUnexplainedCredit(item)) {
+            throw ApiException.invalid(
+                    "decision", "must wait until the bridge has read its chains, or the deposit is credited again");
+        }
     }
 
     @Override

@@ -257,9 +257,19 @@ record CustomerMethods(Bridge bridge, ServiceMethods<Book> methods) {
                     >= MAX_OPEN) {
                 throw NOT_ALLOWED.because("an account has at most " + MAX_OPEN + " open transfers of a kind");
             }
-            return start.apply(new Transfer(kind, State.HOLDING, caller.accountId())).id;
+            Transfer t = start.apply(new Transfer(kind, State.HOLDING, caller.accountId()));
+            if (kind == Kind.WITHDRAWAL) {
+                bridge.runtime.recovery().note(book.sql(), BridgeRecovery.REQUEST_NOTE, t.accountId, t.id, key);
+            }
+            return t.id;
         });
-        return book.find(id).orElseThrow().view();
+        return book.find(id)
+                .filter(t -> t.accountId == caller.accountId())
+                .orElseThrow(
+                        () -> WRONG_STATE.because(
+                                "this request is transfer " + id
+                                        + ", whose record the venue has lost; it may still be paid, so ask the operator before you withdraw again"))
+                .view();
     }
 
     private static void requireDestination(Book book, Transfer t, String name) {

@@ -67,13 +67,7 @@ record DoubtfulDeposits(Cash cash, Book chain) {
                     "must wait until the earlier credit is reversed; if that credit is to stand, dismiss both items");
         }
         if (decision.decision() == ItemDecision.REVERSE) {
-            new Orders(cash.settings(), cash)
-                    .refund(
-                            chain.on(deposit.chainId),
-                            deposit.address,
-                            deposit.micros,
-                            "transfer " + deposit.id + " is reversed");
-            chain.move(deposit, State.REJECTED, "it goes back to its sender");
+            new Refunds(cash, chain).reverse(deposit);
             return Recovery.outcomeOf(decision);
         }
         deposit.accountId = decision.accountId().orElse(cash.settings().accountId());

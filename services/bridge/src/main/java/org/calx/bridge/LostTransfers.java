@@ -62,6 +62,14 @@ record LostTransfers(Cash cash, Book book) {
         return credits(deposit).stream().anyMatch(item -> item.state == ItemState.REVERSING);
     }
 
+    /** Whether only this item shows that a deposit has been credited. */
+    boolean isUnexplainedCredit(OpenItem item) {
+        return book.find(idOf(item)).isEmpty()
+                && logged(item).stream()
+                        .anyMatch(paid ->
+                                paid.accountId() == cash.settings().accountId() && !paid.isHold() && !paid.isRelease());
+    }
+
     /** The log may also have a credit's reversal, if the store has gone back twice. */
     private List<OpenItem> credits(Transfer deposit) {
         int ownId = cash.settings().accountId();

@@ -96,7 +96,8 @@ record Orders(Settings settings, Cash cash) {
         Book.Cursor at = book.cursor();
         for (Message message : messages) {
             Transfer subject = book.find(message.subject()).orElse(null);
-            Order lostOrder = lost.get(message.number());
+            // An earlier one of these messages may have brought a lost refund back.
+            Order lostOrder = AfterLoss.isUnknown(book, message) ? lost.get(message.number()) : null;
             long changeMicros = 0;
             if (message.kind() == Message.Kind.DEPOSITED) {
                 deposit(book, message, at.reserveMicros());
@@ -151,11 +152,16 @@ record Orders(Settings settings, Cash cash) {
         t.fixAmount(message.micros());
         t.address = message.sender();
         t.requestKey = book.qualified("message " + message.number());
-        if (new LostTransfers(cash, book).adoptDeposit(t)) {
+        Refunds refunds = new Refunds(cash, book);
+        if (!refunds.isLost(t) && new LostTransfers(cash, book).adoptDeposit(t)) {
             return;
         }
         if (cash.status(message.accountId()) == AccountStatus.CLOSED) {
-            refund(book, message, "names no open account: " + message.accountId());
+            refund(book, message, t, "names no open account: " + message.accountId());
+            return;
+        }
+        if (refunds.isLost(t)) {
+            reject(book, message, t, "was rejected before the venue lost data");
             return;
         }
         if (t.accountId == settings.accountId()) {
@@ -177,23 +183,19 @@ record Orders(Settings settings, Cash cash) {
         String reason = fits
                 ? "comes from no destination of the account"
                 : "exceeds the vault's room of " + Amounts.decimal(roomMicros);
-        long refundId = refund(book, message, reason).id;
+        reject(book, message, t, reason);
+    }
+
+    private void reject(Book book, Message message, Transfer t, String reason) {
+        long refundId = refund(book, message, t, reason).id;
         book.move(
                 book.add(t),
                 State.REJECTED,
                 "it " + reason + ", and goes back to its sender when the signers approve order " + refundId);
     }
 
-    private Transfer refund(Book book, Message deposit, String reason) {
-        return refund(book, deposit.sender(), deposit.micros(), "deposit " + deposit.number() + " " + reason);
-    }
-
-    /** With the large quorum, so that bouncing deposits can neither use up the daily limit nor pass unseen. */
-    Transfer refund(Book book, String address, long micros, String note) {
-        Transfer refund = new Transfer(Kind.REFUND, State.SENDING, 0);
-        refund.large = true;
-        refund.note = note;
-        return payment(book, refund, address, micros);
+    private Transfer refund(Book book, Message message, Transfer deposit, String reason) {
+        return new Refunds(cash, book).issue(deposit, "deposit " + message.number() + " " + reason);
     }
 
     private void executed(Book book, Transfer t) {

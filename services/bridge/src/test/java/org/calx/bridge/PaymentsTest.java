@@ -228,16 +228,63 @@ class PaymentsTest extends BridgeTestBase {
         assertThat(world.gain(ALICE)).isEqualTo(500);
     }
 
-    /** The bridge has no node until its next start. */
+    @Test
+    void aLostCreditCannotBeDismissedBeforeItsChainIsRead() throws IOException {
+        loseCredit();
+        assertThatThrownBy(() -> decide(itemIds().getFirst(), "dismiss")).hasMessageContaining("read its chains");
+
+        world.restart();
+        world.settle();
+        decide(itemIds().getFirst(), "dismiss");
+        world.settle();
+        assertThat(itemIds()).isEmpty();
+        assertThat(world.gain(ALICE)).isEqualTo(500);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {100, 3_001})
+    void theRequestOfALostWithdrawalStartsNoSecondOne(long dollars) throws IOException {
+        fillVault();
+        world.call(
+                ALICE,
+                "bridge.add_destination",
+                "destination",
+                world.bob.wallet().address());
+        backUp();
+        world.work();
+        Object[] request = {"request_id", "r", "address", world.bob.wallet().address(), "amount", dollars};
+        JsonNode id = world.call(ALICE, "bridge.withdraw", request).get("transfer_id");
+        world.work();
+        world.settle();
+        boolean isPaid = world.gain(world.bob) > 0;
+        turnBack();
+        world.settle();
+
+        if (isPaid) {
+            assertThat(world.call(ALICE, "bridge.withdraw", request).get("transfer_id"))
+                    .isEqualTo(id);
+        } else {
+            assertThatThrownBy(() -> world.call(ALICE, "bridge.withdraw", request))
+                    .hasMessageContaining("transfer " + id);
+        }
+        world.settle();
+        assertThat(world.gain(ALICE)).isEqualTo(-dollars);
+    }
+
     private void reverseLostCreditBeforeTheChainIsRead() throws IOException {
+        loseCredit();
+        decide(itemIds().getFirst(), "reverse");
+        world.settle();
+    }
+
+    /** The bridge has no node until its next start. */
+    private void loseCredit() throws IOException {
         backUp();
         world.deposit(world.alice, ALICE, 500);
         world.finalise();
         world.nodes = List.of();
         turnBack();
         world.work();
-        decide(itemIds().getFirst(), "reverse");
-        world.settle();
         world.nodes = List.of(world.chain);
     }
 

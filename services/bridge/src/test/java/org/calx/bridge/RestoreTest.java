@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.calx.bridge.api.Shapes.UnsignedOrder;
 import org.calx.bridge.chain.Abi;
 import org.calx.bridge.chain.Node;
 import org.calx.bridge.chain.Order;
@@ -28,6 +29,8 @@ import org.calx.service.method.ApiJson;
 import org.calx.service.store.Store;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.crypto.Hash;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
@@ -173,6 +176,58 @@ class RestoreTest extends BridgeTestBase {
         assertThat(health()).isEqualTo("running");
         assertThat(Cosigner.unsigned(world.as(0))).isEmpty();
         assertThat(world.gain(world.alice)).isZero();
+    }
+
+    @Test
+    void aRefundThatOnlyItsChainRemembersIsNotSentAgain() {
+        world.nodes = List.of();
+        world.restart();
+        world.deposit(world.alice, 999, 70);
+        execute(new Order(
+                Action.WITHDRAW, 100, world.alice.wallet().address(), "0x0", 70 * DOLLAR, 0, world.nowS + 3_600, ""));
+        world.nodes = List.of(world.chain);
+        restore();
+
+        assertThat(health()).isEqualTo("running");
+        assertThat(Cosigner.unsigned(world.as(0))).isEmpty();
+    }
+
+    /** The portal executes each order once, so the signatures from the lost time can pay no second refund. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLostRefundThatIsNotMinedKeepsItsOrder(boolean isDepositLost) throws IOException {
+        world.done(world.operator.recordLoss(GapKind.RESTORE, 1));
+        world.work();
+        int newcomer = world.books.venue().lastSkippedAccountId() + 1;
+        world.done(world.operator.openAccount(newcomer, "newcomer"));
+        world.deposit(world.alice, newcomer, 70);
+        if (!isDepositLost) {
+            world.settle();
+        }
+        world.stop();
+        Files.copy(folder.resolve("bridge.db"), folder.resolve("backup.db"));
+        world.restart();
+        world.settle();
+        long item = world.call(0, "bridge.get_open_items").at("/0/item_id").asLong();
+        world.call(0, "bridge.decide_open_item", "item_id", item, "decision", "reverse");
+        world.deposit(world.alice, 999, 70);
+        world.settle();
+        List<Order> refunds = unsignedOrders();
+        world.pass(Duration.ofMinutes(1));
+        world.stop();
+        Files.copy(folder.resolve("backup.db"), folder.resolve("bridge.db"), StandardCopyOption.REPLACE_EXISTING);
+        restore();
+
+        assertThat(unsignedOrders()).hasSize(2).isEqualTo(refunds);
+        assertThat(world.call(0, "bridge.get_open_items")).isEmpty();
+        refunds.forEach(this::execute);
+        assertThat(health()).isEqualTo("running");
+        assertThat(unsignedOrders()).isEmpty();
+        assertThat(world.gain(world.alice)).isZero();
+    }
+
+    private List<Order> unsignedOrders() {
+        return Cosigner.unsigned(world.as(0)).stream().map(UnsignedOrder::order).toList();
     }
 
     @Test

@@ -10,8 +10,8 @@ import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.LostNote;
 
 /**
- * A restore undoes the sales of rent that came after its backup. The investor has its price back, so the rent that it had collected
- * belongs to the provider again. Needs a transaction.
+ * Finds the rent that investors have collected under sales which the store has lost. Unless the finance service reports such a sale
+ * again, that rent belongs to the provider. Needs a transaction.
  */
 public record LostRentSales(Grid grid) {
     /** Seller, sale, investor, amount, and who would have been paid without the sale. */

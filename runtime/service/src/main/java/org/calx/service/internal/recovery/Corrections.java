@@ -89,8 +89,10 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
         item.moves.clear();
         item.graceNs = host.logNs() + GRACE_NS;
         new OpenItems(sql).save(item);
-        hooks.book(sql, item.key(), moves).forEach(hold -> balances(item)
-                .add(hold.cash().withMicros(-hold.cash().micros())));
+        hooks.book(sql, item.key(), moves).forEach(own -> {
+            balances(item).add(own.cash().withMicros(-own.cash().micros()));
+            new OtherPayees(sql, item).onCounted(own.cash());
+        });
         host.releaseWaiting(sql);
     }
 

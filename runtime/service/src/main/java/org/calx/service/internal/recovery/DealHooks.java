@@ -55,7 +55,10 @@ public interface DealHooks {
         return Optional.empty();
     }
 
-    /** Gives an archived payment the payee that it has now, if the restore has undone the deal that sent it to another. */
+    /** Throws an {@code ApiException} while the service needs an item's payments in order not to repeat them. */
+    default void checkDismissal(Transaction sql, OpenItem item) {}
+
+    /** Gives a lost payment the payee that it has now, if the store has also lost the deal that sent it to another. */
     default UnaryOperator<CashCommand> redirection(List<LostNote> notes) {
         return UnaryOperator.identity();
     }

@@ -1,5 +1,6 @@
 package org.calx.service.internal.recovery;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,10 @@ public final class OpenItem {
 
     /** The payments that the service has yet to book, oldest first. */
     public List<LostMove> moves = new ArrayList<>();
+
+    /** Those that the service may repeat to another payee. */
+    @JsonProperty
+    List<OtherPayees.Choice> payeeChoices = new ArrayList<>();
 
     /** The log time before which no correction is sent. */
     public long retryNs;

@@ -45,6 +45,29 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
             }
         }
         deals.forEach((key, moves) -> open(sql, key, moves));
+        notes.stream()
+                .filter(note -> LostMove.NOTE.equals(note.word(0)))
+                .forEach(note -> addOtherPayee(sql, noted(note), redirection));
+    }
+
+    private static LostMove.Noted noted(LostNote note) {
+        return ApiJson.MAPPER.readValue(note.rest(1), LostMove.Noted.class);
+    }
+
+    private void addOtherPayee(Transaction sql, LostMove.Noted noted, UnaryOperator<CashCommand> redirection) {
+        CashCommand sold = noted.cash();
+        CashCommand unsold = redirection.apply(sold);
+        if (sold.equals(unsold) || sold.isRelease() || unsold.isRelease() || noted.witness() == Witness.STORE) {
+            return;
+        }
+        OpenItems items = new OpenItems(sql);
+        items.find(Recovery.PAYMENTS, keyOf(sql, sold)).ifPresent(item -> {
+            item.payeeChoices.add(
+                    noted.witness() == Witness.LOG
+                            ? new OtherPayees.Choice(sold, unsold.toAccountId())
+                            : new OtherPayees.Choice(unsold, sold.toAccountId()));
+            items.save(item);
+        });
     }
 
     /** Such a deal may have spent the cash of its payer's other deals, and only its item can hold that again. */
@@ -59,7 +82,7 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
             Map<Long, LostNote> purposes,
             UnaryOperator<CashCommand> redirection,
             Map<String, List<LostMove>> deals) {
-        LostMove.Noted noted = ApiJson.MAPPER.readValue(note.rest(1), LostMove.Noted.class);
+        LostMove.Noted noted = noted(note);
         CashCommand cash = noted.witness() == Witness.ARCHIVE ? redirection.apply(noted.cash()) : noted.cash();
         Optional<LostNote> named = Optional.ofNullable(purposes.get(cash.reference()));
         String key = named.map(found -> found.rest(4)).orElseGet(() -> keyOf(sql, cash));
@@ -161,6 +184,7 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
         if (decision.decision() != ItemDecision.DISMISS) {
             return Optional.empty();
         }
+        hooks.checkDismissal(sql, item);
         item.moves.clear();
         new DealBalances(sql, item.key()).letPaymentsStand();
         host.releaseWaiting(sql);

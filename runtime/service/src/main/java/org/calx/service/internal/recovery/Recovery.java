@@ -269,6 +269,7 @@ public final class Recovery {
     /** For the runtime: what is left of a command after the part that has moved already; empty if it stays as it is. */
     public Optional<CashCommand> setOff(Transaction sql, Set<String> frozen, String tag, CashCommand cash) {
         List<String> keys = keys(sql, cash).toList();
+        new OpenItems(sql).find(PAYMENTS, keys.getFirst()).ifPresent(item -> new OtherPayees(sql, item).cover(cash));
         Optional<CashCommand> rest = keys.stream()
                 .filter(key -> !frozen.contains(key))
                 .flatMap(key -> new DealBalances(sql, key).setOff(tag, cash).stream())
