@@ -86,10 +86,10 @@ record DealCheck(World world, Activity activity, Differences differences) implem
         BigDecimal moved = sum(lines(customer, "grid").filter(RENT), "amount")
                 .add(sum(byCard.stream(), "amount"))
                 .add(sum(byCard.stream(), "held"));
-        // Each line of an invoice is rounded to cents.
+        // Each line of an invoice is rounded to cents, and one that rounds to nothing is left out.
         BigDecimal rounding = BigDecimal.valueOf(
                 invoices.stream()
-                        .mapToInt(invoice -> invoice.get("lines").size())
+                        .mapToInt(invoice -> Math.max(1, invoice.get("lines").size()))
                         .sum(),
                 2);
         differences.compare(
