@@ -140,6 +140,7 @@ record DealCheck(World world, Activity activity, Differences differences) implem
     private Stream<JsonNode> financeLines(Customer customer) {
         return lines(customer, "finance")
                 .filter(where("purpose", "currency_exchange", "fx_quote", "fx_deal")
+                        .or(where("subject", "currency_quote", "currency_deal"))
                         .negate());
     }
 
