@@ -285,7 +285,7 @@ class Story:
         step(f"on the links {found[0] or 'nothing'}, inside the tunnel {found[1]}, behind the proxy {found[2]}")
         assert found == [set(), {"order"}, {"order", "password"}]
         for packets in (f"host {address(3)} and tcp port 443", f"host {address(3)} and host {address(2)} and udp"):
-            assert run("tcpdump", "-n", "-c", 1, "-r", links, packets), f"the capture lacks {packets}"
+            assert run("tcpdump", "-Z", "root", "-n", "-c", 1, "-r", links, packets), f"the capture lacks {packets}"
 
     def bill(self) -> None:
         """The job of the last release ends, and every second is paid once."""
