@@ -93,6 +93,7 @@ class Desk:
         is_over_share = self._budget.exceeds_share(contract.symbol, client, len(parts), closes)
         if is_over_share or not self._budget.try_spend(contract.symbol, len(parts), is_urgent=request["ioc"] or closes):
             # Without the prefix "not sent", for which the broker would also hold back the orders that close.
+            # The broker knows a used-up share by these first words (Child.hasUsedItsShare).
             budget = "your share of the day's cancels" if is_over_share else "the day's budget of cancels"
             reason = f"{budget} in {contract.symbol} is used up; it is renewed at 20:00 in Shanghai"
             self._output.send("order", ref=request["ref"], state=REJECTED, filled=0, reason=reason)

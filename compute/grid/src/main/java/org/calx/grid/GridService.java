@@ -303,6 +303,7 @@ final class GridService implements AccountFacts.DefersGains, MoneyFacts.HasMoney
         defaulters.doWork();
         auctions.doWork();
         jobs.endOverdue();
+        instanceWatch.resumeAfterOutage();
         services.doWork();
         tasks.queue().doWork();
         tunnels.doWork();

@@ -77,9 +77,11 @@ record TransferMethods(GridService service, ServiceMethods<Grid> methods) {
         if (lease.resale != null
                 || !lease.offers.isEmpty()
                 || lease.pendingEndS > 0
-                || !lease.jobs.isEmpty()
-                || LeaseUse.drawnUnitS(lease, grid.nowS(), grid.nowS() + 1) > 0) {
+                || !lease.jobs.isEmpty()) {
             throw WRONG_STATE.because("lease " + lease.id + " has jobs, is offered for resale or is being extended");
+        }
+        if (LeaseUse.drawnUnitS(lease, grid.nowS(), grid.nowS() + 1) > 0) {
+            throw WRONG_STATE.because("lease " + lease.id + " pays for a running workload; stop that first");
         }
         if (grid.cardCredit.hasPaidFor(lease)) {
             throw WRONG_STATE.because("lease " + lease.id + " was paid by card, and cannot be transferred");

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Card money buys compute and nothing else. Alice has no cash, and 200 of card credit. */
@@ -185,6 +187,21 @@ class CardRentalsTest {
 
         assertThatThrownBy(() -> market.call(ALICE, "run_batch", request, Object.class))
                 .hasMessageContaining("that its machines would hold");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.10, true, 78.72", "9.00, false, 211.20"})
+    void creditMustPayForEveryJobOfAnArrayWithADeadline(String secondPrice, boolean isRelated, String held) {
+        market.cluster(Market.RIVAL, 1, secondPrice, 0);
+        if (isRelated) {
+            List.of(ALICE, Market.RIVAL).forEach(account -> market.unlisted("set_group", new SetGroup(account, "family")));
+        }
+        // Each provider has room for one fallback of 19.2 GPU-hours.
+        String file = "resources: {model: H100, gpus: 8, hours: 2}\ncommand: train\ndeadline: 3h\narray: 2";
+        var request = Map.of("request_id", "job", "max_total", 1_000, "file", file);
+
+        assertThatThrownBy(() -> market.call(ALICE, "run_batch", request, Object.class))
+                .hasMessageContaining("lacks the " + held);
     }
 
     @Test

@@ -292,6 +292,18 @@ class JobDeadlinesTest extends MarketTestBase {
                 .isEqualByComparingTo(market.gain(ALICE).negate());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2027-01-16T03:00+0800", "2027-01-16 03:00:00 +0800", "2027-01-15T15:30-0330"})
+    void anOffsetNeedsNoColon(String deadline) {
+        assertThat(quote(FILE.replace("7h", deadline)).notes().getLast()).contains("2027-01-15T19:00:00Z");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "''"})
+    void anEmptyDeadlineIsRejected(String deadline) {
+        assertThatThrownBy(() -> quote(FILE.replace("7h", deadline))).hasMessageContaining("line 4: deadline must be");
+    }
+
     @Test
     void aQuoteSaysWhatCannotBeDone() {
         Map.of(

@@ -85,7 +85,7 @@ class OwnHoursTest extends OwnHoursTestBase {
                         BOB,
                         "reference",
                         "a gift"))
-                .hasMessageContaining("has jobs");
+                .hasMessageContaining("pays for a running workload; stop that first");
         passUndisturbed(jobId, 2 * HOUR);
     }
 
@@ -207,6 +207,26 @@ class OwnHoursTest extends OwnHoursTestBase {
         passSeconds();
 
         passUndisturbed(jobId, 5 * HOUR);
+    }
+
+    @Test
+    void aJobThatCouldNotReplaceReleasedHoursGoesOnOnceItRenews() {
+        LeaseView first = rent(4, 0, 2);
+        LeaseView next = rent(4, 2, 4);
+        long jobId = run(4, "hours", 6);
+        passSeconds();
+        long leaseId = call("get_job", "job_id", jobId).at("/job/lease_id").asLong();
+        market.allow(ALICE, 0);
+        call("release", "lease_id", next.leaseId());
+        passSeconds();
+        market.allow(ALICE, 1_000);
+        host.pass(HOUR + HOUR / 2);
+        assertThat(market.lease(ALICE, leaseId).endS()).isEqualTo(first.endS());
+        assertThat(host.notices()).contains("cannot_renew");
+
+        call("set_renewal", "lease_id", leaseId, "budget", 100);
+
+        passUndisturbed(jobId, 3 * HOUR);
     }
 
     @Test

@@ -148,6 +148,22 @@ class ReconnectingAgentsTest extends OwnHoursTestBase {
         assertThat(state(jobId)).isEqualTo(state);
     }
 
+    @ParameterizedTest
+    @CsvSource({"3000, true", "3580, false", "4000, false"})
+    void anInstanceKeepsItsNodeAndDiskIfTheGatewaysWereDownAtItsRenewal(long downS, boolean isSameRun) {
+        long jobId = create("gpus", 8, "keep_days", 1).jobId().orElseThrow();
+        long diskLeaseId = box().diskLeaseId();
+        var rivalJob = pairs("request_id", "r", "file", JOB, "hours", 6, "may_wait", true);
+        market.call(Market.BOB, "run_batch", rivalJob, JsonNode.class);
+        stopGatewaysFor(downS);
+
+        passWith(host, 800);
+
+        assertThat(box().state()).isEqualTo(InstanceState.RUNNING);
+        assertThat(box().diskLeaseId()).isEqualTo(diskLeaseId);
+        assertThat(box().jobId().orElseThrow() == jobId).isEqualTo(isSameRun);
+    }
+
     @Test
     void aDiskThatWasNeverReportedOutlastsALongOutage() {
         call("start_instance", "name", "box", "request_id", "a", "image", "a/b", "model", "H100", "keep_days", 1);

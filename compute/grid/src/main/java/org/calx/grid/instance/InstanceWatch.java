@@ -17,6 +17,7 @@ import org.calx.grid.internal.DiskRent;
 import org.calx.grid.internal.DiskState;
 import org.calx.grid.internal.FailedStarts;
 import org.calx.grid.internal.LeaseUse;
+import org.calx.grid.internal.Reconnects;
 import org.calx.grid.internal.UnclaimedItem;
 import org.calx.grid.internal.WorkloadStates;
 import org.calx.grid.market.InstanceRentals;
@@ -62,6 +63,15 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                 due.forEach(Runnable::run);
                 return null;
             });
+        }
+    }
+
+    /** Call it before jobs and replicas are placed, so that an instance that an outage has stopped gets its node back before them. */
+    public void resumeAfterOutage() {
+        if (new Reconnects(grid).areAwaited()) {
+            // An instance whose lease has just ended takes one step to wait, and another to start.
+            doWork();
+            doWork();
         }
     }
 

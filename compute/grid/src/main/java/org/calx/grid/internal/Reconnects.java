@@ -25,7 +25,8 @@ public record Reconnects(Grid grid) {
         return job.timeLimitS > 0 && grid.nowS() - job.startedS >= job.timeLimitS && !areAwaited();
     }
 
-    private boolean areAwaited() {
+    /** Whether an outage lasts, or has only just ended. */
+    public boolean areAwaited() {
         long nowS = grid.realS();
         return grid.runtime.gaps().outages().real().outages().stream()
                 .anyMatch(outage -> outage.fromS() <= nowS && nowS < outage.toS() + RECONNECT_S);

@@ -92,9 +92,9 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
     void reserve(List<Job> added, Wish wish, BigDecimal maxTotal) {
         Job first = added.getFirst();
         first.wish = wish;
-        BigDecimal held = rentals.held(first).multiply(BigDecimal.valueOf(added.size()));
-        requireMoney(first, held);
-        rentals.hours().checkBudget(first.accountId, Amounts.micros("total", held));
+        JobRentals.FallbackRent rent = rentals.fallbackRent(first, added.size());
+        requireMoney(first, Amounts.decimal(rent.heldMicros()), rent.cardCreditMicros());
+        rentals.hours().checkBudget(first.accountId, rent.heldMicros());
         for (Job job : added) {
             job.wish = wish;
             job.submittedS = grid.nowS();
@@ -170,7 +170,7 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
         try {
             grid.actor.set(job.accountId, job.userId);
             if (job.wish.leaseId() == 0) {
-                requireMoney(job, rentals.held(job));
+                requireMoney(job, rentals.held(job), rentals.cardCreditMicros(job));
             }
             // The id is longer than any of a caller's, and new after a rejected hold.
             Lease lease = lease(job, job.wish, Digests.hex("job " + job.id) + "." + job.retryS);
@@ -207,8 +207,8 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
     }
 
     /** A hold that the exchange would reject leaves a lease behind, so it is not asked for. */
-    private void requireMoney(Job job, BigDecimal total) {
-        if (rentals.cardCreditMicros(job) >= Amounts.micros("total", total)) {
+    private void requireMoney(Job job, BigDecimal total, long cardCreditMicros) {
+        if (cardCreditMicros >= Amounts.micros("total", total)) {
             return;
         }
         Account account = grid.accounts.get(job.accountId);

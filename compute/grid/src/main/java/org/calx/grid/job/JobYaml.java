@@ -70,11 +70,12 @@ final class JobYaml {
                 throw at(field.getKeyNode(), written + " appears twice");
             }
         }
-        // As a folder, ~ is the home folder.
+        // As a folder, ~ is the home folder. An empty deadline stays to be rejected, since its owner may rely on one.
         fields.entrySet()
                 .removeIf(field -> field.getValue() instanceof ScalarNode scalar
                         && (scalar.getValue().isEmpty()
-                                || isNull(scalar)
+                                ? !DeadlineSection.KEY.equals(field.getKey())
+                                : isNull(scalar)
                                         && !("folder".equals(field.getKey()) && "~".equals(scalar.getValue()))));
         return fields;
     }

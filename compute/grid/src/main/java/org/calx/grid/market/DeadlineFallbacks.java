@@ -38,7 +38,7 @@ record DeadlineFallbacks(JobRentals rentals, Job job, Wish wish) {
     }
 
     /** Books each job's machines for a moment, so that the next finds what it would find. */
-    private JobChoices.Picked dearest(int jobs) {
+    List<JobChoices.Picked> pickAll(int jobs) {
         List<JobChoices.Picked> all = new ArrayList<>();
         try {
             while (all.size() < jobs) {
@@ -50,8 +50,7 @@ record DeadlineFallbacks(JobRentals rentals, Job job, Wish wish) {
                     placement.node.bookings.add(placement);
                 }
             }
-            return Collections.max(
-                    all, Comparator.comparingLong(each -> each.match().totalMicros()));
+            return all;
         } finally {
             all.forEach(
                     each -> each.match().placements().forEach(placement -> placement.node.bookings.remove(placement)));
@@ -59,7 +58,7 @@ record DeadlineFallbacks(JobRentals rentals, Job job, Wish wish) {
     }
 
     JobRentals.Picked quote(int jobs) {
-        JobChoices.Picked picked = dearest(jobs);
+        JobChoices.Picked picked = Collections.max(pickAll(jobs), Comparator.comparingLong(each -> each.match().totalMicros()));
         Match match = picked.match();
         Quote first = match.quote();
         long quotedS = DeadlineGuard.quotedS(job.deadline.workS);

@@ -100,6 +100,25 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
         return new DeadlineFallbacks(this, draft, draft.wish).quote(jobs);
     }
 
+    /** The rent that fallbacks would hold together, and the card credit that can pay every one of their providers. */
+    public record FallbackRent(long heldMicros, long cardCreditMicros) {}
+
+    /**
+     * The rent of the fallbacks of so many jobs with one deadline.
+     *
+     * @throws ApiException unless all can have one
+     */
+    public FallbackRent fallbackRent(Job draft, int jobs) {
+        long heldMicros = 0;
+        long creditMicros = Long.MAX_VALUE;
+        for (JobChoices.Picked picked : new DeadlineFallbacks(this, draft, draft.wish).pickAll(jobs)) {
+            Match match = picked.match();
+            heldMicros += match.heldMicros();
+            creditMicros = Math.min(creditMicros, grid.cardCredit.usableMicros(draft.accountId, match.cluster()));
+        }
+        return new FallbackRent(heldMicros, creditMicros);
+    }
+
     /** The card credit that can pay for the machines that a waiting job would get. */
     public long cardCreditMicros(Job job) {
         return grid.cardCredit.usableMicros(job.accountId) == 0

@@ -206,6 +206,8 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
                         && !lease.use.isInterrupted
                         && lease.use.lostEndS <= lease.endS
                         && !Fallbacks.isResumable(lease, nowS)
+                        // A try at its end comes too late, and would hide that it ends for want of its node.
+                        && (nowS < lease.endS || !lease.renewal.wasNodeDown)
                         && lease.endS - nowS <= LEAD_S
                         && nowS >= lease.renewal.retryS)
                 .toList();

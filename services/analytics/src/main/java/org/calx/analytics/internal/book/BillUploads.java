@@ -38,6 +38,7 @@ final class BillUploads implements DataHandler {
     private static final String REJECTION = "rejection";
 
     private final Path scratch;
+    private final Duration maxRead;
     private final Map<String, Ticket> tickets = new LinkedHashMap<>();
     private final Map<TrustLevel, Semaphore> readers = new EnumMap<>(TrustLevel.class);
 
@@ -45,7 +46,12 @@ final class BillUploads implements DataHandler {
 
     /** Keeps each file below a folder, while it is read. */
     BillUploads(Path scratch) {
+        this(scratch, MAX_READ);
+    }
+
+    BillUploads(Path scratch, Duration maxRead) {
         this.scratch = scratch;
+        this.maxRead = maxRead;
         for (TrustLevel level : TrustLevel.values()) {
             readers.put(level, new Semaphore(1, true));
         }
@@ -109,8 +115,10 @@ final class BillUploads implements DataHandler {
         try {
             Files.write(folder.resolve(BILL), bill);
             reader = command().directory(folder.toFile()).start();
-            boolean isDone = reader.waitFor(MAX_READ.toMillis(), TimeUnit.MILLISECONDS);
-            if (!isDone || reader.exitValue() != 0) {
+            if (!reader.waitFor(maxRead.toMillis(), TimeUnit.MILLISECONDS)) {
+                return Reply.of(413, "reading the file took too long; try again, or use calx hedge plan");
+            }
+            if (reader.exitValue() != 0) {
                 return Reply.of(413, "the file is damaged, or too large to read here; use calx hedge plan");
             }
             boolean isRejected = Files.exists(folder.resolve(REJECTION));

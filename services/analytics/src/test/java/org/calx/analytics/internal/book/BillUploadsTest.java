@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -102,6 +103,12 @@ class BillUploadsTest {
         Reply reply = upload(Arrays.copyOf(parquet(), 1_000));
         assertThat(reply.status()).isEqualTo(400);
         assertThat(text(reply)).contains("not a Parquet file");
+    }
+
+    @Test
+    void aReaderThatRunsOutOfTimeDoesNotBlameTheFile() throws IOException {
+        uploads = new BillUploads(scratch, Duration.ZERO);
+        assertThat(text(upload(parquet()))).contains("took too long", "try again");
     }
 
     @Test
