@@ -74,10 +74,7 @@ record TransferMethods(GridService service, ServiceMethods<Grid> methods) {
             throw WRONG_STATE.because(
                     "only a reserved or running lease can be transferred, once it is paid, and neither spot nor a job's own");
         }
-        if (lease.resale != null
-                || !lease.offers.isEmpty()
-                || lease.pendingEndS > 0
-                || !lease.jobs.isEmpty()) {
+        if (lease.resale != null || !lease.offers.isEmpty() || lease.pendingEndS > 0 || !lease.jobs.isEmpty()) {
             throw WRONG_STATE.because("lease " + lease.id + " has jobs, is offered for resale or is being extended");
         }
         if (LeaseUse.drawnUnitS(lease, grid.nowS(), grid.nowS() + 1) > 0) {

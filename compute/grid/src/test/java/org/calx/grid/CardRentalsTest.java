@@ -194,7 +194,8 @@ class CardRentalsTest {
     void creditMustPayForEveryJobOfAnArrayWithADeadline(String secondPrice, boolean isRelated, String held) {
         market.cluster(Market.RIVAL, 1, secondPrice, 0);
         if (isRelated) {
-            List.of(ALICE, Market.RIVAL).forEach(account -> market.unlisted("set_group", new SetGroup(account, "family")));
+            List.of(ALICE, Market.RIVAL)
+                    .forEach(account -> market.unlisted("set_group", new SetGroup(account, "family")));
         }
         // Each provider has room for one fallback of 19.2 GPU-hours.
         String file = "resources: {model: H100, gpus: 8, hours: 2}\ncommand: train\ndeadline: 3h\narray: 2";

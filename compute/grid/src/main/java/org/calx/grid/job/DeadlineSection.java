@@ -109,7 +109,9 @@ record DeadlineSection(Map<String, Node> fields, Map<String, Node> resources) {
         try {
             return text.matches("[\\d.]+ ?[smhd]")
                     ? nowS + JobSpec.seconds(node, KEY)
-                    : OffsetDateTime.parse(text.replaceFirst(" ", "T").replace(" ", "").replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
+                    : OffsetDateTime.parse(text.replaceFirst(" ", "T")
+                                    .replace(" ", "")
+                                    .replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
                             .toEpochSecond();
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(

@@ -58,7 +58,8 @@ record DeadlineFallbacks(JobRentals rentals, Job job, Wish wish) {
     }
 
     JobRentals.Picked quote(int jobs) {
-        JobChoices.Picked picked = Collections.max(pickAll(jobs), Comparator.comparingLong(each -> each.match().totalMicros()));
+        JobChoices.Picked picked = Collections.max(
+                pickAll(jobs), Comparator.comparingLong(each -> each.match().totalMicros()));
         Match match = picked.match();
         Quote first = match.quote();
         long quotedS = DeadlineGuard.quotedS(job.deadline.workS);
