@@ -318,7 +318,8 @@ class Story:
         agent = self.venues["north"].call("public/grid.get_info")["agent_id"]
         for customer in ("provider", "lender"):
             self.insist("north", customer, "calx.set_allowance", agent_id=agent, currency="USD", amount=DEPOSIT)
-        terms = {"model": "H100", "gpus": 1, "months": 2, "start_s": int(time.time()) + 10 * DAY_S}
+        start_s = self.once("contract start", lambda: int(time.time()) + 10 * DAY_S)
+        terms = {"model": "H100", "gpus": 1, "months": 2, "start_s": start_s}
         tender = self.insist("north", "lender", "grid.post_tender", request_id="tender", terms=terms)["tender_id"]
         answer = self.insist("north", "provider", "grid.answer_tender", tender_id=tender, price=2.5)["answers"][0]
         signed = self.insist("north", "lender", "grid.accept_answer", tender_id=tender, answer_id=answer["answer_id"])
