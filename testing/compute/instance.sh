@@ -13,6 +13,7 @@ shots=${1:+$(realpath "$1")}
 
 python=${PYTHON:-python3}
 front=$((port + 2)) relay=$((port + 3)) image=docker.io/pytorch/pytorch
+rival() { as_rival "$python" -m calx.compute "$@"; }
 say() { echo "$SECONDS s: $*"; }
 
 mkdir bin
@@ -45,6 +46,7 @@ up() { start venue "$root/calx" up venue && venue=${daemons[0]} && await curl -f
 up
 open_account seller
 seller_id=$CLIENT_ID seller_secret=$CLIENT_SECRET
+open_rival
 open_account buyer
 ssh-keygen -q -t ed25519 -N '' -f key
 start_provider --cores 2 --outbound --
@@ -81,26 +83,30 @@ say "it comes back with its disk after its container was lost"
 
 python-buyer stop box >/dev/null
 await holds public/grid.get_prices '.[0].available == 2'
-taken=$(python-buyer rent --model CPU --cores 2 --hours 0.1 --yes 2>/dev/null | jq .lease_id)
+taken=$(rival rent --model CPU --cores 2 --hours 0.5 --yes 2>/dev/null | jq .lease_id)
 if python-buyer start box --yes 2>run.log; then exit 1; fi
 grep -q 'has 0 CPU free' run.log
 java-buyer start box --files-only --yes >/dev/null 2>run.log
 python-buyer cp -i key box:answer fetched && [ "$(cat fetched)" = 42 ]
 python-buyer stop box >/dev/null
-python-buyer release "$taken" --yes >/dev/null 2>&1
+rival release "$taken" --yes >/dev/null 2>&1
 say "its files are in reach while its cores are taken"
 
 summary='private/get_account_summary?currency=USD'
-# Within the dispute window only release fees are billed, and they pay no commission.
-agree() {
-  billed=$(python-buyer bill | awk -F, 'NR > 1 { sum += $1 } END { printf "%.6f", sum }')
+# has_paid AMOUNT: the account's ledger lacks this, and what its leases hold.
+has_paid() {
   held=$(api private/grid.get_leases | jq '[.leases[].held] | add')
-  holds "$summary" "(1000 - .balance - $held - $billed | fabs) < 1e-7" && as_seller holds "$summary" "(.balance - 1000 - $billed | fabs) < 1e-7" &&
-    holds private/calx.get_holds "([.[].held] | add) - $held | fabs < 1e-7"
+  holds "$summary" "(1000 - .balance - $held - $1 | fabs) < 1e-7" && holds private/calx.get_holds "([.[].held] | add) - $held | fabs < 1e-7"
+}
+# Within the dispute window only the rival's release fee is billed, and it pays no commission.
+agree() {
+  billed=$(rival bill | awk -F, 'NR > 1 { sum += $1 } END { printf "%.6f", sum }')
+  as_seller holds "$summary" "(.balance - 1000 - $billed | fabs) < 1e-7 and $billed > 0" && as_rival has_paid "$billed" &&
+    holds private/grid.get_bill '.rows == []' && has_paid 0
 }
 await agree
 holds private/grid.get_costs '.accrued > 0' >/dev/null
-say "within the dispute window the bill and both ledgers have $billed, and $held is held"
+say "within the dispute window the bill and the ledgers have $billed, and $held is held"
 
 kill "$venue" && wait "$venue" || true
 up
@@ -129,7 +135,7 @@ priced() {
 await priced
 say "the disk is deleted; the usage is worth $owed micros, and the ledger holds $held until the dispute window ends"
 
-taken=$(python-buyer rent --model CPU --cores 2 --hours 0.1 --yes 2>/dev/null | jq .lease_id)
+taken=$(rival rent --model CPU --cores 2 --hours 0.5 --yes 2>/dev/null | jq .lease_id)
 if python-buyer start python --image "$image" --cores 1 --disk 1 --yes 2>run.log; then exit 1; fi
 grep -q 'no node has 1 CPU free.*--wait' run.log
 waiting=()
@@ -138,7 +144,7 @@ for language in java python; do
   waiting+=($!)
 done
 await holds private/grid.get_instances 'map(.state) == ["waiting", "waiting"]'
-python-buyer release "$taken" --yes >/dev/null 2>&1
+rival release "$taken" --yes >/dev/null 2>&1
 for pid in "${waiting[@]}"; do wait "$pid"; done
 holds private/grid.get_instances 'map(.state) == ["running", "running"]' >/dev/null
 say "first starts in a full market wait, and run once the cores are free"

@@ -57,6 +57,14 @@ open_account() {
   await api private/grid.get_spending
 }
 
+# Another customer, to take the machines. Hours that the buyer rented would run the buyer's workloads.
+open_rival() {
+  local CLIENT_ID CLIENT_SECRET account
+  open_account rival
+  rival_id=$CLIENT_ID rival_secret=$CLIENT_SECRET
+}
+as_rival() { CLIENT_ID=$rival_id CLIENT_SECRET=$rival_secret "$@"; }
+
 start_venue() {
   calx init venue --with compute --hours always --http "$port" --port $((port + 10)) >init.log
   [ -n "${is_unedited:-}" ] || sed -i 's/dispute-window = 6h/dispute-window = 0s, payment-interval = 1s/' venue/venue.conf

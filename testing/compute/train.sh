@@ -34,6 +34,7 @@ start s3 weed server -dir=s3 -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.telemetry=
   -s3.config=s3.json
 publish_image "$(realpath $cache/torch)"
 start_venue
+open_rival
 awk 'BEGIN { for (x = -3; x < 3; x += 0.02) print x, sin(x) }' >'sine wave+1.txt'
 await s3 copy 'sine wave+1.txt' :s3:bucket/data
 
@@ -69,14 +70,14 @@ read -r _ job _ _ lease < <(buyer run train.yaml --yes --detach "${keys[@]}")
 await_line "$job" "rank $((nodes - 1)) of $nodes starts at step 0"
 await_line "$job" 'step 100 '
 
-buyer rent "${everything[@]}" --hours 1 --yes >/dev/null
-firm=$(api private/grid.get_leases | jq '.leases[0].lease_id')
+as_rival buyer rent "${everything[@]}" --hours 1 --yes >/dev/null
+firm=$(as_rival api private/grid.get_leases | jq '.leases[0].lease_id')
 await holds "private/grid.get_job?job_id=$job" .outputs
 preempted=$(api "private/grid.get_lease?lease_id=$lease" | jq '.notes[] | select(.text | startswith("preempted")) | .time_s')
 saved=$(logged "$job" 'saved after SIGTERM' | awk '{print $NF}')
 say "preempted, and saved at step $saved"
-[ "$(buyer ssh "$firm" -i key -- whoami)" = calx ]
-buyer release "$firm" --yes >/dev/null
+[ "$(as_rival buyer ssh "$firm" -i key -- whoami)" = calx ]
+as_rival buyer release "$firm" --yes >/dev/null
 await_line "$job" "rank $((nodes - 1)) of $nodes starts at step $saved"
 
 buyer ssh "$lease" -i key -- 'cat /proc/[0-9]*/cmdline 2>/dev/null | grep -c train.py; ls checkpoints' | grep -x model.pt
@@ -98,13 +99,18 @@ END
 s3 cat :s3:bucket/results/out/big | cmp - <(head -c 17M /dev/zero)
 say "outputs in S3 and a volume outlive their jobs"
 
-await holds private/grid.get_leases 'all(.leases[]; .state == "settled")'
-buyer bill >bill.csv
-billed=$(awk -F, 'NR > 1 { sum += $1 } END { printf "%.6f", sum }' bill.csv)
 summary='private/get_account_summary?currency=USD'
-await holds "$summary" "(1000 - .balance - $billed | fabs) < 1e-7 and $billed > 0"
-usage=$(awk -F, '$12 == "Usage" { sum += $1 } END { printf "%.6f", sum }' bill.csv)
-# The venue keeps 2.5 % of the usage, rounded down to a micro in each payment, of which there is at most one for each line of the bill.
+total() { awk -F, '{ sum += $1 } END { printf "%.6f", sum }'; }
+await_payment() {
+  await holds private/grid.get_leases 'all(.leases[]; .state == "settled")'
+  billed=$(buyer bill | tail -n +2 | tee -a bill.csv | total)
+  await holds "$summary" "(1000 - .balance - $billed | fabs) < 1e-7 and $billed > 0"
+}
+await_payment
+as_rival await_payment
+billed=$(total <bill.csv)
+usage=$(awk -F, '$12 == "Usage"' bill.csv | total)
+# The venue keeps 2.5 % of the usage, rounded down to a micro in each payment, of which there is at most one for each line of the bills.
 await as_seller holds "$summary" ".balance - 1000 - $billed + 0.025 * $usage | . > -1e-7 and . < $(wc -l <bill.csv) * 1e-6"
 if [ "$engine" = slurm ]; then
   # The grace time after a preemption is free.
@@ -113,4 +119,4 @@ if [ "$engine" = slurm ]; then
   holds "private/grid.get_lease?lease_id=$lease" ".used_s == $accounted" >/dev/null
   say "sacct and the bill have $accounted GPU-seconds"
 fi
-say "the bill and both ledgers have $billed"
+say "the bills and the ledgers have $billed"

@@ -44,6 +44,6 @@ class TrainingStoryTest {
                 List.of(Launcher.root().resolve("testing/compute/train.sh").toString(), engine, client), "");
 
         assertThat(result.status()).as("%s%s", result.text(), result.errors()).isZero();
-        assertThat(result.text()).contains("the weights load", "the bill and both ledgers");
+        assertThat(result.text()).contains("the weights load", "the bills and the ledgers");
     }
 }
