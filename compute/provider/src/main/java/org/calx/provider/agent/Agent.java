@@ -133,7 +133,7 @@ final class Agent implements AutoCloseable {
         isOutOfSync = !steps.attempt("get work", this::fetchPlan);
         nowS = venueS();
         steps.attempt("register nodes", () -> nodes.register(link, nowS));
-        boolean watched = steps.attempt("watch nodes", () -> nodes.watch(nowS));
+        boolean watched = steps.attempt("watch nodes", () -> nodes.watch(this::venueS));
         if (watched) {
             steps.attempt("report health", () -> nodes.report(link));
             steps.attempt("read the accounting", this::reconcile);

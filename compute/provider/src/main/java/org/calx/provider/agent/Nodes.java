@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
@@ -129,7 +130,8 @@ final class Nodes implements Meter.Power {
     }
 
     /** Asks the engine in every cycle while it holds leases, and the tools once in each heartbeat. */
-    void watch(long nowS) {
+    void watch(LongSupplier venueS) {
+        long nowS = venueS.getAsLong();
         for (Path request : Disk.list(resumeRequests)) {
             Disk.delete(request);
             engine.resume(request.getFileName().toString());
@@ -150,6 +152,8 @@ final class Nodes implements Meter.Power {
         }
         Map<String, Engine.Node> nodes = new HashMap<>();
         engine.nodes().forEach(node -> nodes.put(node.name(), node));
+        // A node can fail while the engine answers, and its time until then was delivered.
+        long answeredS = venueS.getAsLong();
         Map<String, NodeHealth> now = new TreeMap<>();
         journal.units()
                 .forEach((name, units) -> now.put(
@@ -160,7 +164,7 @@ final class Nodes implements Meter.Power {
                                         new Engine.Node(
                                                 name, 0, 0, 0, Engine.Availability.DOWN, "it has left the engine")),
                                 units,
-                                nowS)));
+                                answeredS)));
         health = now;
     }
 

@@ -3,12 +3,14 @@ package org.calx.provider.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Health.NodeHealth;
 import org.calx.grid.protocol.Health.NodeState;
@@ -184,10 +186,26 @@ class NodeHealthTest {
                 folder,
                 10);
 
-        nodes.watch(nowS);
+        nodes.watch(() -> nowS);
 
         assertThat(nodes.leaseFaults()).containsOnlyKeys(11L);
         assertThat(nodes.leaseFaults().get(11L)).contains("Xid 48");
         assertThat(journal.meter().isFailed(LocalEngine.NODE)).isFalse();
+    }
+
+    @Test
+    void aFailureIsDatedByTheEnginesAnswer() {
+        AtomicLong timeS = new AtomicLong(nowS);
+        Engine slow = (Engine)
+                Proxy.newProxyInstance(Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, (_, _, _) -> {
+                    timeS.addAndGet(3);
+                    return List.of(new Engine.Node("n1", 2, 16, 256_000, Engine.Availability.DOWN, "killed"));
+                });
+        Journal journal = new Journal();
+        journal.units().put("n1", new Journal.Units(2, true));
+
+        new Nodes(slow, new FolderProbe(folder), journal, folder, 10).watch(timeS::get);
+
+        assertThat(journal.meter().failuresS().get("n1")).containsExactly(nowS + 3);
     }
 }
