@@ -54,6 +54,7 @@ final class Agent implements AutoCloseable {
     private Work.Plan plan;
     private List<Syncing.Session> connections = List.of();
     private Map<Long, Syncing.Details> details = Map.of();
+    private List<Run> runs = List.of();
     private JsonNode saved;
     private long revision;
 
@@ -133,10 +134,14 @@ final class Agent implements AutoCloseable {
         isOutOfSync = !steps.attempt("get work", this::fetchPlan);
         nowS = venueS();
         steps.attempt("register nodes", () -> nodes.register(link, nowS));
+        // Runs are read before nodes, so that a job that has died with its node is not taken for its own failure.
+        boolean hasRuns = steps.attempt("read the accounting", this::readRuns);
         boolean watched = steps.attempt("watch nodes", () -> nodes.watch(this::venueS));
         if (watched) {
             steps.attempt("report health", () -> nodes.report(link));
-            steps.attempt("read the accounting", this::reconcile);
+        }
+        if (watched && hasRuns) {
+            steps.attempt("follow the plan", this::reconcile);
         }
         steps.attempt("save working folders", () -> folders.upload(nowS));
         if (nowS - usageS >= heartbeatS) {
@@ -156,7 +161,9 @@ final class Agent implements AutoCloseable {
         isOutOfSync = false;
         nowS = venueS();
         plan = new Work.Plan(List.of(), List.of());
-        steps.attempt("read the accounting", this::reconcile);
+        if (steps.attempt("read the accounting", this::readRuns)) {
+            steps.attempt("follow the plan", this::reconcile);
+        }
         steps.attempt("report usage", this::reportUsage);
         steps.attempt("save the journal", this::save);
     }
@@ -213,6 +220,11 @@ final class Agent implements AutoCloseable {
         return stamps.admit(link, offered, undelivered);
     }
 
+    private void readRuns() {
+        runs = engine.runs().stream().map(journal.clock()::venue).toList();
+        nodes.onRuns(runs);
+    }
+
     private void reconcile() {
         Map<Long, Assignment> wanted = (plan == null
                         ? List.copyOf(journal.leases().values())
@@ -220,7 +232,6 @@ final class Agent implements AutoCloseable {
                 .stream()
                         .filter(lease -> lease.startS() <= nowS && nowS < lease.endS())
                         .collect(Collectors.toMap(Assignment::leaseId, lease -> lease));
-        List<Run> runs = engine.runs().stream().map(journal.clock()::venue).toList();
         deliveries.meter(runs, nodes, nowS);
         Set<JobKey> ordered = (plan == null
                         ? runs.stream().map(Run::job)
@@ -236,10 +247,10 @@ final class Agent implements AutoCloseable {
                 steps.attempt("cancel " + run.job().name(), () -> engine.cancel(run.job()));
             }
         }
-        relay(runs);
+        relay();
         steps.attempt(
                 "save checkpoints", () -> outputs.checkpoint(plan == null ? List.of() : plan.jobs(), runs, details));
-        busy.addAll(collect(runs, wanted));
+        busy.addAll(new EndedRuns(engine, journal, outputs, nodes, steps, this::save).collect(runs, wanted.keySet()));
         sessions.follow(connections.stream()
                 .filter(session -> wanted.containsKey(session.leaseId())
                         && holdings.confirmed().contains(session.leaseId()))
@@ -248,7 +259,7 @@ final class Agent implements AutoCloseable {
         held.addAll(journal.leases().keySet());
         held.stream()
                 .filter(leaseId -> !wanted.containsKey(leaseId) && !busy.contains(leaseId))
-                .forEach(leaseId -> steps.attempt("release lease " + leaseId, () -> release(leaseId, runs)));
+                .forEach(leaseId -> steps.attempt("release lease " + leaseId, () -> release(leaseId)));
         journal.deliveries()
                 .keySet()
                 .removeIf(leaseId ->
@@ -267,40 +278,8 @@ final class Agent implements AutoCloseable {
         }
     }
 
-    /** Returns ended jobs' outputs, and deletes their archives. @return the leases whose working folders are still being packed */
-    private Set<Long> collect(List<Run> runs, Map<Long, Assignment> wanted) {
-        Set<Long> packing = new HashSet<>();
-        Set<String> occupied = new HashSet<>();
-        for (Run run : runs) {
-            String name = run.job().name();
-            Journal.Attempt attempt = journal.attempts().get(name);
-            if (run.hasEnded() && attempt != null && Boolean.TRUE.equals(attempt.hasFiles())) {
-                steps.attempt("pack the outputs of " + name, () -> {
-                    if (!attempt.hasOutputs() || outputs.pack(run.job())) {
-                        engine.clear(run.job());
-                        journal.attempts().put(name, attempt.cleared());
-                        save();
-                    }
-                });
-                if (journal.attempts().get(name).hasFiles()) {
-                    packing.add(run.job().leaseId());
-                    if (!wanted.containsKey(run.job().leaseId()) && outputs.hasFailed(run.job())) {
-                        attempt.slots().forEach(slot -> occupied.add(slot.node()));
-                    }
-                }
-            }
-        }
-        nodes.setOccupied(occupied);
-        outputs.packed()
-                .forEach(job -> steps.attempt("upload the outputs of " + job.name(), () -> outputs.upload(job)));
-        outputs.retain(journal.attempts().keySet().stream()
-                .flatMap(name -> JobKey.parse(name).stream())
-                .collect(Collectors.toSet()));
-        return packing;
-    }
-
     /** Also jobs that have left the plan: their last output often has the result. */
-    private void relay(List<Run> runs) {
+    private void relay() {
         Set<JobKey> known = new HashSet<>();
         for (Run run : runs) {
             Journal.Attempt attempt = journal.attempts().get(run.job().name());
@@ -330,7 +309,7 @@ final class Agent implements AutoCloseable {
         }
     }
 
-    private void release(long leaseId, List<Run> runs) {
+    private void release(long leaseId) {
         if (!folders.pack(leaseId, runs)) {
             return;
         }
@@ -350,7 +329,7 @@ final class Agent implements AutoCloseable {
     }
 
     /** Holds a lease and starts its jobs. @return why it does not work, or null */
-    private String serve(Assignment lease, List<Run> runs, String gpuFault) {
+    private String serve(Assignment lease, List<Run> own, String gpuFault) {
         try {
             if (!holdings.hold(lease, nowS, () -> deliveries.meter(lease, nodes, nowS))) {
                 return gpuFault;
@@ -362,16 +341,16 @@ final class Agent implements AutoCloseable {
             return gpuFault;
         }
         try {
-            if (deliveries.prove(lease, runs, nowS)) {
-                new Submissions(jobs, outputs, journal, details, this::save, nowS).submit(lease, plan.jobs(), runs);
+            if (deliveries.prove(lease, own, nowS)) {
+                new Submissions(jobs, outputs, journal, details, this::save, nowS).submit(lease, plan.jobs(), own);
             }
         } catch (ToolException e) {
-            if (runs.stream().anyMatch(run -> run.state() == Run.State.RUNNING)) {
+            if (own.stream().anyMatch(run -> run.state() == Run.State.RUNNING)) {
                 throw e;
             }
             deliveries.fail(lease, "the engine cannot start a job: " + e.getMessage(), nowS);
         }
-        return deliveries.stall(lease, runs, nowS).orElse(null);
+        return deliveries.stall(lease, own, nowS).orElse(null);
     }
 
     /** A slot without units gives access to a disk, which outlasts its node's GPUs. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
@@ -17,6 +18,8 @@ import org.calx.grid.protocol.Health.NodeState;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.Run;
 
 /** The agent's work on nodes: it registers them, watches them, drains the failed ones and reports their health. */
 final class Nodes implements Meter.Power {
@@ -33,6 +36,7 @@ final class Nodes implements Meter.Power {
     private Map<String, NodeHealth> health = Map.of();
     private List<String> voided = List.of();
     private Set<String> occupied = Set.of();
+    private Set<JobKey> failedJobs = Set.of();
     private final GradedGpus graded;
     private Map<String, String> changedGpus = Map.of();
     private final Map<String, Sizing.NodePlatform> platforms = new HashMap<>();
@@ -87,6 +91,16 @@ final class Nodes implements Meter.Power {
     void setOccupied(Set<String> names) {
         readS = names.equals(occupied) ? readS : 0;
         occupied = names;
+    }
+
+    /** Makes the next watch read the tools if a job has newly failed, since a GPU may be the cause. */
+    void onRuns(List<Run> runs) {
+        Set<JobKey> failed = runs.stream()
+                .filter(run -> run.state() == Run.State.EXITED && run.exitCode() != 0)
+                .map(Run::job)
+                .collect(Collectors.toSet());
+        readS = failedJobs.containsAll(failed) ? readS : 0;
+        failedJobs = failed;
     }
 
     /** Registers new nodes and renewed grades. */
