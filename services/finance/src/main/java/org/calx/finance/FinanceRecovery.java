@@ -102,6 +102,23 @@ final class FinanceRecovery implements DealHooks {
     }
 
     @Override
+    public Optional<String> sharedAsset(Transaction sql, String key) {
+        return service.within(
+                sql,
+                books -> find(books, key).flatMap(FinanceRecovery::securityId).map(String::valueOf));
+    }
+
+    private static Optional<Long> securityId(Document deal) {
+        return switch (deal) {
+            case Fund fund -> Optional.of(fund.securityId);
+            case Offer offer -> Optional.of(offer.securityId);
+            case UnitBid bid -> Optional.of(bid.securityId);
+            case UnitLoan loan -> Optional.of(loan.securityId);
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
     public Optional<String> obstacle(Transaction sql, String key, List<LostMove> moves) {
         boolean hasPaid = moves.stream()
                 .anyMatch(move -> !move.cash().isHold()
@@ -119,16 +136,23 @@ final class FinanceRecovery implements DealHooks {
             Stream.of(Purpose.values())
                     .filter(purpose -> purpose.name().equals(move.purpose()))
                     .findFirst()
-                    .ifPresent(purpose -> service.at(
-                            sql, move.timeNs(), books -> find(books, key).ifPresent(deal -> {
-                                if (!move.cash().isHold()) {
-                                    repeatPayment(books, deal, purpose, move);
-                                } else if (repeatHold(books, deal, purpose, move)) {
-                                    kept.add(move);
-                                }
-                            })));
+                    .ifPresent(purpose -> service.at(sql, move.timeNs(), books -> find(books, key)
+                            .ifPresent(deal -> repeat(books, deal, purpose, move, kept))));
         }
         return kept;
+    }
+
+    private void repeat(Books books, Document deal, Purpose purpose, LostMove move, List<LostMove> kept) {
+        Runnable request = () -> {
+            if (!move.cash().isHold()) {
+                repeatPayment(books, deal, purpose, move);
+            } else if (repeatHold(books, deal, purpose, move)) {
+                kept.add(move);
+            }
+        };
+        securityId(deal)
+                .filter(_ -> !(deal instanceof Fund))
+                .ifPresentOrElse(id -> new Funds(books).repeatTransfer(id, move.timeNs(), request), request);
     }
 
     /** An estate's own work finds what it owes, and holds it again. So does a fund's, if it now owes less than it paid. */

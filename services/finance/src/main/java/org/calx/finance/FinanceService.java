@@ -207,11 +207,9 @@ final class FinanceService implements NettedService {
                 && (entry.kind() == JournalKind.GAINS_HAIRCUT || entry.kind() == JournalKind.ASSESSMENT)
                 && entry.currency() == settings.currency()) {
             run(sql, books -> new Funds(books)
-                    .onHaircut(
-                            entry.debitAccountId(),
-                            entry.creditAccountId(),
-                            entry.amountMicros(),
-                            new UnitLoans(books)::owners));
+                    .onHaircut(entry.debitAccountId(), entry.creditAccountId(), entry.amountMicros()));
+            // It is shared before units can change hands.
+            isRoundPrompted = true;
         }
         if (event instanceof ExchangeEvent.CapacityCertified) {
             ledgerLink.onChange();
@@ -308,6 +306,7 @@ final class FinanceService implements NettedService {
         new Deadlines(books).advance(false);
         gridLink.ifPresent(link -> link.refresh(books));
         ledgerLink.advance(books);
+        new Funds(books).shareHaircuts(new UnitLoans(books)::owners);
         new Receivables(books).advance();
         new Servicing(books).advance();
         new Defaults(books).advance(leaseLink.isPresent());

@@ -65,6 +65,37 @@ class FundLossesTest extends UnitLoanTestBase {
         loseAndBook();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"sale", "bid", "loan"})
+    void lostUnitsChangeHandsBeforeTheyAreRedeemedEvenIfTheFundIsBookedFirst(String kind) throws IOException {
+        String terms = "'symbol': 'H100-2X', 'units': 1825, 'price': 25";
+        long sale = venue.act(LENDER, "offer_units", terms);
+        long bid = "bid".equals(kind) ? venue.act(CUSTOMER, "bid_units", terms) : 0;
+        backUp();
+        switch (kind) {
+            case "sale" -> venue.act(CUSTOMER, "buy_units", "'units': 1825, 'id': " + sale);
+            case "bid" -> venue.act(LENDER, "sell_units", "'units': 1825, 'id': " + bid);
+            default -> borrow(FUND, 1_825, "0");
+        }
+        venue.act(CUSTOMER, "redeem_units", "'symbol': 'H100-2X', 'units': 1825");
+        venue.act(LENDER, "create_units", "'symbol': 'H100-2X', 'amount': 100000");
+        day(250);
+        day(250);
+        redeem(7_300);
+        day(250);
+        day(250);
+        List<Object> before = state();
+
+        turnBack();
+        items().valueStream()
+                .filter(item -> item.path("deal").asString().startsWith("fund"))
+                .forEach(item ->
+                        operate("decide_open_item", "{'decision': 'book', 'item_id': " + item.get("item_id") + "}"));
+        venue.minute();
+        assertThat(items().toString()).contains("it waits for item");
+        book(before);
+    }
+
     @Test
     void aRejectedBuyInFreezesTheUnitsThatItBought() {
         sellShort();
@@ -82,12 +113,14 @@ class FundLossesTest extends UnitLoanTestBase {
     }
 
     /** The fund gains 200 x 730 x 0.50 = 73,000 from an account that has 63,000, and is the only winner. */
-    @Test
-    void aRepaidHaircutGoesToThoseWhoBoreItAndHaveLeft() {
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "haircut", "repayment"})
+    void aRepaidHaircutGoesToThoseWhoBoreItAndHaveLeft(String lostUpTo) throws IOException {
         // The auction of its machines keeps the default open.
         venue.enrol(1);
         borrow(FUND, 1_000, "0");
         long sale = venue.act(LENDER, "offer_units", "'symbol': 'H100-2X', 'units': 1825, 'price': 25");
+        backUp();
         venue.act(INVESTOR, "buy_units", "'id': " + sale + ", 'units': 1825");
         venue.order(BORROWER, Venue.FEBRUARY, Side.SELL, 250, 200);
         venue.order(Venue.MAKER, Venue.FEBRUARY, Side.BUY, 250, 200);
@@ -97,6 +130,10 @@ class FundLossesTest extends UnitLoanTestBase {
         venue.order(BORROWER, Venue.FEBRUARY, Side.BUY, 300, 200);
         venue.done(venue.operator.declareDefault(BORROWER, false));
         venue.done(venue.operator.closeDefault(BORROWER, Currency.USD, 0));
+        if ("haircut".equals(lostUpTo)) {
+            venue.minute();
+            loseAndBook();
+        }
         giveBack(1_000);
         redeem(5_475);
         venue.act(INVESTOR, "redeem_units", "'symbol': 'H100-2X', 'units': 1825");
@@ -106,6 +143,9 @@ class FundLossesTest extends UnitLoanTestBase {
 
         venue.done(venue.operator.deposit(BORROWER, Currency.USD, 8_000 * Currency.MICROS));
         day(300);
+        if ("repayment".equals(lostUpTo)) {
+            loseAndBook();
+        }
 
         assertThat(venue.cash(LENDER).subtract(lenders)).isEqualByComparingTo("6000");
         assertThat(venue.cash(INVESTOR).subtract(investors)).isEqualByComparingTo("2000");
@@ -124,6 +164,10 @@ class FundLossesTest extends UnitLoanTestBase {
     private void loseAndBook() throws IOException {
         List<Object> before = state();
         turnBack();
+        book(before);
+    }
+
+    private void book(List<Object> before) {
         decide("book");
         venue.minute();
         venue.minute();

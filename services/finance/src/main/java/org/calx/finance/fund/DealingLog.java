@@ -33,7 +33,9 @@ record DealingLog(Books books, Fund fund) {
         /** Account, units that pay for its trades, price. */
         CHARGE,
         /** Account, the final value of its deal, the manager's part of the dealing fee. */
-        RESULT
+        RESULT,
+        /** Account, defaulter, the account's share of a haircut; negative for a repayment. */
+        HAIRCUT
     }
 
     /** A NAV that the store has lost. */
@@ -92,6 +94,8 @@ record DealingLog(Books books, Fund fund) {
                 fund.log.nav = new Nav(note.id(DAY), note.number(FIRST), note.number(FIRST + 1));
                 fund.repeatNav(note.number(FIRST + 2), note.number(FIRST + 3));
                 fund.publish(note.id(DAY), note.number(FIRST), Double.parseDouble(note.word(FIRST + 4)));
+            } else if (stepOf(note) == Step.HAIRCUT) {
+                new Haircuts(books, fund).repeat(note.id(FIRST + 1), note.id(FIRST), note.number(FIRST + 2));
             } else if (stepOf(note) == Step.RESULT) {
                 repeatResult(note.id(FIRST), note.number(FIRST + 1), note.number(FIRST + 2));
             } else if ((stepOf(note) == Step.CHARGE || note.id(DAY) != settledDay || hasResult(note.id(FIRST)))

@@ -69,6 +69,14 @@ public final class Fund extends Document {
     @JsonProperty
     TreeMap<Integer, TreeMap<Integer, Long>> haircuts = new TreeMap<>();
 
+    /** The micros paid for defaults that are not in {@link #haircuts} yet, by defaulter. */
+    @JsonProperty
+    TreeMap<Integer, Long> unsharedPaid = new TreeMap<>();
+
+    /** The same for repayments. */
+    @JsonProperty
+    TreeMap<Integer, Long> unsharedRepaid = new TreeMap<>();
+
     @JsonProperty
     DealingLog.State log = new DealingLog.State();
 
@@ -133,6 +141,24 @@ public final class Fund extends Document {
 
     void owe(int account, long micros) {
         owed.merge(account, micros, Math::addExact);
+    }
+
+    /** A repayment is negative. */
+    void addUnshared(int defaulterId, long micros) {
+        (micros > 0 ? unsharedPaid : unsharedRepaid).merge(defaulterId, Math.abs(micros), Math::addExact);
+    }
+
+    /** Removes as much of such an amount as there is, and returns it with the same sign. */
+    long takeUnshared(int defaulterId, long micros) {
+        TreeMap<Integer, Long> unshared = micros > 0 ? unsharedPaid : unsharedRepaid;
+        long takenMicros = Math.min(Math.abs(micros), unshared.getOrDefault(defaulterId, 0L));
+        unshared.computeIfPresent(defaulterId, (_, leftMicros) -> leftMicros - takenMicros);
+        return Long.signum(micros) * takenMicros;
+    }
+
+    void clearUnshared() {
+        unsharedPaid.clear();
+        unsharedRepaid.clear();
     }
 
     /** A repayment is negative. */

@@ -50,17 +50,40 @@ public record Funds(Books books) {
         return fund.redemptionsMicros() + fund.feeOwedMicros;
     }
 
+    /** Repeats a lost request that may move a security's units, on the holdings of its log time. Internal: not a supported API. */
+    public void repeatTransfer(long securityId, long timeNs, Runnable request) {
+        books.open(Fund.class).stream()
+                .filter(fund -> fund.securityId == securityId)
+                .findFirst()
+                .ifPresentOrElse(
+                        fund -> {
+                            repeatDealing(fund, timeNs);
+                            new LostRedemptions(books).runUnlocked(fund, request);
+                        },
+                        request);
+    }
+
+    /** Takes a payment in the default waterfall, or its repayment, if a fund is a party. Internal: not a supported API. */
+    public void onHaircut(int payerId, int payeeId, long micros) {
+        for (Fund fund : books.open(Fund.class)) {
+            if (fund.accountId == payerId) {
+                fund.addUnshared(payeeId, micros);
+            } else if (fund.accountId == payeeId) {
+                fund.addUnshared(payerId, -micros);
+            }
+        }
+    }
+
     /**
-     * Books a payment in the default waterfall, or its repayment, if a fund is a party. Internal: not a supported API.
+     * Shares such payments among each fund's investors. Call it before {@link #advance}. Internal: not a supported API.
      *
      * @param owners gives a security's units by the account whose risk they are
      */
-    public void onHaircut(int payerId, int payeeId, long micros, Function<Security, Map<Integer, Long>> owners) {
-        for (Fund fund : books.open(Fund.class)) {
-            if (fund.accountId == payerId) {
-                new Haircuts(books, fund).onPaid(payeeId, micros, owners.apply(security(fund)));
-            } else if (fund.accountId == payeeId) {
-                new Haircuts(books, fund).onRepaid(payerId, micros);
+    public void shareHaircuts(Function<Security, Map<Integer, Long>> owners) {
+        for (Fund fund : books.unfrozen(Fund.class)) {
+            if (!fund.unsharedPaid.isEmpty() || !fund.unsharedRepaid.isEmpty()) {
+                repeatDealing(fund, Long.MAX_VALUE);
+                new Haircuts(books, fund).share(owners.apply(security(fund)));
             }
         }
     }

@@ -35,10 +35,21 @@ record LostRedemptions(Books books) {
         Fund.Order order = new Fund.Order(note.id(2), note.id(3), new Pot(), note.number(4));
         if (countEqual(fund, order) < note.number(5)
                 && books.venue.accounts().find(order.accountId()).isPresent()) {
-            Security security = books.get(Security.class, fund.securityId);
-            security.lock(order.accountId(), Math.clamp(security.free(order.accountId()), 0, order.units()));
+            lock(fund, order);
             fund.orders.add(order);
         }
+    }
+
+    /** Runs a lost transfer, which the orders that came after it must not block. */
+    void runUnlocked(Fund fund, Runnable transfer) {
+        books.get(Security.class, fund.securityId).locked.clear();
+        transfer.run();
+        fund.orders.forEach(order -> lock(fund, order));
+    }
+
+    private void lock(Fund fund, Fund.Order order) {
+        Security security = books.get(Security.class, fund.securityId);
+        security.lock(order.accountId(), Math.clamp(security.free(order.accountId()), 0, order.units()));
     }
 
     private static long countEqual(Fund fund, Fund.Order order) {

@@ -37,15 +37,17 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
     /** Takes the next step of each decided item. The outbox must be drained, so that no set-off is half done. */
     void advance() {
         List<OpenItem> open = new OpenItems(sql).open(Recovery.PAYMENTS);
+        BookingOrder order = new BookingOrder(open, key -> hooks.sharedAsset(sql, key));
         List<OpenItem> due = open.stream()
                 .filter(item -> item.state != ItemState.OPEN && item.retryNs <= host.logNs())
-                .filter(item -> !waits(item))
+                .filter(item -> !waits(item, order))
                 .toList();
         List<OpenItem> unbooked = due.stream()
                 .filter(item -> item.state == ItemState.BOOKING && !item.moves.isEmpty())
                 .toList();
         if (!unbooked.isEmpty()) {
-            unbooked.forEach(this::book);
+            unbooked.forEach(item -> book(item, order));
+            bookFollowers(open, order);
             return;
         }
         due.stream()
@@ -55,14 +57,28 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
         due.forEach(this::settle);
     }
 
+    /** Books what has waited only for the payments that were booked just now. */
+    private void bookFollowers(List<OpenItem> open, BookingOrder order) {
+        List<OpenItem> ready;
+        do {
+            ready = open.stream()
+                    .filter(item -> item.state == ItemState.BOOKING && !item.moves.isEmpty())
+                    .filter(item -> unlogged(item).isEmpty() && !waits(item, order))
+                    .toList();
+            ready.forEach(item -> book(item, order));
+        } while (!ready.isEmpty());
+    }
+
     /** Cash that the log lacks moves first, so that nobody spends it during the wait. */
-    private boolean waits(OpenItem item) {
+    private boolean waits(OpenItem item, BookingOrder order) {
         if (item.state != ItemState.BOOKING
                 || item.moves.isEmpty()
                 || unlogged(item).isPresent()) {
             return false;
         }
-        Optional<String> note = hooks.awaited(sql, item.key()).map(what -> "it waits for " + what);
+        Optional<String> note = hooks.awaited(sql, item.key())
+                .or(() -> order.earlier(item, item.moves.getFirst()).map(other -> "item " + other.id))
+                .map(what -> "it waits for " + what);
         if (note.isPresent() && !note.get().equals(item.note)) {
             item.note = note.get();
             new OpenItems(sql).save(item);
@@ -75,7 +91,7 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
     }
 
     /** First the log gets what it lacks, and then the store. */
-    private void book(OpenItem item) {
+    private void book(OpenItem item, BookingOrder order) {
         Optional<LostMove> unlogged = unlogged(item);
         if (unlogged.isPresent()) {
             send(
@@ -85,8 +101,10 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
                     unlogged.get().units());
             return;
         }
-        List<LostMove> moves = List.copyOf(item.moves);
-        item.moves.clear();
+        List<LostMove> moves = item.moves.stream()
+                .takeWhile(move -> order.earlier(item, move).isEmpty())
+                .toList();
+        item.moves.subList(0, moves.size()).clear();
         item.graceNs = host.logNs() + GRACE_NS;
         new OpenItems(sql).save(item);
         hooks.book(sql, item.key(), moves).forEach(own -> {

@@ -63,6 +63,14 @@ public interface DealHooks {
         return UnaryOperator.identity();
     }
 
+    /**
+     * Names what a deal passes between accounts, if other deals move that too. The payments of all such deals are booked in the order of
+     * time, so {@link #book} may get them in several parts.
+     */
+    default Optional<String> sharedAsset(Transaction sql, String key) {
+        return Optional.empty();
+    }
+
     /** What a decided booking must still wait for, such as a witness's report. The deal stays frozen meanwhile. */
     default Optional<String> awaited(Transaction sql, String key) {
         return Optional.empty();
