@@ -58,6 +58,7 @@ final class InstanceWatch implements Check {
         private JsonNode view;
         private long startedS;
         private boolean shouldRun;
+        private boolean endsWithOwnHours;
 
         @Override
         public String toString() {
@@ -68,6 +69,8 @@ final class InstanceWatch implements Check {
     private final Scene scene;
     private final Map<String, Box> boxes = new TreeMap<>();
 
+    private final Map<String, JsonNode> quotes = new TreeMap<>();
+
     InstanceWatch(Scene scene) {
         this.scene = scene;
     }
@@ -75,7 +78,9 @@ final class InstanceWatch implements Check {
     @Override
     public void onCall(Call call) {
         String name = call.params().path("name").asString("");
-        if (call.did(GRID + "start_instance")
+        if (call.did(GRID + "get_instance_quote")) {
+            quotes.put(name, call.result());
+        } else if (call.did(GRID + "start_instance")
                 && Program.parse(call.params().path("command").asString(""))
                         .name()
                         .equals(name)) {
@@ -83,6 +88,8 @@ final class InstanceWatch implements Check {
             box.owner = call.customer();
             box.program = Program.parse(call.params().get("command").asString());
             box.view = call.result();
+            box.endsWithOwnHours = quotes.containsKey(name)
+                    && !quotes.get(name).at("/own_hours/falls_back").asBoolean(true);
             box.startedS = call.time().getEpochSecond();
             box.shouldRun = !call.result().get("files_only").asBoolean();
         } else if (History.mayHaveWorked(call) && boxes.containsKey(name)) {
@@ -217,7 +224,9 @@ final class InstanceWatch implements Check {
         boolean canPayAnHour = !Money.exceeds(
                 Money.value(deal.view.price(), deal.view.usedS() + deal.view.gpus() * Draws.HOUR_S),
                 box.view.get("budget").decimalValue());
+        boolean isAsQuoted = box.endsWithOwnHours && message.contains("only on your own hours");
         if (canPayAnHour
+                && !isAsQuoted
                 && deal.view.tier() != Tier.SPOT
                 && STATED_LIMITS.stream().noneMatch(message::contains)) {
             cause(deal.view, message)
