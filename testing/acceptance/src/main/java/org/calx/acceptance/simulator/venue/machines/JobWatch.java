@@ -234,6 +234,11 @@ final class JobWatch implements Check {
                     .filter(next -> next.buyer == job.owner()
                             && next.view.startS() == lease.endS()
                             && !scene.isOfJob(next.view))
+                    // Hours that are rented once the job has ended come too late.
+                    .filter(next -> scene.history
+                            .calls("rent")
+                            .noneMatch(call -> call.result().path("lease_id").asLong(0) == next.id()
+                                    && call.time().getEpochSecond() >= endS))
                     .filter(next -> scene.history
                             .callsOn(next.id(), "transfer_lease")
                             .findAny()
