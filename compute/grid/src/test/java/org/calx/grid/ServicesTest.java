@@ -29,6 +29,7 @@ import org.calx.grid.api.internal.Serving.ServiceState;
 import org.calx.grid.api.internal.Serving.ServiceView;
 import org.calx.grid.api.internal.Serving.StartService;
 import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.JobState;
@@ -38,6 +39,8 @@ import org.calx.service.method.Caller;
 import org.calx.service.method.NoParams;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replicas behind one URL. The market runs on a virtual clock, and health checks on real connections. */
 class ServicesTest extends RelayTestBase {
@@ -193,6 +196,35 @@ class ServicesTest extends RelayTestBase {
         market.skip(3_600);
         assertThat(service().message().orElseThrow()).contains("has not started it");
         assertThat(nextProvider()).isEqualTo("cluster-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 180", "0, 3600"})
+    void anInterruptedReplicaThatDoesNotStartAgainIsReplacedElsewhere(int failedNodes, long waitS) {
+        SimulatedCluster first = market.clusters.getFirst();
+        market.cluster(Market.RIVAL, 1, "4.00", 0);
+        market.agents.sync(new Syncing.Sync(Digests.hex("cluster-2"), 0, List.of(), List.of(Syncing.PORTS)));
+        market.clusters.clear();
+        serve(FILE + PROBE, Optional.empty());
+        long job = ready(until("it is ready", service -> service.state() == ServiceState.READY))
+                .getFirst();
+
+        for (int node = 1; node <= failedNodes; node++) {
+            first.set("n" + node, NodeState.FAILED);
+        }
+        first.heartbeat();
+        report(job, 1, JobState.QUEUED, Optional.empty());
+        for (int part = 0; part < 9; part++) {
+            market.skip(waitS / 10);
+            assertThat(service().replicas())
+                    .singleElement()
+                    .returns(job, ReplicaView::jobId)
+                    .returns(ReplicaState.UNHEALTHY, ReplicaView::state);
+        }
+        market.skip(waitS / 5);
+
+        assertThat(service().message().orElseThrow()).contains("has not started again");
+        assertThat(nextProvider()).isEqualTo("cluster-2");
     }
 
     private String nextProvider() {

@@ -54,6 +54,7 @@ final class Replicas {
     private final Endpoints endpoints;
     private final ServiceBudgets budgets;
     private final Map<Long, ReplicaHealth> healthByJob = new HashMap<>();
+    private final Map<Long, Long> stoppedSByJob = new HashMap<>();
     private final Map<Long, Autoscaler> scalers = new HashMap<>();
 
     Replicas(TaskRunner tasks, Endpoints endpoints, ServiceBudgets budgets) {
@@ -80,6 +81,7 @@ final class Replicas {
             }
         }
         healthByJob.keySet().removeIf(jobId -> grid.jobs.get(jobId) == null);
+        stoppedSByJob.keySet().removeIf(jobId -> grid.jobs.get(jobId) == null);
         scalers.keySet().removeIf(id -> grid.deployments.get(id) == null);
     }
 
@@ -121,6 +123,15 @@ final class Replicas {
             return;
         }
         long nowS = grid.realS();
+        if (lease != null && job.hasRun && job.state != JobState.RUNNING) {
+            // No health check reaches it. A new attempt may have to pull its image on another node.
+            long stoppedS = stoppedSByJob.computeIfAbsent(job.id, _ -> nowS);
+            if (nowS - stoppedS >= (job.interruptedS > 0 ? replica.check.failureS() : MAX_START_S)) {
+                change(service, () -> fail(service, replica, "it was interrupted, and has not started again"));
+            }
+            return;
+        }
+        stoppedSByJob.remove(job.id);
         endpoints.target(job).ifPresent(target -> {
             ReplicaHealth health = healthByJob.compute(
                     job.id,
@@ -338,6 +349,7 @@ final class Replicas {
     boolean isReady(Replica replica) {
         Job job = grid.jobs.get(replica.jobId);
         return job != null
+                && job.state == JobState.RUNNING
                 && replica.drainingS == 0
                 && health(replica)
                         .filter(health -> health.attempt == job.attempt && health.isReady())
