@@ -97,6 +97,35 @@ class FundLossesTest extends UnitLoanTestBase {
     }
 
     @Test
+    void aLostSaleIsDeliveredIfItIsBookedAfterTheNextSettlement() throws IOException {
+        long sale = venue.act(LENDER, "offer_units", "'symbol': 'H100-2X', 'units': 1825, 'price': 25");
+        backUp();
+        venue.act(INVESTOR, "buy_units", "'units': 1825, 'id': " + sale);
+        turnBack();
+        day(250);
+
+        decideAll("book");
+
+        assertThat(units(INVESTOR)).isEqualTo(1_825);
+    }
+
+    @Test
+    void aLostSaleOfNewUnitsIsNotBlockedByTheirFormerReserve() throws IOException {
+        venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 50000");
+        FundsTest.settle(venue, 250);
+        venue.minute();
+        long bid = venue.act(CUSTOMER, "bid_units", "'symbol': 'H100-2X', 'units': 1000, 'price': 25");
+        rejects(INVESTOR, "sell_units", "'units': 1000, 'id': " + bid, "wait for the cost");
+        backUp();
+        open(250);
+        venue.quote(250, 0, 400);
+        venue.act(INVESTOR, "sell_units", "'units': 1000, 'id': " + bid);
+        day(250);
+
+        loseAndBook();
+    }
+
+    @Test
     void aRejectedBuyInFreezesTheUnitsThatItBought() {
         sellShort();
         rejects(CUSTOMER, "return_units", "'units': 1, 'id': " + id, "can return 0");

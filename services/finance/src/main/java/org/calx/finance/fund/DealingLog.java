@@ -112,6 +112,10 @@ record DealingLog(Books books, Fund fund) {
         return Step.valueOf(note.word(STEP));
     }
 
+    boolean hasLostHaircut() {
+        return fund.log.lost.stream().anyMatch(note -> stepOf(note) == Step.HAIRCUT);
+    }
+
     private boolean hasResult(int account) {
         return fund.log.lost.stream().anyMatch(note -> stepOf(note) == Step.RESULT && note.id(FIRST) == account);
     }

@@ -80,12 +80,22 @@ public record Funds(Books books) {
      * @param owners gives a security's units by the account whose risk they are
      */
     public void shareHaircuts(Function<Security, Map<Integer, Long>> owners) {
-        for (Fund fund : books.unfrozen(Fund.class)) {
-            if (!fund.unsharedPaid.isEmpty() || !fund.unsharedRepaid.isEmpty()) {
+        for (Fund fund : books.open(Fund.class)) {
+            if (fund.unsharedPaid.isEmpty() && fund.unsharedRepaid.isEmpty()) {
+                continue;
+            }
+            if (mayDeal(fund)) {
                 repeatDealing(fund, Long.MAX_VALUE);
+            }
+            if (!new DealingLog(books, fund).hasLostHaircut()) {
                 new Haircuts(books, fund).share(owners.apply(security(fund)));
             }
         }
+    }
+
+    /** A NAV would cancel the offer or bid of a lost sale, and redeem for the wrong holders. */
+    private boolean mayDeal(Fund fund) {
+        return !books.isFrozen(fund) && !new Units(books).hasFrozenSale(fund.securityId);
     }
 
     /** Stores the configured funds that are new. @throws UserError if one with investors is missing, or has another account */
@@ -126,7 +136,7 @@ public record Funds(Books books) {
     public List<OrderRequest> advance(ObjLongConsumer<Fund> beforeDealing) {
         List<OrderRequest> orders = new ArrayList<>();
         withholdUnpaidUnits();
-        for (Fund fund : books.unfrozen(Fund.class)) {
+        for (Fund fund : books.open(Fund.class).stream().filter(this::mayDeal).toList()) {
             repeatDealing(fund, Long.MAX_VALUE);
             dealing(fund)
                     .filter(_ -> !books.cash.awaitsAnswer(fund.accountId))

@@ -1,5 +1,6 @@
 package org.calx.finance.fund;
 
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.calx.finance.state.Books;
@@ -40,10 +41,14 @@ record LostRedemptions(Books books) {
         }
     }
 
-    /** Runs a lost transfer, which the orders that came after it must not block. */
+    /** Runs a lost transfer, which later orders must not block, nor a reserve that had ended by then. */
     void runUnlocked(Fund fund, Runnable transfer) {
-        books.get(Security.class, fund.securityId).locked.clear();
+        Security security = books.get(Security.class, fund.securityId);
+        Map<Integer, Long> reserved = Map.copyOf(security.reserved);
+        security.reserved.clear();
+        security.locked.clear();
         transfer.run();
+        security.reserved.putAll(reserved);
         fund.orders.forEach(order -> lock(fund, order));
     }
 

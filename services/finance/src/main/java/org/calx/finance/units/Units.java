@@ -76,6 +76,14 @@ public record Units(Books books) {
         new UnitBids(books).cancelAll(security);
     }
 
+    /** Whether a lost sale of a security may yet be booked. Internal: not a supported API. */
+    public boolean hasFrozenSale(long securityId) {
+        return books.open(Offer.class).stream()
+                        .anyMatch(offer -> offer.securityId == securityId && books.isFrozen(offer))
+                || books.open(UnitBid.class).stream()
+                        .anyMatch(bid -> bid.securityId == securityId && books.isFrozen(bid));
+    }
+
     /** Offers units to everyone. */
     public long offer(int seller, OfferUnits request) {
         Security security = named(request.symbol());
