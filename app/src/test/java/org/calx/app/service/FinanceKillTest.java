@@ -91,15 +91,18 @@ class FinanceKillTest {
                 setUp();
                 for (int kill = 0; kill < kills; kill++) {
                     admitBorrower(FIRST_BORROWER + kill);
-                    lend();
-                    List<Runnable> steps = List.of(this::lend, this::trade, this::passTime, this::passTime);
+                    lend(true);
+                    List<Runnable> steps =
+                            List.of(() -> lend(random.nextBoolean()), this::trade, this::passTime, this::passTime);
                     steps.get(random.nextInt(steps.size())).run();
                     passTime();
                     CompletableFuture<Void> killed = killSoon();
                     trade();
-                    lend();
+                    lend(false);
                     killed.join();
                 }
+                // With any seed, the last borrower must come to pay both a pool and a lender.
+                now = now.plus(Duration.ofDays(31));
                 passTime();
                 audit();
                 assertThat(starts).as("one start after each kill").isEqualTo(1 + kills);
@@ -147,7 +150,7 @@ class FinanceKillTest {
                 victim::kill, CompletableFuture.delayedExecutor(random.nextInt(600), TimeUnit.MILLISECONDS));
     }
 
-    private void lend() {
+    private void lend(boolean isPooled) {
         String terms =
                 "'terms': {'model': 'H100', 'gpus': 1, 'commitment': %d, 'rate': 0.1, 'months': %d, 'running_cost': 0, 'grace_days': 5, 'reserve_months': %d, 'covenants': []}"
                         .formatted(random.nextInt(1_000, 20_000), random.nextInt(2, 9), random.nextInt(2));
@@ -156,7 +159,7 @@ class FinanceKillTest {
         act(LENDER, "fund_loan", id).orElseThrow();
         String draw = id + ", 'amount': " + loan.at("/terms/commitment");
         venue.await("the draw", () -> act(borrower, "draw", draw).isPresent());
-        if (random.nextBoolean()) {
+        if (isPooled) {
             act(
                             LENDER,
                             "create_pool",
