@@ -235,8 +235,13 @@ class RandomHistoriesTest {
             assertThat(results.get(1)).as("seed %d", seed).isIn(List.of(), results.get(0), results.get(2));
 
             // From version 13 settled gains stay within reach, so even a whole settlement changes nothing.
+            // Only an assessment is limited by its payer's cash, which a settlement moves.
+            int assessPercent = offsets.subList(3, 6).stream()
+                            .anyMatch(offset -> hasContributorShortOfCash(history.substring(0, offset)))
+                    ? 0
+                    : 100;
             List<List<String>> newest = offsets.subList(3, 6).stream()
-                    .map(offset -> defaultsAt(ProtocolVersion.newest(), history.substring(0, offset)))
+                    .map(offset -> defaultsAt(ProtocolVersion.newest(), history.substring(0, offset), assessPercent))
                     .toList();
             assertThat(newest.get(1)).as("seed %d", seed).isIn(List.of(), newest.get(0));
             assertThat(newest.get(2)).as("seed %d", seed).isEqualTo(newest.get(0));
@@ -256,8 +261,27 @@ class RandomHistoriesTest {
                 .isNotEqualTo(defaultsAt(ProtocolVersion.THIN_VENUE, before));
     }
 
-    /** Gil loses 200 with 80, to one winner in each month. */
+    private static boolean hasContributorShortOfCash(String history) {
+        Worth worth = new Worth();
+        Played.once(withLoss(history))
+                .commands()
+                .forEach(command -> command.stream().skip(1).map(Event::parse).forEach(worth::apply));
+        return ACCOUNTS.stream().anyMatch(worth::lacksCashForAssessment) || worth.lacksCashForAssessment("fay");
+    }
+
     private static List<String> defaultsAt(ProtocolVersion version, String history) {
+        return defaultsAt(version, history, 100);
+    }
+
+    private static List<String> defaultsAt(ProtocolVersion version, String history, int assessPercent) {
+        return Played.once(
+                        version,
+                        withLoss(history) + "---\noperator: close-default gil USD assess " + assessPercent + "\n")
+                .fields("posted", "kind", "debit", "amount");
+    }
+
+    /** Gil loses 200 with 80, to one winner in each month. */
+    private static String withLoss(String history) {
         String loss = """
                 operator: account gil
                 operator: deposit gil 80 USD
@@ -273,7 +297,6 @@ class RandomHistoriesTest {
                 operator: tear-up gil APR
                 """;
         String closing = "operator: phase GPUS 2027-02-02 closed\n";
-        return Played.once(version, history.replace(closing, loss + closing) + "---\noperator: close-default gil USD\n")
-                .fields("posted", "kind", "debit", "amount");
+        return history.replace(closing, loss + closing);
     }
 }

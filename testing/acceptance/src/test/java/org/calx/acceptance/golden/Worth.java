@@ -92,6 +92,11 @@ final class Worth {
         return micros;
     }
 
+    /** Whether it has a contribution in dollars, and less cash than that. */
+    boolean lacksCashForAssessment(String account) {
+        return Math.max(0, of(account).getOrDefault("USD", 0L)) < of(account).getOrDefault("fund USD", 0L);
+    }
+
     long lots(String account, String instrument) {
         return of(account).getOrDefault("lots " + instrument, 0L);
     }
