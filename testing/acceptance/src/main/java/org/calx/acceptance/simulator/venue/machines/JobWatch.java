@@ -195,6 +195,13 @@ final class JobWatch implements Check {
                         .anyMatch(call -> deal.noted("of lease " + call.params().path("lease_id") + " "));
     }
 
+    private boolean wasRentedSince(Deal deal, long timeS) {
+        return scene.history
+                .calls("rent")
+                .anyMatch(call -> call.result().path("lease_id").asLong(0) == deal.id()
+                        && call.time().getEpochSecond() >= timeS);
+    }
+
     private void checkCutShort(Workload job, JobState state, JsonNode view, Execution last, Deal deal) {
         String message = view.path("message").asString("");
         LeaseView lease = deal.view;
@@ -234,11 +241,7 @@ final class JobWatch implements Check {
                     .filter(next -> next.buyer == job.owner()
                             && next.view.startS() == lease.endS()
                             && !scene.isOfJob(next.view))
-                    // Hours that are rented once the job has ended come too late.
-                    .filter(next -> scene.history
-                            .calls("rent")
-                            .noneMatch(call -> call.result().path("lease_id").asLong(0) == next.id()
-                                    && call.time().getEpochSecond() >= endS))
+                    .filter(next -> !wasRentedSince(next, endS))
                     .filter(next -> scene.history
                             .callsOn(next.id(), "transfer_lease")
                             .findAny()
