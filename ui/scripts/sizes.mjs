@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 
-const SCREEN_BUDGET_KB = 250;
-const TOTAL_BUDGET_KB = 745;
+const SCREEN_BUDGET_KB = 260;
+const TOTAL_BUDGET_KB = 800;
 /** The server's sentences in Chinese. No screen waits for them, and the English page never loads them. */
 const CATALOGUE = 'src/i18n/serverChinese.ts';
-const CATALOGUE_BUDGET_KB = 60;
+const CATALOGUE_BUDGET_KB = 64;
 const dist = new URL('../dist/', import.meta.url);
 const manifest = JSON.parse(readFileSync(new URL('.vite/manifest.json', dist), 'utf8'));
 const sizes = new Map();

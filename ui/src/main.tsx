@@ -4,16 +4,21 @@ import { startTranslations } from './i18n';
 import { takeKeyFromAddress } from './services/account/session';
 import { takeSignInFromAddress } from './services/account/signInLinks';
 import { shareSession } from './services/account/tabs';
+import { landOnTour } from './services/demo/landing';
+import { followDemoRoles, forgetDemoRoles } from './services/demo/roles';
 import { createExchange, exchangeUrl } from './services/exchange';
 import './styles/tokens.css';
 import './styles/base.css';
 
-takeKeyFromAddress();
+const isKeyLink = takeKeyFromAddress();
+if (isKeyLink) forgetDemoRoles();
 takeSignInFromAddress();
 window.addEventListener('hashchange', takeSignInFromAddress);
 await startTranslations();
 const exchange = createExchange(exchangeUrl(window.location));
 shareSession(exchange.session);
+landOnTour(exchange.venue.store, isKeyLink);
+followDemoRoles(exchange);
 const stopWaiting = exchange.services.subscribe(({ available }) => {
   if (!available?.identity) return;
   stopWaiting();

@@ -41,7 +41,15 @@ export const ticket = {
   linkBuy: 'with buy {{lots}} at {{price}}',
   linkSell: 'with sell {{lots}} at {{price}}',
   linkGone: 'with an order that is gone',
+  opening: {
+    waiting: 'Waiting for the opening',
+    waits: 'The market opens in a moment. Your order will be sent then.',
+    paused: 'The demo is paused before the opening. Press Resume, and your order will be sent when the market opens.',
+    cancel: 'Cancel',
+    notSent: 'The order that waited for the opening was not sent.',
+  },
   fate: {
+    awaitsOpening: 'The market opens in a moment. An order placed now waits for that.',
     fills: 'Fills now at {{price}}.',
     fillsAtSeveral: 'Fills now at {{price}} on average, at {{worst}} at worst.',
     restWaits: '{{lots}} lots are available at {{price}}; the remainder would rest in the book.',

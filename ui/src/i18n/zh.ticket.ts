@@ -43,7 +43,15 @@ export const ticket: Messages['ticket'] = {
   linkBuy: '关联买单 {{lots}} 手，{{price}}',
   linkSell: '关联卖单 {{lots}} 手，{{price}}',
   linkGone: '关联的委托已不存在',
+  opening: {
+    waiting: '等待开盘',
+    waits: '市场即将开盘，您的委托将在开盘时发出。',
+    paused: '演示在开盘前暂停了。请点击“继续”，您的委托将在开盘时发出。',
+    cancel: '取消',
+    notSent: '等待开盘的委托未发出。',
+  },
   fate: {
+    awaitsOpening: '市场即将开盘，现在下单会等到开盘时发出。',
     fills: '立即以 {{price}} 成交。',
     fillsAtSeveral: '立即成交，均价 {{price}}，最差 {{worst}}。',
     restWaits: '现有 {{lots}} 手，成交价 {{price}}，其余挂单等待。',

@@ -70,7 +70,7 @@ export function navigationOf(visitor: Visitor, open: string, askedPage?: string,
   const openPage = pages.find(({ isOpen }) => isOpen);
   return {
     inConsole,
-    main: inConsole ? consoles : sections.filter(isMain),
+    main: inConsole ? [...inGroup('tour').map(linkTo), ...consoles] : sections.filter(isMain),
     more: inConsole ? [] : sections.filter((link) => !isMain(link)),
     /** The way into the console, or out of it. */
     other: inConsole

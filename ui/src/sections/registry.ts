@@ -12,7 +12,11 @@ export const SECTIONS: ReadonlyMap<string, Section> = new Map(
 export type Obstacle = 'loading' | 'notOffered' | 'needsOperator' | 'needsKey' | 'unavailable';
 
 /** Why the visitor cannot use a section now; null if nothing is in the way. */
-export function obstacleOf({ service, role }: Section, { services, roles }: Visitor): Obstacle | null {
+export function obstacleOf(
+  { service, role, needsTour }: Section,
+  { services, roles, hasTour }: Visitor,
+): Obstacle | null {
+  if (needsTour && !hasTour) return hasTour === null ? 'loading' : 'notOffered';
   if (service && !services) return 'loading';
   const available = service ? services?.[service] : true;
   if (available === undefined) return 'notOffered';

@@ -20,6 +20,8 @@ export interface Visitor {
   /** Whether a person has signed in, rather than an API key. */
   isPerson?: boolean;
   hasMaker: boolean;
+  /** Whether the venue is a demo with a tour; null until the gateway has said. */
+  hasTour?: boolean | null;
 }
 
 /** Where a page is found. */
@@ -48,6 +50,8 @@ export interface Section extends Placement {
   load: () => Promise<ComponentType>;
   /** The service whose methods it calls. A venue without that service does not show it. */
   service?: string;
+  /** Whether only a demo with a tour has it. */
+  needsTour?: boolean;
   /** The role that it needs. The gateway enforces access; this only hides what would be rejected. */
   role?: Role;
   /** A further condition for its link in the navigation. Its address works regardless. */

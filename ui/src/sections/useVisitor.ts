@@ -20,6 +20,7 @@ export function useVisitor(): Visitor {
     services: useStore(services, (state) => state.available),
     isDemo: useIsDemo(),
     isPerson: useStore(session.store, (state) => isPersonal(state.clientId ?? '')),
+    hasTour: useStore(venue.store, (state) => state.hasTour),
     hasMaker: useStore(venue.store, ({ maker }) => !!maker && (maker.demo || maker.pages.length > 0)),
   };
 }

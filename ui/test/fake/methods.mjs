@@ -125,6 +125,7 @@ const placing = (side) => (venue, params, account) => {
 };
 
 export const privateMethods = {
+  'calx.get_demo_roles': (venue) => venue.roles,
   buy: placing('buy'),
   sell: placing('sell'),
   edit(venue, { order_id, amount, price }, account) {

@@ -11,6 +11,9 @@ const DEMO_DAY_MS = 10_000;
 /** Markets, accounts and the venue's clock; `publish(channel, data, account?)` is how it speaks. */
 export class Venue {
   isDemo = true;
+  /** The rows of `get_demo_roles`. With any, the venue says that it has a tour. */
+  roles = /** @type {object[]} */ ([]);
+  computePhase = 'OPEN';
   constructor({ seed = 7, keys = { demo: 'demo-secret' }, strikes = 0, still = false } = {}) {
     const random = createRandom(seed);
     this.markets = new Map(listing.map((listed, at) => [listed.wire.instrument_name, new Market(listed, seed + at)]));
@@ -43,7 +46,7 @@ export class Venue {
       venue_time: Math.floor(venueTime),
       venue_time_rate: this.still ? 0 : DAY_MS / DEMO_DAY_MS,
       business_dates: { COMPUTE: date, POWER: date },
-      phases: { COMPUTE: this.halts.COMPUTE ? 'HALTED' : 'OPEN', POWER: 'OPEN' },
+      phases: { COMPUTE: this.halts.COMPUTE ? 'HALTED' : this.computePhase, POWER: 'OPEN' },
       market_ids: { COMPUTE: 1, POWER: 2 },
       halts: this.halts,
       ...(this.isDemo && {
@@ -51,6 +54,7 @@ export class Venue {
         notice: 'Demo market: simulated participants, replayed prices, no real money.',
         notice_translations: { zh: '演示市场：参与者为模拟，价格为回放，不涉及真实资金。' },
       }),
+      ...(this.roles.length > 0 && { demo_tour: true }),
       attribution: [
         'GPU rental price data by gpurentalprices.com, CC BY 4.0',
         'Power prices: Bundesnetzagentur | SMARD.de, CC BY 4.0',

@@ -6,6 +6,7 @@ import type { NewOrder } from '../../services/account/tradingService';
 import { useExchange } from '../../services/context';
 import button from '../shared/button.module.css';
 import { notify } from '../notices/noticesStore';
+import { useOpening } from '../shared/useOpening';
 import { ConfirmDialog } from '../ticket/ConfirmDialog';
 import { useAct } from './useAct';
 
@@ -15,6 +16,7 @@ export function ClosePosition({ position }: { position: Position }) {
   const format = useFormat();
   const { trading, instruments } = useExchange();
   const act = useAct();
+  const { whenOpen } = useOpening();
   const [asking, setAsking] = useState<NewOrder | null>(null);
 
   const ask = () => {
@@ -52,7 +54,7 @@ export function ClosePosition({ position }: { position: Position }) {
           note={t('blotter.closeNote')}
           onAnswer={(yes) => {
             setAsking(null);
-            if (yes) act(close(asking));
+            if (yes) act(whenOpen(asking.instrument, () => close(asking)));
           }}
         />
       )}

@@ -3,6 +3,7 @@ import { useExchange } from '../../services/context';
 import type { Order } from '../../services/account/records';
 import { fromTicks, priceText, toTicks } from '../../services/instruments/ticks';
 import { notify } from '../notices/noticesStore';
+import { useOpening } from '../shared/useOpening';
 import { readLots, readPrice } from '../ticket/readNumbers';
 import { useMisreadText } from '../ticket/useMisreadText';
 import { useAct } from './useAct';
@@ -20,6 +21,7 @@ export function useAmend() {
   const [draft, setDraft] = useState<Draft | null>(null);
   const { trading, instruments } = useExchange();
   const act = useAct();
+  const { whenOpen } = useOpening();
   const misreadText = useMisreadText();
   const instrumentOf = (order: Order) => instruments.store.getState().byName[order.instrument];
 
@@ -46,7 +48,9 @@ export function useAmend() {
       ...(lots.ok && lots.value !== order.lots && { lots: lots.value }),
       ...(price?.ok && { price: fromTicks(price.value, instrument.tickSize) }),
     };
-    if (to.lots !== undefined || (to.price !== undefined && to.price !== order.price)) act(trading.amend(order.id, to));
+    if (to.lots !== undefined || (to.price !== undefined && to.price !== order.price)) {
+      act(whenOpen({ product: instrument.product, joinsAuction: true }, () => trading.amend(order.id, to)));
+    }
   };
 
   return { draft, setDraft, begin, save, stop: () => setDraft(null) };

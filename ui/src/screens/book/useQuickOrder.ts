@@ -7,6 +7,7 @@ import { priceText } from '../../services/instruments/ticks';
 import { settings } from '../../services/settings/settings';
 import { useAct } from '../blotter/useAct';
 import { notify } from '../notices/noticesStore';
+import { useOpening } from '../shared/useOpening';
 import { readLots } from '../ticket/readNumbers';
 import { ASK_ABOVE_LOTS } from '../ticket/readTicket';
 import { pickPrice, ticket } from '../ticket/ticketStore';
@@ -21,6 +22,7 @@ export function useQuickOrder(instrument: Instrument | null): (side: Side, ticks
   const format = useFormat();
   const { trading, session } = useExchange();
   const act = useAct();
+  const { whenOpen } = useOpening();
 
   return (side, ticks) => {
     if (!instrument || instrument.expired) return;
@@ -32,12 +34,13 @@ export function useQuickOrder(instrument: Instrument | null): (side: Side, ticks
       return;
     }
     const order = { instrument, side, lots: lots.value, priceTicks: ticks, postOnly: false } as const;
-    const placing = trading.place({ ...order, timeInForce: 'good_til_cancelled' }).then(({ filledLots }) => {
-      // What trades is told as a fill.
-      if (filledLots >= lots.value) return;
-      const values = { lots: format.lots(lots.value - filledLots), price: format.ticks(ticks, instrument) };
-      notify(t(side === 'buy' ? 'book.quickBuy' : 'book.quickSell', values), side);
-    });
-    act(placing);
+    const place = () =>
+      trading.place({ ...order, timeInForce: 'good_til_cancelled' }).then(({ filledLots }) => {
+        // What trades is told as a fill.
+        if (filledLots >= lots.value) return;
+        const values = { lots: format.lots(lots.value - filledLots), price: format.ticks(ticks, instrument) };
+        notify(t(side === 'buy' ? 'book.quickBuy' : 'book.quickSell', values), side);
+      });
+    act(whenOpen({ product: instrument.product, joinsAuction: true }, place));
   };
 }

@@ -6,6 +6,7 @@ import { useExchange } from '../../services/context';
 import type { Instrument } from '../../services/instruments/Instrument';
 import { fromTicks, toTicks } from '../../services/instruments/ticks';
 import { useAct } from '../blotter/useAct';
+import { useOpening } from '../shared/useOpening';
 import css from './lines.module.css';
 import type { PriceSeries } from './OrderLines';
 import { useWouldTrade } from './useWouldTrade';
@@ -27,6 +28,7 @@ export function OrderHandle({ order, instrument, series }: OrderHandleProps) {
   const format = useFormat();
   const { trading } = useExchange();
   const act = useAct();
+  const { whenOpen } = useOpening();
   const { tickSize } = instrument;
   const price = order.triggerPrice ?? order.price;
   const [draft, setDraft] = useState<number | null>(null);
@@ -37,7 +39,9 @@ export function OrderHandle({ order, instrument, series }: OrderHandleProps) {
 
   const send = () => {
     setDraft(null);
-    if (draft !== null && draft !== own) act(trading.amend(order.id, { price: fromTicks(draft, tickSize) }));
+    if (draft === null || draft === own) return;
+    const amend = () => trading.amend(order.id, { price: fromTicks(draft, tickSize) });
+    act(whenOpen({ product: instrument.product, joinsAuction: true }, amend));
   };
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;

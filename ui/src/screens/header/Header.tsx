@@ -1,5 +1,7 @@
+import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { usePinsOfAccount } from '../../sections/pins';
+import { useVisitor } from '../../sections/useVisitor';
 import { useSettings } from '../../services/context';
 import { ConnectionBadge } from './ConnectionBadge';
 import { Doors, Tabs } from './Doors';
@@ -12,11 +14,14 @@ import { useNavigation } from './useNavigation';
 import { useVenueName } from './useVenueName';
 import { VenueClock } from './VenueClock';
 
+const RoleMenu = lazy(() => import('./RoleMenu'));
+
 export function Header() {
   const { t } = useTranslation();
   const { language } = useSettings();
   const { inConsole, main } = useNavigation();
   const name = useVenueName(main.find(({ isOpen }) => isOpen)?.title[language]);
+  const { hasTour } = useVisitor();
   usePinsOfAccount();
   return (
     <header className={css.header}>
@@ -30,6 +35,7 @@ export function Header() {
         <Doors />
         <ConnectionBadge />
         <Preferences />
+        <Suspense>{hasTour && <RoleMenu />}</Suspense>
         <SessionControl />
       </div>
       <div className={css.bar}>

@@ -5,7 +5,7 @@ import { useExchange, useSettings } from '../../services/context';
 import css from './menu.module.css';
 import { useNavigation } from './useNavigation';
 
-const GAP_PX = 8;
+export const GAP_PX = 8;
 
 function Items({ links, explained }: { links: Link[]; explained?: boolean }) {
   const { language } = useSettings();

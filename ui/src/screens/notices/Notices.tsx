@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import button from '../shared/button.module.css';
 import css from './notices.module.css';
 import { dismiss, notices } from './noticesStore';
 
@@ -9,12 +10,18 @@ export function Notices() {
   const list = useStore(notices, (state) => state.list);
   return (
     <div className={css.corner} role="status" aria-label={t('notices.title')}>
-      {list.map(({ id, text, tone }) => (
+      {list.map(({ id, text, tone, onCancel }) => (
         <div key={id} className={css.notice} data-tone={tone}>
           <span>{text}</span>
-          <button type="button" aria-label={t('notices.dismiss')} onClick={() => dismiss(id)}>
-            ×
-          </button>
+          {onCancel ? (
+            <button type="button" className={button.plain} data-testid="cancel-waiting" onClick={onCancel}>
+              {t('ticket.opening.cancel')}
+            </button>
+          ) : (
+            <button type="button" className={css.dismiss} aria-label={t('notices.dismiss')} onClick={() => dismiss(id)}>
+              ×
+            </button>
+          )}
         </div>
       ))}
     </div>

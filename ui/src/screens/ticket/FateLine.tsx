@@ -1,12 +1,15 @@
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useFormat } from '../../format/useFormat';
+import { useIsDemo } from '../../sections/useVisitor';
 import type { NewOrder } from '../../services/account/tradingService';
 import { useExchange } from '../../services/context';
 import { toTicks } from '../../services/instruments/ticks';
+import { isBeforeOpening } from '../../services/venue/opening';
 import { forMarket } from '../../services/venue/venueService';
 import css from './fate.module.css';
 import { fateOf } from './fate';
+import { targetOf } from './readTicket';
 import { useForecast } from './useForecast';
 
 /** What will happen to the order if it is sent now. */
@@ -21,7 +24,9 @@ export function FateLine({ order }: { order: NewOrder }) {
   const atLimit = useStore(tickers.store, ({ byName }) => byName[instrument.name]?.atLimit);
   const indicative = useStore(tickers.store, ({ byName }) => byName[instrument.name]?.indicative ?? null);
   const auctionTicks = indicative === null ? null : toTicks(indicative, instrument.tickSize);
-  const fate = fateOf(order, useForecast(order), { phase, atLimit, auctionTicks });
+  const isDemo = useIsDemo();
+  const awaitsOpening = useStore(venue.store, (state) => isDemo && isBeforeOpening(state, targetOf(order)));
+  const fate = fateOf(order, useForecast(order), { phase, atLimit, auctionTicks, awaitsOpening });
   if (!fate) return null;
   const price = (ticks = 0) =>
     format.decimal(ticks * instrument.tickSize, instrument.priceDecimals + (Number.isInteger(ticks) ? 0 : 2));

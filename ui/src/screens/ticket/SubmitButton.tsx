@@ -12,12 +12,14 @@ interface SubmitButtonProps {
   /** The quantity in words, null while it cannot be read. */
   lots: string | null;
   sending: boolean;
+  /** Whether the order is held back until the market opens. */
+  isWaiting: boolean;
   /** Id of the text that says how much the order is. */
   describedBy: string;
 }
 
 /** Says in full what pressing it does; for who is signed out, that is signing in. */
-export function SubmitButton({ instrument, lots, sending, describedBy }: SubmitButtonProps) {
+export function SubmitButton({ instrument, lots, sending, isWaiting, describedBy }: SubmitButtonProps) {
   const { t } = useTranslation();
   const { side, type, price, trigger } = useStore(ticket);
   const session = useStore(useExchange().session.store, (state) => state.status);
@@ -52,7 +54,7 @@ export function SubmitButton({ instrument, lots, sending, describedBy }: SubmitB
     : expired
       ? t('ticket.expired.closed')
       : sending
-        ? t('ticket.sending')
+        ? t(isWaiting ? 'ticket.opening.waiting' : 'ticket.sending')
         : order;
   return (
     <button

@@ -49,7 +49,7 @@ function Ticket({ instrument }: { instrument: Instrument }) {
   const state = useStore(ticket);
   const { quantities } = useSettings();
   const signedIn = useStore(useExchange().session.store, ({ status }) => status === 'signedIn');
-  const { submit, question, answer, sending, outcome, clear } = useSubmit(instrument);
+  const { submit, question, answer, sending, isWaiting, outcome, clear } = useSubmit(instrument);
   const reading = readTicket(state, instrument, quantities);
   const sized = readSize(state, instrument, quantities);
   const size = useOrderSize(sized);
@@ -112,7 +112,13 @@ function Ticket({ instrument }: { instrument: Instrument }) {
             <SizeLine id={sizeId} size={size} />
           </>
         )}
-        <SubmitButton instrument={instrument} lots={size?.lots ?? null} sending={sending} describedBy={sizeId} />
+        <SubmitButton
+          instrument={instrument}
+          lots={size?.lots ?? null}
+          sending={sending}
+          isWaiting={isWaiting}
+          describedBy={sizeId}
+        />
         <Outcome outcome={outcome} />
       </form>
       {question && <ConfirmDialog order={question} onAnswer={answer} />}

@@ -18,6 +18,8 @@ export interface Fate {
 export interface Situation {
   /** In the exchange's words; null where it is not told. */
   phase: string | null;
+  /** Whether the page would hold the order back until a demo's market opens. */
+  awaitsOpening?: boolean;
   /** Whether the price has reached a daily limit. */
   atLimit?: boolean;
   /** At which price an auction would trade now; null for none. */
@@ -28,6 +30,7 @@ export interface Situation {
 export function fateOf(order: NewOrder, forecast: Forecast | null, situation: Situation): Fate | null {
   const { instrument, side, lots, priceTicks, triggerTicks = null, postOnly } = order;
   const market = situation.phase?.toLowerCase();
+  if (situation.awaitsOpening) return { says: 'awaitsOpening', tone: 'waits' };
   if (market === 'closed' || market === 'halted') return { says: market, tone: 'nothing' };
   if (situation.atLimit) return { says: 'atLimit', tone: 'nothing' };
   if (instrument.maxOrderLots !== null && lots > instrument.maxOrderLots) {

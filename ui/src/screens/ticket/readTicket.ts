@@ -1,6 +1,7 @@
 import type { NewOrder } from '../../services/account/tradingService';
 import type { Instrument } from '../../services/instruments/Instrument';
 import type { Settings } from '../../services/settings/settings';
+import type { OrderTarget } from '../../services/venue/opening';
 import { readExits } from './readExits';
 import { readLots, readPrice, type Misread, type Reading } from './readNumbers';
 import { hasLimit, isStop, type TicketState } from './ticketStore';
@@ -76,3 +77,9 @@ export const mayRest = ({ timeInForce }: Pick<TicketState, 'timeInForce'>): bool
 /** Value of so many lots at a price, in the quote currency. */
 export const notionalOf = (lots: number, price: number, instrument: Instrument): number =>
   lots * price * instrument.contractSize;
+
+/** Where an order goes, and whether an auction accepts it. */
+export const targetOf = (order: NewOrder): OrderTarget => ({
+  product: order.instrument.product,
+  joinsAuction: order.priceTicks !== null && mayRest(order),
+});

@@ -4,7 +4,8 @@ import type { NewOrder, Placed } from '../../services/account/tradingService';
 import { useExchange } from '../../services/context';
 import type { Instrument } from '../../services/instruments/Instrument';
 import { asRpcError, type RpcError } from '../../services/rpc/RpcError';
-import { ASK_ABOVE_LOTS } from './readTicket';
+import { useOpening } from '../shared/useOpening';
+import { ASK_ABOVE_LOTS, targetOf } from './readTicket';
 import { isChanged, ticket } from './ticketStore';
 
 export type TicketOutcome =
@@ -14,6 +15,7 @@ export type TicketOutcome =
 /** Sends an order once per press, a large one after it was asked about, and keeps what became of it. */
 export function useSubmit(instrument: Instrument | null) {
   const { trading, margin } = useExchange();
+  const { whenOpen, isWaiting } = useOpening();
   const [sending, setSending] = useState(false);
   const [outcome, setOutcome] = useState<TicketOutcome | null>(null);
   /** The large order that a person is being asked about: as it was then, whatever the ticket says since. */
@@ -38,7 +40,9 @@ export function useSubmit(instrument: Instrument | null) {
   const send = async (order: NewOrder) => {
     setSending(true);
     try {
-      setOutcome({ kind: 'placed', sent: order, placed: await trading.place(order) });
+      const placed = await whenOpen(targetOf(order), () => trading.place(order));
+      if (placed === null) return;
+      setOutcome({ kind: 'placed', sent: order, placed });
       // Its partner is taken now.
       if (order.linkedOrderId) ticket.setState({ linkedOrderId: null });
     } catch (thrown) {
@@ -59,5 +63,5 @@ export function useSubmit(instrument: Instrument | null) {
 
   // The question goes when the contract expires or another is chosen: either makes it another instrument.
   const question = asking?.instrument === instrument ? asking : null;
-  return { submit, question, answer, sending, outcome, clear };
+  return { submit, question, answer, sending, isWaiting, outcome, clear };
 }

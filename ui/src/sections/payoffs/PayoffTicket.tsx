@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useFormat } from '../../format/useFormat';
 import { Facts, Form, Panel, Segmented, usePolled } from '../../kit';
 import { askForKey } from '../../screens/header/loginStore';
+import { useOpening } from '../../screens/shared/useOpening';
 import { useExchange } from '../../services/context';
 import { useTranslated } from '../section';
 import { useVisitor } from '../useVisitor';
@@ -19,6 +20,7 @@ export function PayoffTicket({ name, ticker }: { name: string; ticker?: Ticker }
   const { api } = useExchange();
   const texts = useTranslated(TEXTS);
   const format = useFormat();
+  const { whenOpen } = useOpening();
   const canTrade = useVisitor().roles.includes('trade');
   const position = usePolled<{ size: number }>('private/get_position', canTrade ? { instrument_name: name } : null);
   const [side, setSide] = useState<'buy' | 'sell'>('buy');
@@ -30,7 +32,9 @@ export function PayoffTicket({ name, ticker }: { name: string; ticker?: Ticker }
     if (!canTrade) askForKey();
     else {
       const order = { instrument_name: name, amount: Number(lots), price, time_in_force: 'immediate_or_cancel' };
-      setFilled((await api.call<{ order: { filled_amount: number } }>(`private/${side}`, order)).order.filled_amount);
+      const place = () => api.call<{ order: { filled_amount: number } }>(`private/${side}`, order);
+      const placed = await whenOpen({ product: name }, place);
+      setFilled(placed?.order.filled_amount);
     }
     return false;
   };

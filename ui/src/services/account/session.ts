@@ -92,7 +92,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
   return {
     store,
     signIn(key: Key): Promise<void> {
-      sessionStorage.setItem(STORED_AS, JSON.stringify(key));
+      storeKey(key);
       return authenticate(key);
     },
     /** The key for a new tab, if this one has a customer's session. API keys and staff's sessions stay in their tab. */
@@ -103,7 +103,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
     /** Goes on with another tab's session, unless this one has a key. */
     borrow(key: Key): void {
       if (storedKey()) return;
-      sessionStorage.setItem(STORED_AS, JSON.stringify(key));
+      storeKey(key);
       store.setState({ status: 'signingIn' });
       if (isLinkOpen) void authenticate(key);
     },
@@ -143,6 +143,9 @@ function scopesOf(answer: unknown): Scope[] {
   return (Object.keys(SCOPES) as Scope[]).filter((scope) => SCOPES[scope].some((word) => granted.includes(word)));
 }
 
+/** Sets the key with which this tab signs in when the page loads. */
+export const storeKey = (key: Key): void => sessionStorage.setItem(STORED_AS, JSON.stringify(key));
+
 function storedKey(): Key | null {
   const text = sessionStorage.getItem(STORED_AS);
   return text ? (JSON.parse(text) as Key) : null;
@@ -155,12 +158,13 @@ export function keyFromFragment(fragment: string): Key | null {
   return { clientId: decodeURIComponent(match[1]), secret: decodeURIComponent(match[2]) };
 }
 
-/** Keeps a key from the address for this tab and wipes it from the address bar and the history. */
-export function takeKeyFromAddress(): void {
+/** Keeps a key from the address for this tab and wipes it from the address bar and the history. Returns whether there was one. */
+export function takeKeyFromAddress(): boolean {
   const key = keyFromFragment(window.location.hash);
-  if (!key) return;
-  sessionStorage.setItem(STORED_AS, JSON.stringify(key));
+  if (!key) return false;
+  storeKey(key);
   window.history.replaceState(null, '', window.location.pathname + window.location.search);
+  return true;
 }
 
 export type Session = ReturnType<typeof createSession>;

@@ -53,7 +53,10 @@ export const door = createStore<{ open: Door; path: string[] }>(() => ({
   path: pathOf(window.location.hash),
 }));
 
-const remember = ({ open }: { open: Door }) => localStorage.setItem(STORED_AS, open);
+function remember({ open }: { open: Door }): void {
+  // A real venue may later run at the demo's address.
+  if (!SECTIONS.get(open)?.needsTour) localStorage.setItem(STORED_AS, open);
+}
 remember(door.getState());
 door.subscribe(remember);
 

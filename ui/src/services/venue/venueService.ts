@@ -49,6 +49,8 @@ export interface VenueState {
   pace: DemoPace | null;
   /** Whether a demo shows its market maker, and where the page may ask a person's own; null until the exchange has said. */
   maker: { demo: boolean; pages: string[] } | null;
+  /** Whether this is a demo with a tour and roles; null until the exchange has said. */
+  hasTour: boolean | null;
 }
 
 const UNKNOWN: VenueState = {
@@ -65,6 +67,7 @@ const UNKNOWN: VenueState = {
   attribution: [],
   pace: null,
   maker: null,
+  hasTour: null,
 };
 
 /** A text that changes with every market's business date and phase. */
@@ -126,7 +129,14 @@ export function createVenueService(rpc: RpcClient, hub: ChannelHub) {
       const pace = parsePace(await rpc.call('private/calx.set_demo_clock', wish));
       store.setState({ pace });
     },
-    suspend: () => store.setState(({ notice, attribution, maker }) => ({ ...UNKNOWN, notice, attribution, maker })),
+    suspend: () =>
+      store.setState(({ notice, attribution, maker, hasTour }) => ({
+        ...UNKNOWN,
+        notice,
+        attribution,
+        maker,
+        hasTour,
+      })),
   };
 }
 
@@ -151,6 +161,7 @@ function parseVenue(raw: Wire, before: VenueState, language: string): VenueState
       ? raw.attribution.flatMap((line) => str(line) ?? [])
       : before.attribution,
     pace: parsePace(raw.demo_clock),
+    hasTour: raw.demo_tour === true,
     maker: {
       demo: raw.demo_maker === true,
       pages: Array.isArray(raw.maker_pages) ? raw.maker_pages.flatMap((origin) => str(origin) ?? []) : [],
