@@ -184,16 +184,12 @@ final class DemoCommand implements Callable<Integer> {
                 .map(_ -> (url, token, folder) -> Provider.startLocal(url, token, folder, LOCAL_CORE_PRICE))));
         services.add(new DemoRecords());
         services.add(new FinanceDemo());
-        if (broker) {
-            services.add(new BrokerDemo());
-        }
+        services.add(new BrokerDemo());
         services.add(new DemoAnalytics());
         services.add(new DemoContracts());
         services.add(new DemoHome());
         services.add(new DemoRisk());
-        if (supervision) {
-            services.add(new SupervisionDemo());
-        }
+        services.add(new SupervisionDemo());
         if (chain) {
             Set<String> others = services.stream().map(DemoService::name).collect(Collectors.toSet());
             services.add(new ChainDemo(DataFolder.standard().resolveSibling("tools"), others));

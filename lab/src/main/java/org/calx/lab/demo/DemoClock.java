@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
+import org.calx.lab.internal.tour.Stage;
 import org.calx.model.MarketPhase;
 import org.calx.model.RejectReason;
 import org.calx.operations.day.DaySteps;
@@ -31,6 +32,10 @@ final class DemoClock {
     /** Between the index's print and the close. */
     private static final long FIXED_BY_NS = Duration.ofHours(21).toNanos();
 
+    /** Real length of a day while a scene of the tour waits for time to pass. */
+    private static final long SCENE_DAY_NS = Duration.ofSeconds(10).toNanos();
+
+    private static final long MAX_SCENE_NS = Duration.ofMinutes(10).toNanos();
     private static final long EVE_NS = Duration.ofSeconds(1).toNanos();
     private static final long LAST_DAY_NS = DemoConfig.MIN_DAY_NS;
 
@@ -104,7 +109,8 @@ final class DemoClock {
         if (!setting.isDone()) {
             return false;
         }
-        boolean isHeld = pace.isPaused() || markets().stream().anyMatch(market -> market.phase() == MarketPhase.HALTED);
+        boolean isHeld = pace.isPaused() && pace.stage().need() == Stage.Need.NOTHING
+                || markets().stream().anyMatch(market -> market.phase() == MarketPhase.HALTED);
         if (date == null) {
             date = markets().stream()
                     .map(market -> LocalDate.ofEpochDay(market.businessDay()))
@@ -158,6 +164,12 @@ final class DemoClock {
 
     /** How long a day is to last: as people have asked, or hardly any time until the settlement window of a month's last date. */
     private long wantedDayNs(long nowNs) {
+        Stage.Need need = pace.stage().need();
+        if (need != Stage.Need.NOTHING) {
+            boolean isHeldOpen = need == Stage.Need.OPEN_MARKET && staysOpen(nowNs);
+            pace.stage().reportHeldOpen(isHeldOpen && dayNs == VENUE_DAY_NS);
+            return isHeldOpen ? VENUE_DAY_NS : SCENE_DAY_NS;
+        }
         if (!pace.isSkipping()) {
             skipsTo = null;
             return Duration.ofMillis(pace.dayMs()).toNanos();
@@ -174,6 +186,13 @@ final class DemoClock {
             return Duration.ofMillis(pace.dayMs()).toNanos();
         }
         return date.isBefore(skipsTo) ? SKIPPED_DAY_NS : LAST_DAY_NS;
+    }
+
+    /** Whether the markets trade continuously, and in real time would do so for longer than any scene takes. */
+    private boolean staysOpen(long nowNs) {
+        return nowNs + MAX_SCENE_NS < settlementNs(date)
+                && markets().stream()
+                        .allMatch(market -> market.phase() == MarketPhase.OPEN && market.businessDay() == date.toEpochDay());
     }
 
     /** Whether trading has resumed after the expiry. A month that is held for a week needs an operator. */

@@ -1,17 +1,37 @@
 package org.calx.lab.demo;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.calx.gateway.internal.demo.DemoTour;
 import org.calx.gateway.shape.DayPace;
+import org.calx.lab.internal.tour.Stage;
+import org.calx.lab.internal.tour.Tour;
 
 /** How fast the demo's days pass, as its users have asked; {@link DemoClock} carries it out. */
 public final class DemoPace implements DayPace {
+    private final Tour tour;
     private volatile long dayMs;
     private volatile boolean paused;
     private volatile boolean skipping;
 
     /** @param dayNs real length of a day until somebody asks for another */
     public DemoPace(long dayNs) {
+        this(dayNs, new Tour());
+    }
+
+    /** Creates a pace that also follows the needs of a tour's scenes. */
+    public DemoPace(long dayNs, Tour tour) {
+        this.tour = tour;
         dayMs = TimeUnit.NANOSECONDS.toMillis(dayNs);
+    }
+
+    @Override
+    public Optional<DemoTour> tour() {
+        return Optional.of(tour);
+    }
+
+    Stage stage() {
+        return tour.stage();
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.calx.lab.demo.DemoPace;
 import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.demo.DemoRoster;
 import org.calx.lab.internal.DemoHost;
+import org.calx.lab.internal.tour.Tour;
 import org.calx.maker.page.TraderDesk;
 import org.calx.model.ApiKey;
 import org.calx.venue.Deployment;
@@ -39,6 +40,7 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
 
     private final Path pricesFolder;
     private final ReferencePrices prices;
+    private final Tour tour = new Tour();
     private final DemoPace pace;
     private final boolean runsDays;
     private final CompletableFuture<Throwable> failure;
@@ -69,7 +71,7 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
             firstSequence = AeronExchangeClient.lastRecordedEvent(endpoint, SETUP_TIMEOUT);
             ExchangeConnection connection = kept(ExchangeConnection.open(endpoint, firstSequence));
             operatorLock = kept(SenderLock.open(folder, VenueSender.OPERATOR.id()));
-            pace = new DemoPace(settings.market().dayNs());
+            pace = new DemoPace(settings.market().dayNs(), tour);
             market = kept(DemoMarket.on(
                     this, connection::client, prices, roster(folder, services), settings.market(), pace, notices));
             kept(DemoControls.offer(folder.run(), pace, new ShownMaker(market.makerDesk())));
@@ -138,6 +140,10 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
         await(market::isPriced);
     }
 
+    Tour tour() {
+        return tour;
+    }
+
     DemoPace pace() {
         return pace;
     }
@@ -184,6 +190,7 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
 
     /** Ends the trading, and waits for that. */
     synchronized void stop() {
+        tour.close();
         market.stop();
         try {
             thread.join();

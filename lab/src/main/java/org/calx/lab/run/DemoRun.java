@@ -21,6 +21,7 @@ import org.calx.lab.demo.DemoGuests;
 import org.calx.lab.demo.DemoKeys;
 import org.calx.lab.demo.KeyFile;
 import org.calx.lab.internal.NodeStates;
+import org.calx.lab.internal.tour.Roles;
 import org.calx.maker.page.TraderPage;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.venue.Deployment;
@@ -97,6 +98,7 @@ public final class DemoRun {
                     .map(grid -> new RentalPace(venue.programs().pace(), grid));
             try (TraderPage makerPage = makerPage(venue)) {
                 readTo(state(venue).lastEventSequence(), events);
+                Roles.of(venue.secrets(), serviceKey()).forEach(venue.programs().tour()::addRole);
                 printBanner(venue, Optional.ofNullable(makerPage).map(TraderPage::link));
                 rentals.ifPresent(RentalPace::switchOn);
                 venue.startParticipants();
@@ -107,11 +109,11 @@ public final class DemoRun {
     }
 
     private void printBanner(DemoVenue venue, Optional<String> makerLink) {
-        Path serviceKey = DemoFolder.keysOf(settings.folder(), nodes).resolve(DemoKeys.SERVICE_FILE);
-        new DemoBanner(venue.url(), secrets, settings, serviceKey, tally.tradable(), makerLink).print(System.out);
-        if (nodes == 1 && services.stream().noneMatch(service -> service.name().equals("supervision"))) {
-            System.out.println("\nTo watch an abusive trader being caught, start the demo with --supervision.");
-        }
+        new DemoBanner(venue.url(), secrets, settings, serviceKey(), tally.tradable(), makerLink).print(System.out);
+    }
+
+    private Path serviceKey() {
+        return DemoFolder.keysOf(settings.folder(), nodes).resolve(DemoKeys.SERVICE_FILE);
     }
 
     private void report(DemoVenue venue, EventFeed events, Path json) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.lab.demo.DemoParticipant;
+import org.calx.lab.internal.tour.Tour;
 import org.calx.model.ApiKey;
 
 /** A registered service in the demo's {@code venue.conf}, with the simulated participants that use it. */
@@ -56,6 +57,15 @@ public interface DemoService {
     /** Starts its simulated participants, once the service is working. @return what stops them */
     default AutoCloseable startParticipants(Context context) {
         return () -> {};
+    }
+
+    /**
+     * Starts its simulated participants, and adds its figure and scenes to the tour.
+     *
+     * @return what stops the participants
+     */
+    default AutoCloseable startParticipants(Context context, Tour tour) {
+        return startParticipants(context);
     }
 
     /**

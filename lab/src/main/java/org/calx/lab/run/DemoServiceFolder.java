@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.demo.KeyFile;
+import org.calx.lab.internal.tour.Tour;
 import org.calx.model.ApiKey;
 import org.calx.service.ServiceProvider;
 
@@ -103,9 +104,9 @@ final class DemoServiceFolder implements AutoCloseable {
     }
 
     /** On another thread, because participants wait for the service's answers. */
-    void startParticipants(Consumer<String> notices) {
+    void startParticipants(Tour tour, Consumer<String> notices) {
         participants = CompletableFuture.supplyAsync(
-                        () -> service.startParticipants(context), Thread::startVirtualThread)
+                        () -> service.startParticipants(context, tour), Thread::startVirtualThread)
                 .exceptionally(problem -> {
                     if (!isEnding) {
                         notices.accept(

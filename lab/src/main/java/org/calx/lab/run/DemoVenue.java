@@ -39,6 +39,7 @@ final class DemoVenue implements AutoCloseable {
     private final DemoConf conf;
     private final List<DemoServiceFolder> services = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final Map<String, String> allSecrets = new TreeMap<>();
     private volatile DemoConf.Choices choices;
     private volatile Runnable last = () -> {};
     private LocalVenue venue;
@@ -79,7 +80,7 @@ final class DemoVenue implements AutoCloseable {
     }
 
     private void create(DemoFolder demo, Map<String, String> secrets, List<DemoService> wanted) throws IOException {
-        Map<String, String> allSecrets = new TreeMap<>(secrets);
+        allSecrets.putAll(secrets);
         for (DemoService service : wanted) {
             DemoServiceFolder own = new DemoServiceFolder(service, demo, settings, conf.url());
             if (own.prepare(notices)) {
@@ -186,9 +187,14 @@ final class DemoVenue implements AutoCloseable {
         return programs;
     }
 
+    /** Returns the secrets of all the demo's API keys, by key id. */
+    Map<String, String> secrets() {
+        return Map.copyOf(allSecrets);
+    }
+
     /** Starts the simulated users of the services. */
     void startParticipants() {
-        services.forEach(own -> own.startParticipants(notices));
+        services.forEach(own -> own.startParticipants(programs().tour(), notices));
     }
 
     /** What has ended the venue or the programs; not complete while all is well. */

@@ -107,7 +107,9 @@ final class SessionTypes {
             @Field("Only in a demo.") Optional<DemoClock> demoClock,
 
             @Field("Only in a demo that shows its market maker.")
-            Optional<Boolean> demoMaker) {}
+            Optional<Boolean> demoMaker,
+
+            @Field("Only in a demo that has the tour.") Optional<Boolean> demoTour) {}
 
     record Halt(
             @Field(value = "When it began.", unit = Units.TIMESTAMP, nullable = true)

@@ -16,6 +16,7 @@ import org.calx.gateway.loop.ExchangeLoop;
 import org.calx.gateway.session.GatewayLimits;
 import org.calx.gateway.session.RateLimiter;
 import org.calx.gateway.session.Session;
+import org.calx.gateway.shape.DayPace;
 import org.calx.gateway.shape.VenueNotes;
 import org.calx.support.internal.limits.TrustLevels;
 import org.calx.support.internal.reads.ReadLog;
@@ -120,6 +121,7 @@ public final class Dispatcher {
     public static MethodRegistry methods(RpcContext context, VenueNotes notes) {
         MethodRegistry methods = methods(context);
         notes.pace().ifPresent(demo -> new DayPaceMethods(demo).register(methods));
+        notes.pace().flatMap(DayPace::tour).ifPresent(tour -> new DemoTourMethods(tour).register(methods));
         notes.demoMaker().ifPresent(demo -> new DemoMakerMethods(demo).register(methods));
         return methods;
     }

@@ -1,5 +1,7 @@
 package org.calx.gateway.shape;
 
+import java.util.Optional;
+import org.calx.gateway.internal.demo.DemoTour;
 import org.calx.gateway.json.Json;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -27,6 +29,11 @@ public interface DayPace {
 
     /** Lets days fly by until the nearest month is about to expire, and ends a pause. */
     void skipToExpiry();
+
+    /** Returns the tour whose scenes also steer this clock, if the demo has one. */
+    default Optional<DemoTour> tour() {
+        return Optional.empty();
+    }
 
     /** As users see it. */
     default ObjectNode shape() {

@@ -47,6 +47,7 @@ public final class VenueShape {
         ArrayNode attribution = json.putArray("attribution");
         notes.attribution().forEach(attribution::add);
         notes.pace().ifPresent(pace -> json.set("demo_clock", pace.shape()));
+        notes.pace().flatMap(DayPace::tour).ifPresent(_ -> json.put("demo_tour", true));
         notes.demoMaker().ifPresent(_ -> json.put("demo_maker", true));
         if (!notes.makerPages().isEmpty()) {
             notes.makerPages().forEach(json.putArray("maker_pages")::add);

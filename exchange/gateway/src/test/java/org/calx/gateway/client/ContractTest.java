@@ -3,6 +3,7 @@ package org.calx.gateway.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -10,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.calx.gateway.apidoc.ApiDocument;
 import org.calx.gateway.contract.Contract;
 import org.calx.gateway.contract.Declarations;
+import org.calx.gateway.internal.demo.DemoTour;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.rate.Rate;
 import org.calx.gateway.shape.DayPace;
@@ -68,6 +72,9 @@ class ContractTest {
         notes.set(demo);
         api.call("private/calx.set_demo_clock", "'day_ms':10000");
         api.call("private/calx.set_demo_maker", "'parameters':{'lots':5}");
+        api.call("private/calx.start_demo_scene", "'scene':'index_jump'");
+        api.call("private/calx.call_demo_broker", "'method':'GET','path':'strategies'");
+        api.each("public/calx.get_demo_tour", "private/calx.get_demo_roles");
         api.each("public/calx.get_demo_maker", "public/calx.get_venue", "private/logout");
 
         assertThat(api.examples.keySet()).containsExactlyInAnyOrderElementsOf(Declarations.names());
@@ -170,7 +177,7 @@ class ContractTest {
     }
 
     /** What a demo gives its gateway. */
-    private static final class Demo implements DayPace, DemoMaker {
+    private static final class Demo implements DayPace, DemoMaker, DemoTour {
         private long dayMs = 60_000;
 
         @Override
@@ -206,5 +213,29 @@ class ContractTest {
 
         @Override
         public void change(String parameters) {}
+
+        @Override
+        public Optional<DemoTour> tour() {
+            return Optional.of(this);
+        }
+
+        @Override
+        public TourState state() {
+            SceneRun run = new SceneRun("index_jump", SceneState.RUNNING, List.of(), Optional.of("fixing"), Optional.empty());
+            return new TourState(Map.of("index", new BigDecimal("2.51")), List.of(run));
+        }
+
+        @Override
+        public void start(String scene) {}
+
+        @Override
+        public List<DemoRole> roles() {
+            return List.of(new DemoRole("trader", "trader-1", "secret", Optional.empty()));
+        }
+
+        @Override
+        public CompletionStage<BrokerAnswer> callBroker(BrokerCall call) {
+            return CompletableFuture.completedFuture(new BrokerAnswer(200, Json.array()));
+        }
     }
 }

@@ -1,0 +1,103 @@
+package org.calx.lab.internal.tour;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.calx.gateway.internal.demo.DemoTour.SceneRun;
+import org.calx.gateway.internal.demo.DemoTour.SceneState;
+import org.calx.gateway.internal.demo.DemoTour.SceneStep;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** One run of a {@link Scene}. Steps and waits have names, for which the page has a sentence in each language. */
+public final class Progress {
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+
+    private final String scene;
+    private final Stage stage;
+    private final List<SceneStep> steps = new ArrayList<>();
+    private SceneState state;
+    private String waitsFor;
+    private String problem;
+
+    Progress(String scene, Stage stage, SceneState state) {
+        this.scene = scene;
+        this.stage = stage;
+        this.state = state;
+    }
+
+    /**
+     * Reports something that has happened.
+     *
+     * @param values numbers and texts by name; money is a decimal in whole units of its currency
+     */
+    public synchronized void step(String name, Map<String, ?> values) {
+        Map<String, JsonNode> json = new TreeMap<>();
+        values.forEach((key, value) -> json.put(key, JsonMapper.shared().valueToTree(value)));
+        steps.add(new SceneStep(name, json));
+    }
+
+    /**
+     * Waits for a value, and shows meanwhile what the scene is waiting for.
+     *
+     * @throws IllegalStateException if the value has not come within four minutes
+     */
+    public <T> T awaitValue(String name, Supplier<Optional<T>> check) throws InterruptedException {
+        long startNs = System.nanoTime();
+        Optional<T> value = check.get();
+        while (value.isEmpty()) {
+            if (System.nanoTime() - startNs > TIMEOUT.toNanos()) {
+                throw new IllegalStateException("timeout while waiting for " + name);
+            }
+            setWaitsFor(name);
+            Thread.sleep(CHECK_INTERVAL);
+            value = check.get();
+        }
+        setWaitsFor(null);
+        return value.get();
+    }
+
+    /**
+     * Waits for a condition, and shows meanwhile what the scene is waiting for.
+     *
+     * @throws IllegalStateException if the condition has not held within four minutes
+     */
+    public void await(String name, BooleanSupplier condition) throws InterruptedException {
+        awaitValue(name, () -> condition.getAsBoolean() ? Optional.of(name) : Optional.empty());
+    }
+
+    /** Waits for continuous trading, and keeps the market from closing until the scene ends. */
+    public void holdMarketOpen() throws InterruptedException {
+        stage.ask(this, Stage.Need.OPEN_MARKET);
+        await("opening", stage::isHeldOpen);
+    }
+
+    /** Lets days pass quickly until a condition holds, as far as no other scene needs an open market. */
+    public void fastForward(String name, BooleanSupplier condition) throws InterruptedException {
+        stage.ask(this, Stage.Need.FAST_DAYS);
+        await(name, condition);
+        stage.release(this);
+    }
+
+    private synchronized void setWaitsFor(String name) {
+        waitsFor = name;
+    }
+
+    synchronized void end(Optional<String> failure) {
+        stage.release(this);
+        state = failure.isPresent() ? SceneState.FAILED : SceneState.DONE;
+        problem = failure.orElse(null);
+        waitsFor = null;
+    }
+
+    synchronized SceneRun view() {
+        return new SceneRun(
+                scene, state, List.copyOf(steps), Optional.ofNullable(waitsFor), Optional.ofNullable(problem));
+    }
+}
