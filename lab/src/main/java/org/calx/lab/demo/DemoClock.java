@@ -15,6 +15,7 @@ import org.calx.model.MarketPhase;
 import org.calx.model.RejectReason;
 import org.calx.operations.day.DaySteps;
 import org.calx.operations.day.VenueTime;
+import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
 
@@ -191,6 +192,7 @@ final class DemoClock {
     /** Whether the markets trade continuously, and in real time would do so for longer than any scene takes. */
     private boolean staysOpen(long nowNs) {
         return nowNs + MAX_SCENE_NS < settlementNs(date)
+                && venue.listings().live().stream().noneMatch(InstrumentView::isCall)
                 && markets().stream()
                         .allMatch(market -> market.phase() == MarketPhase.OPEN && market.businessDay() == date.toEpochDay());
     }

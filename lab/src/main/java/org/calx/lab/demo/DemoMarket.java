@@ -14,6 +14,7 @@ import org.calx.api.client.ExchangeClient;
 import org.calx.index.ReferencePrices;
 import org.calx.lab.LabException;
 import org.calx.lab.internal.DemoHost;
+import org.calx.lab.internal.market.MarketScenes;
 import org.calx.maker.CalxVenue;
 import org.calx.maker.Decision;
 import org.calx.maker.DecisionLog;
@@ -187,8 +188,10 @@ public final class DemoMarket implements AutoCloseable {
                 host != null && host.runsDays() ? null : connector.connect(DemoRoster.MARKS_SENDER, null);
         publishers = publisher == null ? List.of() : List.of(publisher);
         clients.addAll(publishers);
+        ExchangeClient member = host == null ? null : connector.connect(MarketScenes.MEMBER_ACCOUNT, null);
+        Optional.ofNullable(member).ifPresent(clients::add);
         conductor = new VenueConductor(
-                new VenueConductor.Senders(operator, publisher),
+                new VenueConductor.Senders(operator, publisher, member),
                 venue,
                 products,
                 roster,

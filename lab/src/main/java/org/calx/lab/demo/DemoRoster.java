@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.api.client.SigningKey;
+import org.calx.lab.internal.market.MarketScenes;
 import org.calx.model.ApiKey;
 import org.calx.model.Currency;
 import org.calx.model.Privilege;
@@ -70,6 +71,11 @@ public record DemoRoster(
     /** Whether an account is one of the demo's programs, whose orders are made up; guests have ids below theirs. */
     public static boolean isProgram(int accountId) {
         return PROGRAMS.stream().anyMatch(bot -> bot.accountId() == accountId);
+    }
+
+    /** Returns the accounts that the tour's scenes show. */
+    public static MarketScenes.Cast cast() {
+        return new MarketScenes.Cast(LAB.accountId(), CLOUD.accountId(), DemoGuests.FIRST_ACCOUNT, List.of(NORTH.accountId(), SOUTH.accountId()));
     }
 
     public DemoRoster {

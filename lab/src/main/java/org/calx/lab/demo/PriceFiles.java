@@ -24,6 +24,7 @@ import org.calx.index.PriceTableReader;
 import org.calx.index.ReferencePrices;
 import org.calx.index.ReplayCalendar;
 import org.calx.index.power.PowerZone;
+import org.calx.lab.internal.market.PriceShocks;
 import org.calx.model.Decimals;
 import org.calx.support.AtomicFile;
 
@@ -40,18 +41,20 @@ final class PriceFiles {
     private static final int QUARTER_MINUTES = 15;
     private static final int MICRO_DIGITS = 6;
     private static final String HEADER =
-            "# Replayed by calx demo. Rows outside the dates of its price data are simulated.\n"
+            "# Replayed by calx demo. Rows outside the dates of its price data are simulated, and so are the tour's jumps.\n"
                     + PriceTableReader.HEADER + "\n";
 
     private final Path folder;
     private final ReferencePrices prices;
+    private final PriceShocks shocks;
     private final LocalDate firstDate;
     private final IndexSeries powerDays;
     private final Map<String, NavigableMap<LocalDate, List<GpuOffer>>> offers = new TreeMap<>();
     private final NavigableMap<Instant, Long> powerMicros = new TreeMap<>();
     private YearMonth next;
 
-    PriceFiles(Path folder, ReferencePrices prices) {
+    PriceFiles(Path folder, ReferencePrices prices, PriceShocks shocks) {
+        this.shocks = shocks;
         this.folder = folder;
         this.prices = prices;
         firstDate = DemoMarket.startDate(prices).minusDays(HISTORY_DAYS);
@@ -73,6 +76,7 @@ final class PriceFiles {
 
     /** Writes the months up to the one after a date's. The index publishes no day before it is due. */
     void writeThrough(LocalDate date) {
+        shocks.takeChange().map(YearMonth::from).filter(next::isAfter).ifPresent(changed -> next = changed);
         while (!next.isAfter(YearMonth.from(date).plusMonths(1))) {
             write(folder.resolve("demo-gpus-" + next + ".csv"), HEADER, this::gpuRows);
             write(folder.resolve("demo-rates-" + next + ".csv"), "date,from,to,rate,source\n", DemoRates::rows);
@@ -103,7 +107,7 @@ final class PriceFiles {
                                 day,
                                 offer.model(),
                                 offer.provider().replace("\"", "\"\""),
-                                Decimals.format(offer.priceMicros(), MICRO_DIGITS)))
+                                Decimals.format(shocks.shockedMicros(offer.model(), day, offer.priceMicros()), MICRO_DIGITS)))
                 .collect(Collectors.joining());
     }
 

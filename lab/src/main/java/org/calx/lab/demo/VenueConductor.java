@@ -47,8 +47,9 @@ final class VenueConductor implements DayListener {
      * The conductor's senders.
      *
      * @param publisher sends marks and risk arrays; null if the venue has its own publisher
+     * @param member trades in the tour's scenes; null for a bare exchange
      */
-    record Senders(ExchangeClient operator, ExchangeClient publisher) {}
+    record Senders(ExchangeClient operator, ExchangeClient publisher, ExchangeClient member) {}
 
     private final Senders senders;
     private final ExchangeClient operator;
@@ -110,6 +111,7 @@ final class VenueConductor implements DayListener {
             appendOpening();
         } else {
             operator.addReader(turns);
+            operator.addReader(host.link());
         }
         appendImage();
     }
@@ -194,6 +196,7 @@ final class VenueConductor implements DayListener {
         if (turns.take()) {
             work += conduct(nowNs);
             if (isSetUp()) {
+                host.link().serve(venue, operator, senders.member());
                 turns.release();
             }
         }

@@ -51,7 +51,7 @@ final class VenuePrograms {
         this.products = products.stream()
                 .map(product -> venue.listings().product(product.spec().productId()))
                 .toList();
-        files = new PriceFiles(host.pricesFolder(), host.prices());
+        files = new PriceFiles(host.pricesFolder(), host.prices(), host.shocks());
         steps = new DaySteps(venue);
         DemoPayoffs demoPayoffs = new DemoPayoffs(venue);
         payoffs = new StepFeed(

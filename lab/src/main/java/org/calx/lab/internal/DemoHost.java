@@ -2,6 +2,8 @@ package org.calx.lab.internal;
 
 import java.nio.file.Path;
 import org.calx.index.ReferencePrices;
+import org.calx.lab.internal.market.MarketLink;
+import org.calx.lab.internal.market.PriceShocks;
 
 /** The running venue of a folder, as the demo's programs see it. Its {@code venue.conf} defines markets and products. */
 public interface DemoHost {
@@ -14,6 +16,12 @@ public interface DemoHost {
 
     /** The prices to replay there. */
     ReferencePrices prices();
+
+    /** Returns the moves that the tour's scenes have added to the replayed prices. */
+    PriceShocks shocks();
+
+    /** Returns the link through which the tour's scenes reach the market's thread. */
+    MarketLink link();
 
     /** Whether all its processes have started. */
     boolean isUp();

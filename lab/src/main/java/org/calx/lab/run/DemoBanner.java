@@ -27,6 +27,7 @@ record DemoBanner(
         Path serviceKey,
         Optional<String> symbol,
         Optional<String> makerLink) {
+    private static final String UNTIL_OPEN = "-fsS --retry 6 --retry-all-errors";
 
     void print(PrintStream out) {
         out.println("listening " + url);
@@ -41,22 +42,22 @@ record DemoBanner(
             out.println();
             out.println("    " + url + "/#key=" + first + ":" + secrets.get(first));
             out.println();
-            out.println("To run the market yourself, open " + url + "/#operate and sign with the key file");
+            out.println("Its tour and its menu of roles lead to everything. The operator's key file is");
             out.println();
             out.println("    " + serviceKey.toAbsolutePath());
             out.println();
             makerLink.ifPresent(
-                    link -> out.printf("To watch and steer the market maker of options, open%n%n    %s%n%n", link));
+                    link -> out.printf("The market maker also has a page of its own:%n%n    %s%n%n", link));
         } else {
             out.println("The web page is not built: it needs Node 20.19, or 22.12 or newer. The API is there.");
         }
         out.println("The market is kept in " + settings.folder().toAbsolutePath() + ". Ctrl-C ends it.");
         out.println();
-        out.println("Next, in another terminal:");
-        String instrument = symbol.orElse("H100-31DEC26");
+        out.println("Next, in another terminal (curl repeats the order while the market is closed):");
+        String instrument = symbol.orElse("H100-PERPETUAL");
         out.println("  curl '" + url + "/api/v2/public/get_order_book?instrument_name=" + instrument + "'");
         out.println(
-                "  curl -u " + first + ":" + secrets.get(first) + " '" + url + "/api/v2/private/buy?instrument_name="
+                "  curl " + UNTIL_OPEN + " -u " + first + ":" + secrets.get(first) + " '" + url + "/api/v2/private/buy?instrument_name="
                         + instrument + "&amount=1&type=market&time_in_force=immediate_or_cancel'");
         out.println("  curl -u " + first + ":" + secrets.get(first) + " '" + url
                 + "/api/v2/private/get_positions?currency=USD'");

@@ -24,6 +24,9 @@ import org.calx.lab.demo.DemoPace;
 import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.demo.DemoRoster;
 import org.calx.lab.internal.DemoHost;
+import org.calx.lab.internal.market.MarketLink;
+import org.calx.lab.internal.market.MarketScenes;
+import org.calx.lab.internal.market.PriceShocks;
 import org.calx.lab.internal.tour.Tour;
 import org.calx.maker.page.TraderDesk;
 import org.calx.model.ApiKey;
@@ -41,6 +44,8 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
     private final Path pricesFolder;
     private final ReferencePrices prices;
     private final Tour tour = new Tour();
+    private final MarketLink link = new MarketLink();
+    private final PriceShocks shocks;
     private final DemoPace pace;
     private final boolean runsDays;
     private final CompletableFuture<Throwable> failure;
@@ -62,6 +67,7 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
             Consumer<String> notices) {
         pricesFolder = folder.prices();
         prices = settings.prices().get();
+        shocks = new PriceShocks(folder.path().resolve("demo-shocks.json"));
         this.runsDays = runsDays;
         this.failure = failure;
         Deployment deployment = Deployment.inForce(folder);
@@ -89,6 +95,7 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
 
     private DemoRoster roster(VenueFolder folder, List<DemoServiceFolder> services) {
         List<DemoParticipant> participants = new ArrayList<>(DemoGuests.participants());
+        participants.add(new DemoParticipant(MarketScenes.MEMBER_ACCOUNT, MarketScenes.MEMBER_ACCOUNT, "thin-member", 0, 0, 0));
         List<ApiKey> apiKeys = new ArrayList<>(DemoGuests.keys());
         for (DemoServiceFolder own : services) {
             apiKeys.addAll(own.service().staff());
@@ -138,6 +145,20 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
     void begin() {
         isUp = true;
         await(market::isPriced);
+        MarketScenes.addBasics(tour, link, shocks);
+        if (runsDays) {
+            MarketScenes.addPriceScenes(tour, link, shocks, List.copyOf(prices.models()), DemoRoster.cast());
+        }
+    }
+
+    @Override
+    public PriceShocks shocks() {
+        return shocks;
+    }
+
+    @Override
+    public MarketLink link() {
+        return link;
     }
 
     Tour tour() {

@@ -1,5 +1,6 @@
 package org.calx.lab.run;
 
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -9,12 +10,13 @@ import java.util.TreeMap;
 import org.calx.api.event.EventReader;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Fixing;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.RejectReason;
 
 /** Counts what happened on the exchange, from its event stream. State images tell things again, which are counted once. */
 final class EventTally implements EventReader {
     private final Map<RejectReason, Long> rejects = new EnumMap<>(RejectReason.class);
-    private final Map<Integer, String> tradable = new TreeMap<>();
+    private final Map<Integer, InstrumentSpec> tradable = new TreeMap<>();
     private final Set<Fixing> fixings = new HashSet<>();
     private final Set<ExchangeEvent.SettlementPriceSet> settlements = new HashSet<>();
     private final Set<Integer> expiries = new HashSet<>();
@@ -28,7 +30,7 @@ final class EventTally implements EventReader {
         switch (event) {
             case ExchangeEvent.InstrumentListed listed ->
                 tradable.put(
-                        listed.instrument().instrumentId(), listed.instrument().symbol());
+                        listed.instrument().instrumentId(), listed.instrument());
             case ExchangeEvent.OrderAccepted accepted -> orders++;
             case ExchangeEvent.Trade trade -> trades++;
             case ExchangeEvent.FixingPublished fixing -> fixings.add(fixing.fixing());
@@ -54,9 +56,12 @@ final class EventTally implements EventReader {
         return lastSequence;
     }
 
-    /** The instrument listed first of those that have not expired. */
+    /** Returns the future that trades longest, which is the perpetual if there is one. */
     Optional<String> tradable() {
-        return tradable.values().stream().findFirst();
+        return tradable.values().stream()
+                .filter(spec -> spec.referencedIds().length == 0 && !spec.isOption() && spec.payoff() == null)
+                .max(Comparator.comparingInt(InstrumentSpec::lastTradingDay))
+                .map(InstrumentSpec::symbol);
     }
 
     /** Orders accepted. */

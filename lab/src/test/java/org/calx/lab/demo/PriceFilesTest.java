@@ -16,6 +16,7 @@ import org.calx.index.methodology.Methodology;
 import org.calx.index.run.IndexRun;
 import org.calx.index.venue.IndexValue;
 import org.calx.index.venue.IndexValues;
+import org.calx.lab.internal.market.PriceShocks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +29,7 @@ class PriceFilesTest {
 
     @Test
     void theSimulatedPastLeavesTheRealDaysTheirLevelAndGivesForecastsAnInterval(@TempDir Path out) throws IOException {
-        new PriceFiles(folder, PRICES).writeThrough(START);
+        priceFiles().writeThrough(START);
         IndexRun.compute(files(folder), Methodology.CALX_3, out);
         List<IndexValue> past = IndexValues.ofFixings(out).stream()
                 .filter(value -> "H100".equals(value.index()) && !value.date().isAfter(START))
@@ -48,12 +49,16 @@ class PriceFilesTest {
 
     @Test
     void powerHasEveryDayThroughBothChangesOfTime() throws IOException {
-        new PriceFiles(folder, PRICES).writeThrough(LocalDate.of(2027, 3, 1));
+        priceFiles().writeThrough(LocalDate.of(2027, 3, 1));
         assertThat(IndexValues.ofPower(files(folder.resolve("power")), _ -> {}))
                 .filteredOn(value -> "DEBASE".equals(value.index()))
                 .extracting(IndexValue::date)
                 .containsExactlyElementsOf(
                         START.minusDays(98).datesUntil(LocalDate.of(2027, 5, 1)).toList());
+    }
+
+    private PriceFiles priceFiles() {
+        return new PriceFiles(folder, PRICES, new PriceShocks(folder.resolve("shocks.json")));
     }
 
     private static List<Path> files(Path folder) throws IOException {

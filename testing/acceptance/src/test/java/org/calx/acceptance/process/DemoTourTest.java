@@ -1,0 +1,156 @@
+package org.calx.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.calx.testkit.client.Api;
+import org.calx.testkit.process.Launcher;
+import org.calx.testkit.process.Running;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.calx.testkit.process.Poll;
+import tools.jackson.databind.JsonNode;
+
+/** A visitor's first minutes on the plain demo. All methods share one demo, as a visitor's clicks do. */
+@Tag("system")
+class DemoTourTest {
+    private static final BigDecimal LOT_HOURS = BigDecimal.valueOf(730);
+
+    @TempDir
+    static Path folder;
+
+    private static Running demo;
+    private static String url;
+    private static String key;
+    private static Api api;
+
+    @BeforeAll
+    static void startTheDemo() {
+        Launcher.assumePackaged();
+        demo = Launcher.start("demo", "--http", "0", "--dir", folder.resolve("demo").toString());
+        url = demo.awaitLine("listening ");
+        key = demo.awaitLine("key ");
+        api = new Api(url, key);
+    }
+
+    @AfterAll
+    static void endsWithoutHavingLoggedAnError() {
+        if (demo == null) {
+            return;
+        }
+        try (Running ending = demo;
+                Api _ = api) {
+            ending.terminate();
+            assertThat(ending.exitCode()).as("%s", ending.errors()).isZero();
+            assertThat(ending.errors()).allMatch(line -> line.contains("the reference prices start over"));
+        }
+    }
+
+    @Test
+    void everyPartHasAFigure() {
+        for (String part : List.of("index", "futures", "options", "maker", "broker", "clearing", "renting", "finance")) {
+            Poll.slowlyUntil("a figure for " + part, () -> tour().at("/figures/" + part).asDouble(0) > 0);
+        }
+        Poll.slowlyUntil("a count of alerts", () -> tour().get("figures").has("supervision"));
+    }
+
+    @Test
+    void aMistypedSceneIsRejectedWithTheRightNames() {
+        assertThat(api.call("private/calx.start_demo_scene?scene=jump").get("error").toString()).contains("index_jump");
+    }
+
+    @Test
+    void thePrintedCommandsWork() {
+        demo.awaitLine("Next, in another terminal");
+        // The index has a value before the makers have quoted.
+        Poll.slowlyUntil("quotes", () -> !api.result("public/get_order_book?instrument_name=H100-PERPETUAL").get("asks").isEmpty());
+        for (String field : List.of("\"asks\"", "\"order_id\"", "\"result\"")) {
+            try (Running curl = Launcher.shell(Map.of(), "curl " + demo.awaitLine("  curl "))) {
+                assertThat(curl.exitCode()).as("%s", curl.errors()).isZero();
+                assertThat(String.join("", curl.output())).contains(field);
+            }
+        }
+    }
+
+    @Test
+    void theIndexJumpsAndTheFutureFollows() {
+        JsonNode run = play("index_jump");
+
+        // The replayed prices move a little on the same day, and quotes move the mark.
+        for (String price : List.of("fixed", "marked")) {
+            JsonNode move = step(run, price);
+            assertThat(amount(move, "after"))
+                    .isCloseTo(amount(move, "before").multiply(new BigDecimal("1.3")), withinPercentage(8));
+        }
+        assertThat(api.result("public/calx.get_index_history?index_name=H100&count=5").findValues("price"))
+                .anyMatch(price -> price.decimalValue().compareTo(amount(step(run, "fixed"), "after")) == 0);
+    }
+
+    @Test
+    void aMemberDefaultsAndTheWaterfallCoversItsDebt() {
+        JsonNode run = play("member_default");
+
+        JsonNode sale = step(run, "sold");
+        BigDecimal loss = amount(step(run, "spiked"), "mark")
+                .subtract(amount(sale, "price"))
+                .multiply(amount(sale, "lots").multiply(LOT_HOURS));
+        BigDecimal equity = amount(step(run, "spiked"), "equity");
+        assertThat(equity).isNegative().isCloseTo(amount(sale, "cash").subtract(loss), withinPercentage(5));
+        assertThat(amount(step(run, "called"), "amount")).isGreaterThan(equity.negate());
+        JsonNode waterfall = step(run, "waterfall");
+        List<BigDecimal> paid = Stream.of("own_fund", "house", "other_funds", "assessments")
+                .map(layer -> amount(waterfall, layer))
+                .toList();
+        assertThat(paid.subList(0, 3)).allMatch(amount -> amount.signum() > 0);
+        assertThat(paid.stream().reduce(BigDecimal.ZERO, BigDecimal::add)).isEqualByComparingTo(amount(waterfall, "debt"));
+    }
+
+    /** Plays a scene to its end, and returns its run. The page must have a sentence for each of its steps. */
+    private static JsonNode play(String scene) {
+        Poll.slowlyUntil("the scene " + scene, () -> tour().findValuesAsString("scene").contains(scene));
+        api.result("private/calx.start_demo_scene?scene=" + scene);
+        JsonNode run = runOf(scene);
+        while ("running".equals(run.get("state").asString())) {
+            JsonNode before = run;
+            Poll.slowlyUntil("progress after " + before, () -> !runOf(scene).equals(before));
+            run = runOf(scene);
+        }
+        assertThat(run.get("state").asString()).as("%s", run).isEqualTo("done");
+        assertThat(Launcher.root().resolve("ui/src/sections/tour/scenes/" + scene + ".ts"))
+                .content()
+                .contains(run.findValuesAsString("step").stream().map(step -> step + ":").toList());
+        return run;
+    }
+
+    private static JsonNode runOf(String scene) {
+        return named(tour().get("scenes"), "scene", scene);
+    }
+
+    /** Returns the values of a run's first step of a kind. */
+    private static JsonNode step(JsonNode run, String step) {
+        return named(run.get("steps"), "step", step).get("values");
+    }
+
+    private static JsonNode named(JsonNode list, String field, String name) {
+        return list.valueStream()
+                .filter(each -> each.get(field).asString().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no " + name + " in " + list));
+    }
+
+    private static BigDecimal amount(JsonNode values, String name) {
+        return values.get(name).decimalValue();
+    }
+
+    private static JsonNode tour() {
+        return api.result("public/calx.get_demo_tour");
+    }
+}

@@ -1,0 +1,52 @@
+import { useFormat } from '../../format/useFormat';
+import { useTranslated } from '../section';
+import { fill, sentencesOf } from './sentences';
+import { useTourTexts } from './texts';
+import css from './tour.module.css';
+
+/** The latest run of a scene, from `calx.get_demo_tour`. */
+export interface SceneRun {
+  scene: string;
+  state: 'ready' | 'running' | 'done' | 'failed';
+  steps: { step: string; values: Record<string, unknown> }[];
+  waits_for?: string;
+  problem?: string;
+}
+
+/** What each layer has paid of a defaulter's debt. A bar starts where the layer before it ends. */
+function Waterfall({ values }: { values: Record<string, unknown> }) {
+  const format = useFormat();
+  const layers = Object.entries(useTourTexts().layers).map(([name, title]) => ({ title, paid: Number(values[name]) }));
+  const share = (amount: number) => `${(100 * amount) / Number(values.debt)}%`;
+  const paidBefore = (index: number) => layers.slice(0, index).reduce((sum, { paid }) => sum + paid, 0);
+  return (
+    <ul className={css.waterfall}>
+      {layers.map(({ title, paid }, index) => (
+        <li key={title}>
+          {title}
+          <b>{format.money(paid)}</b>
+          <span>
+            <i style={{ marginLeft: share(paidBefore(index)), width: share(paid) }} />
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** What has happened in a scene so far, and what it is waiting for. */
+export function SceneSteps({ run }: { run: SceneRun }) {
+  const format = useFormat();
+  const sentences: Record<string, string> = { ...useTourTexts().waits, ...useTranslated(sentencesOf(run.scene)) };
+  return (
+    <ol className={css.steps} aria-live="polite">
+      {run.steps.map(({ step, values }, index) => (
+        <li key={index}>
+          {fill(sentences[step] ?? step, values, format)}
+          {step === 'waterfall' && <Waterfall values={values} />}
+        </li>
+      ))}
+      {run.waits_for && <li className={css.waiting}>{sentences[run.waits_for]}</li>}
+    </ol>
+  );
+}
