@@ -10,7 +10,7 @@ const exchangeUrl = process.env.CALX_URL ?? 'http://127.0.0.1:8090';
 const sdk = fileURLToPath(new URL('../sdk/typescript/src/', import.meta.url));
 const resolve = { alias: { 'calx-exchange': `${sdk}index.ts` } };
 
-const output = { target: 'es2022', assetsInlineLimit: 0, chunkSizeWarningLimit: 500 };
+const output = { target: 'es2022', assetsInlineLimit: 0, chunkSizeWarningLimit: 560 };
 
 /** What every screen loads goes into one file, which compresses better than thirty. The entry keeps its own chunk. */
 const isNoEntry = (id: string): boolean => !/(index\.html|main\.tsx)$/.test(id);

@@ -46,7 +46,7 @@ try {
   await devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
   await page.goto(stream.url);
   await page.locator('[data-testid=book][data-status=live] button').first().waitFor();
-  await page.getByText('Options', { exact: true }).click();
+  await page.locator('[data-panel=chart]').getByText('Options', { exact: true }).click();
   await page.locator('[data-testid=chain] tbody tr').first().waitFor();
   await page.evaluate(recordFrames);
 

@@ -120,6 +120,7 @@ try {
   for (const language of ['en', 'zh']) {
     await page.goto('about:blank');
     await page.goto(link);
+    await see('[data-testid=account]');
     await page.selectOption('[data-testid=language]', language);
     for (const story of [hedger, trader, maker, operator])
       if (named.length === 0 || named.includes(story.name)) await story();

@@ -114,6 +114,7 @@ export const ticket = {
   },
   expired: {
     title: '{{instrument}} has expired',
+    movedOn: '{{instrument}} has expired. The page now shows a later month.',
     next: 'Continue with {{instrument}}',
     closed: 'Expired: no more orders',
     result: 'Your P&L after fees',

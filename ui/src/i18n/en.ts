@@ -204,6 +204,9 @@ export const en = {
     moveHint: 'Drag it to another price, or use the arrow keys and Enter',
     wouldTrade: 'trades at once',
     lastFixing: 'Fixing {{date}}',
+    indexCaption: 'Daily fixings of the {{name}} index.',
+    contractLine: 'The dashed line is the price of {{contract}}.',
+    demoFixings: 'The demo’s fixings are replayed, and partly simulated.',
   },
   options: {
     title: 'Options',

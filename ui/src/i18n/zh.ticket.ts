@@ -116,6 +116,7 @@ export const ticket: Messages['ticket'] = {
   },
   expired: {
     title: '{{instrument}} 已到期',
+    movedOn: '{{instrument}} 已到期，页面已切换到之后的月份。',
     next: '改为 {{instrument}}',
     closed: '已到期，不能再下单',
     result: '您的盈亏（已扣费用）',

@@ -204,6 +204,9 @@ export const zh: Messages = {
     moveHint: '拖动改价，或用方向键调整后按回车',
     wouldTrade: '将立即成交',
     lastFixing: '定盘价 {{date}}',
+    indexCaption: '{{name}} 指数的每日定盘价。',
+    contractLine: '虚线为 {{contract}} 的现价。',
+    demoFixings: '演示中的定盘价为回放数据，部分为模拟。',
   },
   options: {
     title: '期权',

@@ -48,9 +48,10 @@ export function navigationOf(visitor: Visitor, open: string, askedPage?: string,
   const shown = [...SECTIONS].filter(
     ([name, section]) => isListed(section, visitor) || (name === open && obstacleOf(section, visitor) === null),
   );
-  const openGroup = SECTIONS.get(open)?.group ?? open;
+  const groupOf = (section?: Section) => (visitor.hasTour && section?.isMainInDemo ? undefined : section?.group);
+  const openGroup = groupOf(SECTIONS.get(open)) ?? open;
   const inConsole = openGroup === 'console';
-  const inGroup = (group: string) => shown.filter(([name, section]) => (section.group ?? name) === group);
+  const inGroup = (group: string) => shown.filter(([name, section]) => (groupOf(section) ?? name) === group);
   const linkTo = ([name, { title, about }]: Entry): Link => ({
     name,
     about,
@@ -63,7 +64,7 @@ export function navigationOf(visitor: Visitor, open: string, askedPage?: string,
       pageLinks(entry, visitor, entry[0] === open ? pageOf(entry[1], visitor, askedPage) : undefined),
     );
   const consoles = inGroup('console').map(linkTo);
-  const sections = shown.filter(([, { group }]) => !group).map(linkTo);
+  const sections = shown.filter(([, section]) => !groupOf(section)).map(linkTo);
   const isMain = ({ name, isOpen }: Link) => isOpen || isPinned(name, visitor, pinned);
   const pages = linksOf(inConsole ? shown.filter(([name]) => name === open) : inGroup(openGroup));
   const tabOf = (page?: Link) => pages.find(({ href }) => href === `#${page?.under}`) ?? page;

@@ -45,6 +45,8 @@ export interface Section extends Placement {
    * the main navigation.
    */
   group?: string;
+  /** Whether a demo with a tour lists it in the main navigation instead of in its group. */
+  isMainInDemo?: boolean;
   /** Its tabs, opened by `#NAME/PAGE`. The view reads the open one with `useRoute`. */
   pages?: Record<string, Translated<string> & Placement & { listed?: (visitor: Visitor) => boolean }>;
   load: () => Promise<ComponentType>;

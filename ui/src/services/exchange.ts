@@ -10,6 +10,7 @@ import { createChartService } from './chart/chartService';
 import { oneAtATime } from './frame';
 import { createHedgeService } from './hedge/hedgeService';
 import { createIndexService } from './index/indexService';
+import { DEMO_MIN_LIFE_MS, openingContract } from './instruments/Instrument';
 import { createInstrumentsService } from './instruments/instrumentsService';
 import { createDemoMakerLine } from './maker/demoMakerLine';
 import { ChannelHub } from './rpc/ChannelHub';
@@ -38,7 +39,10 @@ export function createExchange(url: string) {
   const rpc = new RpcClient(url, (latencyMs) => link.setState({ latencyMs }));
   const hub = new ChannelHub(rpc);
   const venue = createVenueService(rpc, hub);
-  const instruments = createInstrumentsService(rpc, () => venueNow(venue.store.getState().clock, Date.now()));
+  const instruments = createInstrumentsService(rpc, (listed) => {
+    const { clock, hasTour } = venue.store.getState();
+    return openingContract(listed, venueNow(clock, Date.now()), hasTour ? DEMO_MIN_LIFE_MS : undefined);
+  });
   const tickers = createTickersService(rpc, hub, instruments);
   const book = createBookService(hub);
   const trades = createTradesService(rpc, hub);
@@ -68,6 +72,13 @@ export function createExchange(url: string) {
     const chosen = state.selected ? (state.byName[state.selected] ?? null) : null;
     book.follow(chosen);
     trades.follow(chosen);
+  });
+
+  // A page that was opened before a product's first listing has not loaded its index.
+  instruments.store.subscribe(({ list }, before) => {
+    if (!before.loaded || list === before.list) return;
+    const known = new Set(before.list.map(({ product }) => product));
+    if (list.some(({ product }) => !known.has(product))) void index.reload();
   });
 
   // Orders and positions in options and spreads are shown, changed and closed like others.

@@ -1,6 +1,11 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createInstrumentsService } from '../../src/services/instruments/instrumentsService';
-import { openingContract, parseInstrument, successorOf } from '../../src/services/instruments/Instrument';
+import {
+  DEMO_MIN_LIFE_MS,
+  openingContract,
+  parseInstrument,
+  successorOf,
+} from '../../src/services/instruments/Instrument';
 import { byMonth } from '../../src/services/instruments/months';
 import type { RpcClient } from '../../src/services/rpc/RpcClient';
 import { RpcError } from '../../src/services/rpc/RpcError';
@@ -41,6 +46,7 @@ it('who has chosen nothing begins with the nearest month that trades for another
   expect(openingContract(list, at('07-29'))?.name).toBe('H100-31AUG26');
   expect(openingContract(list, at('07-10'))?.name).toBe('H100-31JUL26');
   expect(openingContract(list, at('08-30'))?.name).toBe('H100-31JUL26');
+  expect(openingContract(list, at('07-20'), DEMO_MIN_LIFE_MS)?.name).toBe('H100-31AUG26');
   expect(openingContract(list, null)?.name).toBe('H100-31JUL26');
 });
 

@@ -34,6 +34,15 @@ it('a section joins by role, by use and while it is open, and the demo has all',
   expect(added(visitor(['read', 'provider']), 'home', '', { provide: false })).toEqual([]);
 });
 
+it('a demo with a tour lists that first for every role, and has the index and options one click away', () => {
+  const inDemo = (roles: Visitor['roles']) => ({ ...visitor(roles), isDemo: true, hasTour: true });
+  const { main } = navigationOf(inDemo(['read', 'trade']), 'options');
+  expect(titles(main)).toEqual(expect.arrayContaining(['Index', 'Trade', '[Options]']));
+  expect(titles(main)[0]).toBe('Tour');
+  expect(titles(navigationOf(inDemo(['operator']), 'risk').main)).toEqual(['Tour', 'Operate', '[Risk]']);
+  expect(titles(navigationOf(admin, 'options').tabs)).toEqual(['Futures', '[Options]', 'Payoffs']);
+});
+
 it('a page without a tab is linked from the tab that it marks', () => {
   expect(titles(navigationOf(admin, 'card').tabs)).toEqual(['Money and costs', 'Invoices', '[Pay in]', 'Withdraw']);
   expect(titles(navigationOf(admin, 'billing', 'invoices').below)).toEqual(['Statements']);

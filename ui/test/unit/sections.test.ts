@@ -7,10 +7,17 @@ const listed = (visitor: Partial<Visitor>) =>
   [...SECTIONS].filter(([, section]) => isListed(section, { ...stranger, ...visitor })).map(([name]) => name);
 
 it('lists what the visitor can use at this venue, in order', () => {
-  expect(listed({})).toEqual(['hedge', 'trade']);
-  expect(listed({ roles: ['read', 'trade'] })).toEqual(['hedge', 'trade', 'billing', 'settings']);
-  expect(listed({ roles: ['operator'] })).toEqual(['hedge', 'trade', 'settings', 'operate']);
-  expect(listed({ isDemo: true, hasMaker: true })).toEqual(['hedge', 'trade', 'maker', 'settings', 'operate']);
+  expect(listed({})).toEqual(['hedge', 'trade', 'options']);
+  expect(listed({ roles: ['read', 'trade'] })).toEqual(['hedge', 'trade', 'options', 'billing', 'settings']);
+  expect(listed({ roles: ['operator'] })).toEqual(['hedge', 'trade', 'options', 'settings', 'operate']);
+  expect(listed({ isDemo: true, hasMaker: true })).toEqual([
+    'hedge',
+    'trade',
+    'options',
+    'maker',
+    'settings',
+    'operate',
+  ]);
 });
 
 it.each<[Partial<Visitor>, string | null, boolean]>([

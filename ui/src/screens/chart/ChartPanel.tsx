@@ -21,7 +21,7 @@ const IndexChart = lazy(() => import('./IndexChart'));
 type Mode = 'contract' | 'index' | 'months' | 'options';
 
 /** With fewer candles a chart is nearly empty, so the panel opens on the index's history instead. */
-const MIN_CANDLES = 6;
+const MIN_CANDLES = 30;
 
 /** The contract's price or the benchmark it settles to, drawn or as a table; all months, or the options on them. */
 export function ChartPanel() {

@@ -2,6 +2,7 @@ import { AreaSeries, LineStyle, type IChartApi } from 'lightweight-charts';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { useIsDemo } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
 import { currentPrice } from '../../services/tickers/Ticker';
 import type { Fixing } from '../../services/index/indexService';
@@ -21,6 +22,9 @@ export default function IndexChart({ name, fixings, instrument }: IndexChartProp
   const { t } = useTranslation();
   const { host, chart, parts } = useChart(instrument, buildArea);
   const last = useStore(useExchange().tickers.store, (state) => currentPrice(state.byName[instrument.name]));
+  const isDemo = useIsDemo();
+  // The price of an option or a spread is not on the index's scale.
+  const isComparable = instrument.kind === 'future';
   const fitted = useRef(false);
 
   useEffect(() => {
@@ -31,10 +35,21 @@ export default function IndexChart({ name, fixings, instrument }: IndexChartProp
   }, [parts, chart, fixings]);
 
   useEffect(() => {
-    if (last !== null) parts?.contract.applyOptions({ price: last, lineVisible: true, axisLabelVisible: true });
-  }, [parts, last]);
+    if (last === null || !isComparable) return;
+    parts?.contract.applyOptions({ price: last, lineVisible: true, axisLabelVisible: true });
+  }, [parts, last, isComparable]);
 
-  return <figure ref={host} className={css.chart} aria-label={t('chart.describe', { name })} />;
+  return (
+    <>
+      <p className={css.caption} data-testid="chart-caption">
+        {t('chart.indexCaption', { name })} {isComparable && t('chart.contractLine', { contract: instrument.name })}{' '}
+        {isDemo && t('chart.demoFixings')}
+      </p>
+      <div className={css.body}>
+        <figure ref={host} className={css.chart} aria-label={t('chart.describe', { name })} />
+      </div>
+    </>
+  );
 }
 
 function buildArea(chart: IChartApi, instrument: Instrument) {

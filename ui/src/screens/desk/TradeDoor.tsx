@@ -10,6 +10,7 @@ import { useFillNotices } from '../notices/useFillNotices';
 import { InstrumentStrip } from '../summary/InstrumentStrip';
 import { TicketPanel } from '../ticket/TicketPanel';
 import { TapePanel } from '../trades/TapePanel';
+import { useNextContract } from './useNextContract';
 import { useTitle } from './useTitle';
 
 const VIEWS = {
@@ -27,6 +28,7 @@ const SUMMARY = <InstrumentStrip />;
 /** The trader's view: everything about one contract, and all that the account does. */
 export function TradeDoor() {
   useTitle();
+  useNextContract();
   useFillNotices();
   const arranging = useArranging();
   return (

@@ -24,7 +24,7 @@ export function Header() {
   const { hasTour } = useVisitor();
   usePinsOfAccount();
   return (
-    <header className={css.header}>
+    <header className={css.header} data-tour={hasTour}>
       <div className={css.top}>
         <PhoneMenu />
         <h1 className={css.brand}>
@@ -35,12 +35,12 @@ export function Header() {
         <Doors />
         <ConnectionBadge />
         <Preferences />
-        <Suspense>{hasTour && <RoleMenu />}</Suspense>
         <SessionControl />
       </div>
       <div className={css.bar}>
         <Tabs />
         <VenueClock />
+        <Suspense>{hasTour && <RoleMenu />}</Suspense>
       </div>
     </header>
   );

@@ -14,7 +14,7 @@ import { SpreadGroup } from './SpreadGroup';
 /** Every listed future and whatever else is chosen, an option or what has expired, grouped by product; then the spreads. */
 export function InstrumentList() {
   const { t } = useTranslation();
-  const { instruments } = useExchange();
+  const { instruments, services } = useExchange();
   const { byName, list, selected, loaded } = useStore(instruments.store);
   const chosen = selected ? byName[selected] : undefined;
   const groups = useMemo(() => {
@@ -22,8 +22,15 @@ export function InstrumentList() {
       chosen && !list.includes(chosen) && (chosen.kind !== 'future_combo' || chosen.expired) ? [chosen] : [];
     return groupByProduct([...list, ...beside].sort(compareInstruments));
   }, [list, chosen]);
+  const hasIndexPage = useStore(services, ({ available }) => available?.analytics !== undefined);
+  const links = (
+    <span className={css.links}>
+      <a href="#options">{t('options.title')}</a>
+      {hasIndexPage && <a href={`#markets/indices/${chosen?.product ?? ''}`}>{t('chart.index')}</a>}
+    </span>
+  );
   return (
-    <Panel title={t('instruments.title')}>
+    <Panel title={t('instruments.title')} actions={links}>
       <div className={css.columns} aria-hidden="true">
         <span>{t('instruments.contract')}</span>
         <span>{t('instruments.last')}</span>

@@ -5,8 +5,8 @@ import type { Instrument } from '../../services/instruments/Instrument';
 import { chainsOf, type Chain } from '../../services/options/chain';
 import { stageOf } from '../../services/venue/venueService';
 
-/** The option chains of a product, asked for anew with each date and phase, since strikes are listed between the two; null until they are there. */
-export function useChains(product: string): Chain[] | null {
+/** The options of a product or of `any`, asked for anew with each date and phase, since strikes are listed between the two; null until they are there. */
+export function useListedOptions(product: string): Instrument[] | null {
   const { options, venue } = useExchange();
   const live = useLinkState() === 'live';
   const stage = useStore(venue.store, stageOf);
@@ -16,12 +16,19 @@ export function useChains(product: string): Chain[] | null {
     if (!live) return;
     let current = true;
     const keep = (list: Instrument[]) => current && setListed({ product, list });
-    void options.listed(product).then(keep, () => keep([]));
+    // A failed refresh leaves the last list standing.
+    const keepLast = () => current && setListed((last) => (last?.product === product ? last : { product, list: [] }));
+    void options.listed(product).then(keep, keepLast);
     return () => {
       current = false;
     };
   }, [options, product, live, stage]);
 
-  const list = listed?.product === product ? listed.list : null;
+  return listed?.product === product ? listed.list : null;
+}
+
+/** The option chains of a product; null until they are there. */
+export function useChains(product: string): Chain[] | null {
+  const list = useListedOptions(product);
   return useMemo(() => list && chainsOf(list), [list]);
 }

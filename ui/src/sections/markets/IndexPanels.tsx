@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
 import { useProductText } from '../../format/productText';
 import { useFormat } from '../../format/useFormat';
 import {
@@ -19,6 +20,7 @@ import {
 import { save } from '../../screens/shared/save';
 import { useExchange } from '../../services/context';
 import { useTranslated } from '../section';
+import { useIsDemo } from '../useVisitor';
 import { fixingAheadMs } from './forecast';
 import { useMonthMarks } from './lines';
 import { TEXTS } from './texts';
@@ -86,6 +88,8 @@ export function IndexPanels({ index }: { index: Index }) {
 
 function History({ index, horizons }: { index: Index; horizons: Horizon[] }) {
   const texts = useTranslated(TEXTS);
+  const { t } = useTranslation();
+  const isDemo = useIsDemo();
   const { name } = useProductText();
   const [range, setRange] = useState<Range>('quarter');
   const params = { index_name: index.product, count: RANGES[range] };
@@ -128,6 +132,7 @@ function History({ index, horizons }: { index: Index; horizons: Horizon[] }) {
           )
         }
       </Loaded>
+      {isDemo && <Note>{t('chart.demoFixings')}</Note>}
     </Panel>
   );
 }

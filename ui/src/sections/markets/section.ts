@@ -1,10 +1,10 @@
 import type { Section } from '../section';
 
 export default {
-  order: 40,
-  title: { en: 'Markets', zh: '行情' },
+  order: 15,
+  title: { en: 'Index', zh: '指数' },
   pages: {
-    indices: { en: 'Markets', zh: '行情' },
+    indices: { en: 'Index', zh: '指数' },
     supply: {
       en: 'Supply and demand',
       zh: '供需',
@@ -14,6 +14,7 @@ export default {
     },
   },
   group: 'hedge',
+  isMainInDemo: true,
   service: 'analytics',
   load: async () => (await import('./MarketsView')).MarketsView,
 } satisfies Section;

@@ -1,7 +1,7 @@
 import type { Section } from '../section';
 
 export default {
-  order: 21,
+  order: 24,
   title: { en: 'Payoffs', zh: '可编程合约' },
   pages: {
     contracts: { en: 'Payoffs', zh: '可编程合约' },

@@ -5,7 +5,7 @@ export default {
   title: { en: 'Trade', zh: '交易' },
   about: { en: 'Buy and sell futures and options in the order book.', zh: '在订单簿中买卖期货和期权。' },
   pages: {
-    desk: { en: 'Futures and options', zh: '期货与期权' },
+    desk: { en: 'Futures', zh: '期货' },
   },
   // Every admin and member may trade, since hedging needs that. So for people the role counts: see pins.ts.
   fitsRole: ({ roles, isPerson, services }) =>

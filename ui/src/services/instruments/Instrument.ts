@@ -88,17 +88,24 @@ export function shortName({ contract, kind, strike, optionType }: Instrument): s
 export const monthPart = (contract: string): string => contract.replace(/-[^-]+-[CP]$/, '');
 
 const WEEK_MS = 7 * 86_400_000;
+/** At a demo's default pace, three weeks pass in a quarter of an hour. */
+export const DEMO_MIN_LIFE_MS = 3 * WEEK_MS;
 
 /**
- * The contract for who has chosen none: of the first product the nearest month that trades for another week, as one that is
+ * The contract for who has chosen none: of the first product the nearest month that trades long enough, as one that is
  * about to end is no place to begin.
  *
  * @param nowMs the venue's time; null where it is not known
+ * @param minLifeMs the venue time that it must have left
  */
-export function openingContract(listed: readonly Instrument[], nowMs: number | null): Instrument | null {
+export function openingContract(
+  listed: readonly Instrument[],
+  nowMs: number | null,
+  minLifeMs = WEEK_MS,
+): Instrument | null {
   const [first] = listed;
   const lasts = ({ product, contract, expirationMs }: Instrument) =>
-    product === first?.product && /^\d+[A-Z]+\d+$/.test(contract) && (expirationMs ?? 0) - (nowMs ?? 0) > WEEK_MS;
+    product === first?.product && /^\d+[A-Z]+\d+$/.test(contract) && (expirationMs ?? 0) - (nowMs ?? 0) > minLifeMs;
   return (nowMs === null ? undefined : listed.find(lasts)) ?? first ?? null;
 }
 

@@ -20,8 +20,11 @@ const RELOAD_EVERY_MS = 60_000;
 /** A longer list is loaded less often. Each change of a market's phase loads it too. */
 const CONTRACTS_PER_RELOAD = 50;
 
-/** @param venueTime the venue's clock in milliseconds, null while it is not known */
-export function createInstrumentsService(rpc: RpcClient, venueTime: () => number | null = () => null) {
+/** @param pickOpening picks the contract for a visitor who has chosen none */
+export function createInstrumentsService(
+  rpc: RpcClient,
+  pickOpening = (listed: Instrument[]) => openingContract(listed, null),
+) {
   const store = createStore<InstrumentsState>(() => ({ loaded: false, byName: {}, list: [], selected: null }));
 
   /** Contracts beside the list, options and spreads, that something on the page needs. */
@@ -80,8 +83,7 @@ export function createInstrumentsService(rpc: RpcClient, venueTime: () => number
       [...others, ...list, ...(unlisted ? [keep(unlisted)] : [])].map((one) => [one.name, one]),
     );
     // The person may have chosen another one while the exchange was asked.
-    const selected =
-      [before.selected, chosen].find((name) => name && byName[name]) ?? openingContract(list, venueTime())?.name;
+    const selected = [before.selected, chosen].find((name) => name && byName[name]) ?? pickOpening(list)?.name;
     store.setState({ loaded: true, list, byName, selected: selected ?? null });
   };
 
@@ -99,6 +101,7 @@ export function createInstrumentsService(rpc: RpcClient, venueTime: () => number
     store,
     reload,
     know,
+    pickOpening,
     /** Spreads that trade, by their legs. */
     spreads: () => listedSpreads(rpc),
     async select(name: string): Promise<void> {

@@ -35,3 +35,23 @@ export function chainsOf(options: readonly Instrument[]): Chain[] {
   for (const { strikes } of list) strikes.sort((a, b) => a.strike - b.strike);
   return list;
 }
+
+/**
+ * The option that a product's chain opens on: the call nearest to the money, in the wanted month or else in the last.
+ *
+ * @param priceOf the price of a month's future; without one, the middle strike is taken
+ */
+export function openingOption(
+  options: readonly Instrument[],
+  wantedMonth: string,
+  priceOf: (month: string) => number | null,
+): Instrument | null {
+  const chains = chainsOf(options);
+  const chain = chains.find(({ month }) => month === wantedMonth) ?? chains.at(-1);
+  if (!chain) return null;
+  const { strikes, month } = chain;
+  const price = priceOf(month) ?? strikes[Math.floor(strikes.length / 2)]!.strike;
+  const distance = ({ strike }: Strike) => Math.abs(strike - price);
+  const { call, put } = strikes.reduce((nearest, line) => (distance(line) < distance(nearest) ? line : nearest));
+  return call ?? put;
+}
