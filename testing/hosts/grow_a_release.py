@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Takes a venue of the last release, with its customers, to three hosts in network namespaces, and destroys the first.
+"""Takes a venue of release 038e8265, with its customers, to three hosts in network namespaces, and destroys the first.
 
 Usage: testing/hosts/grow_a_release.py FOLDER PREVIOUS [STAGE...]
 PREVIOUS is a built checkout of that release.
@@ -151,7 +151,7 @@ class Story:
         ports = ["--http", HTTP_PORT, "--port", 9000]
         first.calx("init", first.folder, "--hours", "always", *ports, program=self.previous)
         first.up(self.previous)
-        until("the last release runs", first.starts)
+        until("the old release runs", first.starts)
         operate("fixing", "--product", "H100", "--price", "2.50")
         for account, name in enumerate(("alice", "bob", "carol"), 1):
             operate("account", "open", "--name", name)
@@ -216,7 +216,7 @@ class Story:
         print(until("calx status succeeds", lambda: self.third.calx("status", self.third.folder), 10), end="")
 
     def serve(self) -> None:
-        """The provider upgrades, too: the last release had no URLs."""
+        """The provider upgrades, too: the old release had no URLs."""
         self.stop_agent(signal.SIGKILL)
         self.start_agent(CALX)
         self.submit(SERVING, "running", CALX)
@@ -288,7 +288,7 @@ class Story:
             assert run("tcpdump", "-Z", "root", "-n", "-c", 1, "-r", links, packets), f"the capture lacks {packets}"
 
     def bill(self) -> None:
-        """The job of the last release ends, and every second is paid once."""
+        """The job of the old release ends, and every second is paid once."""
         if self.job(RUNNING)["state"] == "running":
             # The job's end cuts the login.
             with suppress(NotYetError):

@@ -17,13 +17,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The logs of this and of earlier releases give the state that they gave then. When a release is made, {@code mvn test -pl
  * cluster -am -Dtest=RecordedLogTest -Dlog.record=true} writes the log of the newest protocol version, which is reviewed
- * like code; logs of earlier versions are never written again.
+ * like code; logs of released versions are never written again.
  */
 class RecordedLogTest {
     private static final Path FOLDER = Path.of("src", "test", "resources", "logs");
+    private static final ProtocolVersion LAST_RELEASED = ProtocolVersion.KEPT_PROMISES;
 
     static List<Path> logs() throws IOException {
         if (Boolean.getBoolean("log.record")) {
+            assertThat(ProtocolVersion.newest())
+                    .as("a released version is frozen, so a changed rule needs a new one")
+                    .isGreaterThan(LAST_RELEASED);
             DayToRecord.run().write(newest());
         }
         try (Stream<Path> files = Files.list(FOLDER)) {
