@@ -2,11 +2,13 @@ export default {
   en: {
     quotes: 'The member is trading in the order book…',
     sold: 'A simulated member has {cash:money} USD, and sells {lots} lots of {instrument} at {price:price}.',
-    spiked: "{model} prices rise by 70 %, twice the move that margin must cover. The future is at {mark:price}, and the member's equity is {equity:money} USD.",
+    spiked:
+      "{model} prices rise by 70 %, twice the move that margin must cover. The future is at {mark:price}, and the member's equity is {equity:money} USD.",
     called: 'The clearing house issues a margin call for {amount:money} USD.',
     deadline: "Moving the clock on to the call's deadline…",
     liquidation: 'The clearing house is liquidating the position…',
-    liquidated: 'The member does not pay. The clearing house liquidates it, and buys {lots} lots back in the order book.',
+    liquidated:
+      'The member does not pay. The clearing house liquidates it, and buys {lots} lots back in the order book.',
     torn_up: 'Nobody offers the last {lots} lots at a fair price, so they are closed against their holders.',
     allocation: 'The clearing house is allocating the loss…',
     waterfall: 'The member still owes {debt:money} USD. The default waterfall covers that, layer by layer:',
@@ -15,7 +17,8 @@ export default {
   zh: {
     quotes: '该会员正在市场上交易…',
     sold: '一名模拟会员有 {cash:money} 美元，以 {price:price} 卖出 {lots} 手 {instrument}。',
-    spiked: '{model} 价格上涨 70%，是保证金须覆盖幅度的两倍。期货价格为 {mark:price}，该会员的权益为 {equity:money} 美元。',
+    spiked:
+      '{model} 价格上涨 70%，是保证金须覆盖幅度的两倍。期货价格为 {mark:price}，该会员的权益为 {equity:money} 美元。',
     called: '清算所要求追加保证金 {amount:money} 美元。',
     deadline: '正在快进到追加保证金的期限…',
     liquidation: '清算所正在强行平仓…',

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.lab.internal.tour.Stage;
+import org.calx.model.Currency;
 import org.calx.model.MarketPhase;
 import org.calx.model.RejectReason;
 import org.calx.operations.day.DaySteps;
@@ -35,6 +36,12 @@ final class DemoClock {
 
     /** Real length of a day while a scene of the tour waits for time to pass. */
     private static final long SCENE_DAY_NS = Duration.ofSeconds(10).toNanos();
+
+    /** Real length of a day while a scene waits for an auction. At a faster pace, a busy machine would miss the hours after it. */
+    private static final long AUCTION_DAY_NS = Duration.ofSeconds(30).toNanos();
+
+    /** A scene waits for no auction this close to the settlement window. */
+    private static final long LAST_AUCTION_NS = Duration.ofHours(4).toNanos();
 
     private static final long MAX_SCENE_NS = Duration.ofMinutes(10).toNanos();
     private static final long EVE_NS = Duration.ofSeconds(1).toNanos();
@@ -167,9 +174,9 @@ final class DemoClock {
     private long wantedDayNs(long nowNs) {
         Stage.Need need = pace.stage().need();
         if (need != Stage.Need.NOTHING) {
-            boolean isHeldOpen = need == Stage.Need.OPEN_MARKET && staysOpen(nowNs);
-            pace.stage().reportHeldOpen(isHeldOpen && dayNs == VENUE_DAY_NS);
-            return isHeldOpen ? VENUE_DAY_NS : SCENE_DAY_NS;
+            long sceneDayNs = need == Stage.Need.OPEN_MARKET ? dayNsForTrading(nowNs) : SCENE_DAY_NS;
+            pace.stage().reportHeldOpen(sceneDayNs == VENUE_DAY_NS && dayNs == VENUE_DAY_NS);
+            return sceneDayNs;
         }
         if (!pace.isSkipping()) {
             skipsTo = null;
@@ -189,12 +196,18 @@ final class DemoClock {
         return date.isBefore(skipsTo) ? SKIPPED_DAY_NS : LAST_DAY_NS;
     }
 
-    /** Whether the markets trade continuously, and in real time would do so for longer than any scene takes. */
-    private boolean staysOpen(long nowNs) {
-        return nowNs + MAX_SCENE_NS < settlementNs(date)
-                && venue.listings().live().stream().noneMatch(InstrumentView::isCall)
-                && markets().stream()
-                        .allMatch(market -> market.phase() == MarketPhase.OPEN && market.businessDay() == date.toEpochDay());
+    /** Returns the day length that brings a scene to continuous trading, and real time once it is there. */
+    private long dayNsForTrading(long nowNs) {
+        long leftNs = settlementNs(date) - nowNs;
+        if (leftNs < MAX_SCENE_NS) {
+            return SCENE_DAY_NS;
+        }
+        boolean isOpen = markets().stream()
+                .allMatch(market -> market.phase() == MarketPhase.OPEN && market.businessDay() == date.toEpochDay());
+        boolean hasAuction = venue.listings().live().stream()
+                .anyMatch(listed -> listed.isCall() && listed.product.spec.currency() == Currency.USD
+                        && listed.product.spec.marketId() == DemoProduct.COMPUTE_MARKET);
+        return !isOpen || hasAuction && leftNs > LAST_AUCTION_NS ? AUCTION_DAY_NS : VENUE_DAY_NS;
     }
 
     /** Whether trading has resumed after the expiry. A month that is held for a week needs an operator. */
