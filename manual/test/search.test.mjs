@@ -40,7 +40,7 @@ for (const [question, answer] of [
 test('a guide comes first, and the reference does not crowd out the manual', () => {
   for (const word of ['install', 'https', 'earnings']) assert.match(firstThree(word)[0], /^guides/);
   for (const word of ['backup', 'withdraw', 'instance start']) {
-    assert.doesNotMatch(firstThree(word).join(), /(reference|adr|internals)\//);
+    assert.doesNotMatch(firstThree(word).join(), /(reference|design|internals)\//);
   }
 });
 

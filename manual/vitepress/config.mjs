@@ -1,12 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { defineConfig } from 'vitepress';
-import { hasMoved, read, searchPlugin, slugify } from './search/build.mjs';
+import { read, searchPlugin, slugify } from './search/build.mjs';
 
 const GUIDES = ['buy.md', 'provide.md', 'operate.md', 'questions.md'];
-const SECTIONS = ['compute', 'account', 'concepts', 'trading', 'finance', 'quant', 'operating', 'supervision', 'chain', 'consortium', 'rulebook', 'reference', 'internals'];
+const SECTIONS = ['compute', 'account', 'concepts', 'trading', 'finance', 'quant', 'operating', 'supervision', 'chain', 'consortium', 'rulebook', 'reference', 'design', 'internals'];
 
 const item = (page) => ({ text: /^# (.*)$/m.exec(read(page))[1].replaceAll('`', ''), link: `/${page.replace(/(index)?\.md$/, '')}` });
-const pagesOf = (folder) => readdirSync(`target/source/${folder}`).filter((name) => name.endsWith('.md') && name !== 'index.md' && !hasMoved(`${folder}/${name}`));
+const pagesOf = (folder) => readdirSync(`target/source/${folder}`).filter((name) => name.endsWith('.md') && name !== 'index.md');
 
 /** A section's pages, in the order in which its first page names them. */
 function section(folder) {
@@ -17,14 +17,6 @@ function section(folder) {
 }
 
 function configureMarkdown(markdown) {
-  // The only HTML that a page may have: an empty anchor, which keeps links to a renamed heading working.
-  markdown.inline.ruler.push('empty_anchor', (state, silent) => {
-    const anchor = state.src[state.pos] === '<' && /^<a id="[\p{L}\d_-]+"><\/a>/u.exec(state.src.slice(state.pos));
-    if (!anchor) return false;
-    if (!silent) state.push('html_inline', '', 0).content = anchor[0];
-    state.pos += anchor[0].length;
-    return true;
-  });
   const { fence, code_inline: inlineCode } = markdown.renderer.rules;
   markdown.renderer.rules.fence = (tokens, index, ...rest) =>
     tokens[index].info === 'mermaid'
@@ -62,7 +54,7 @@ export default defineConfig({
       { text: '中文指南', items: GUIDES.map((name) => item(`zh/${name}`)) },
       ...SECTIONS.map(section),
       { text: '更多中文页面', collapsed: true, items: pagesOf('zh').filter((name) => !GUIDES.includes(name)).map((name) => item(`zh/${name}`)) },
-      ...['limits.md', 'tested.md', 'performance.md', 'architecture.md', 'adr/index.md', 'changelog.md', 'security.md'].map(item),
+      ...['limits.md', 'tested.md', 'performance.md', 'architecture.md', 'changelog.md', 'security.md'].map(item),
     ],
   },
 });

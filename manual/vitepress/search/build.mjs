@@ -7,13 +7,10 @@ import { tokenize } from './words.mjs';
 
 export const read = (page) => readFileSync(`target/source/${page}`, 'utf8');
 
-/** Such a page only keeps old links working. */
-export const hasMoved = (page) => /^This page has moved/m.test(read(page));
-
 /** The pages link to headings by GitHub's anchors. */
 export const slugify = (heading) => heading.trim().toLowerCase().replace(/[^\p{L}\p{N}_ -]/gu, '').replaceAll(' ', '-');
 
-const withoutLinks = (text) => text.replace(/\[([^\]]*)\]\([^)]*\)|<a id=.*?<\/a>|https?:\/\//g, '$1');
+const withoutLinks = (text) => text.replace(/\[([^\]]*)\]\([^)]*\)|https?:\/\//g, '$1');
 
 /** The search box shows titles as HTML. */
 const asHtml = (heading) => heading.replaceAll('`', '').replaceAll('&', '&amp;').replaceAll('<', '&lt;');
@@ -51,7 +48,7 @@ const phrasesOf = ({ id, title, text }) => (/^\/docs\/(guides|account|compute)\/
 /** A section's address in short, such as `guides/buy#install`. */
 export const nameOf = ({ id }) => id.replace(/^\/docs\/|\.html/g, '');
 
-const MAIN_PAGES = /^(?!adr|internals|reference|zh)/;
+const MAIN_PAGES = /^(?!design|internals|reference|zh)/;
 const MAIN_SECTIONS = /^(account|compute|rulebook)\//;
 
 /** A line of phrasings.txt names a section, or a page for its first section. The section's heading counts as a phrasing too. */
@@ -73,10 +70,10 @@ export function buildIndex() {
   const index = new MiniSearch(OPTIONS);
   const translate = translator();
   const sections = readdirSync('target/source', { recursive: true })
-    .filter((page) => page.endsWith('.md') && !hasMoved(page))
+    .filter((page) => page.endsWith('.md'))
     .sort()
     .flatMap(sectionsOf)
-    .filter(({ title, titles, text }) => title !== 'On other pages' && (titles.length === 0 || text.trim()));
+    .filter(({ titles, text }) => titles.length === 0 || text.trim());
   addPhrasings(sections);
   sections.forEach((section) => index.add({ ...section, chinese: translate(section.title), phrases: phrasesOf(section) }));
   return JSON.stringify(index);

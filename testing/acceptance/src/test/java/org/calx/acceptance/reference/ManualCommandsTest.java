@@ -29,7 +29,7 @@ class ManualCommandsTest {
         int count = 0;
         try (Stream<Path> files = Stream.concat(Files.walk(root.resolve("docs")), Files.list(root))) {
             for (Path page : files.filter(
-                            file -> root.relativize(file).toString().matches("(?!docs/adr|CHANGELOG).*\\.md"))
+                            file -> root.relativize(file).toString().matches("(?!CHANGELOG).*\\.md"))
                     .toList()) {
                 for (String line : commands(Files.readString(page))) {
                     count++;

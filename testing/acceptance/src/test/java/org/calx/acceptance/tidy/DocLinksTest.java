@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,8 +22,10 @@ class DocLinksTest {
     private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]*`");
     private static final Pattern LOCAL_LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-    private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
-    private static final Pattern CITED_PAGE = Pattern.compile("docs/(?<=\\bdocs/)[\\w/-]+\\.md");
+
+    /** A Markdown file, or its address in the served manual, with an optional heading. */
+    private static final Pattern CITED_PAGE =
+            Pattern.compile("(docs/(?<=\\bdocs/)(?!index\\.)[\\w/-]+)\\.(?:md|html)(?:#([\\p{L}\\d_-]+))?");
 
     @Test
     void everyLinkLeadsToAFileAndHeading() {
@@ -37,30 +38,15 @@ class DocLinksTest {
     void everyPageThatASourceFileCitesExists() {
         SourceTree tree = SourceTree.find();
         List<String> missing = new ArrayList<>();
-        for (Path file : tree.endingWith(".java", ".ts", ".tsx", ".sh", ".xml", ".scenario", ".txt", "calx")) {
+        Map<Path, Set<String>> anchorsByPage = new HashMap<>();
+        for (Path file : tree.endingWith(".java", ".ts", ".tsx", ".sh", ".xml", ".yml", ".scenario", ".txt", "calx")) {
             CITED_PAGE
                     .matcher(text(file))
                     .results()
-                    .map(MatchResult::group)
-                    .filter(page -> !Files.exists(tree.root().resolve(page)))
-                    .forEach(page -> missing.add(tree.name(file) + ": " + page));
+                    .filter(page -> !exists(tree.root().resolve(page.group(1) + ".md"), page.group(2), anchorsByPage))
+                    .forEach(page -> missing.add(tree.name(file) + ": " + page.group()));
         }
         assertThat(missing).isEmpty();
-    }
-
-    /** Each line of the list has a released page, and then its anchors. */
-    @Test
-    void everyReleasedLinkStillWorks() {
-        Path root = SourceTree.find().root();
-        List<String> lines =
-                SourceTree.lines(root.resolve("testing/acceptance/src/test/resources/released-anchors.txt"));
-        assertThat(lines).hasSizeGreaterThan(50);
-        for (String line : lines) {
-            List<String> words = List.of(line.split(" "));
-            assertThat(anchors(root.resolve(words.getFirst())))
-                    .as("%s; keep an old heading's anchor with <a id=\"...\"></a>", words.getFirst())
-                    .containsAll(words.subList(1, words.size()));
-        }
     }
 
     @Test
@@ -109,7 +95,6 @@ class DocLinksTest {
                 anchor = slug + "-" + repeat;
             }
         });
-        ANCHOR.matcher(prose(page)).results().forEach(anchor -> anchors.add(anchor.group(1)));
         return anchors;
     }
 

@@ -25,7 +25,7 @@ class DocWordingTest {
 
     /** Pages for users, without the generated ones and those that are about releases, tests or measurements. */
     private static final Pattern USERS_PAGE = Pattern.compile(
-            "docs/(?!adr/|internals/|performance|tested|operating/upgrade|reference/(services/|commands|api-methods|messages)).*\\.md");
+            "docs/(?!internals/|performance|tested|operating/upgrade|reference/(services/|commands|api-methods|messages)).*\\.md");
 
     private static final String UPGRADES = "move it to docs/operating/upgrade.md";
     private static final String TESTS = "move it to docs/tested.md";
