@@ -17,6 +17,14 @@ function section(folder) {
 }
 
 function configureMarkdown(markdown) {
+  // The only HTML that a page may have: an empty anchor, which the reference gives each command's alias.
+  markdown.inline.ruler.push('empty_anchor', (state, silent) => {
+    const anchor = state.src[state.pos] === '<' && /^<a id="[\p{L}\d_-]+"><\/a>/u.exec(state.src.slice(state.pos));
+    if (!anchor) return false;
+    if (!silent) state.push('html_inline', '', 0).content = anchor[0];
+    state.pos += anchor[0].length;
+    return true;
+  });
   const { fence, code_inline: inlineCode } = markdown.renderer.rules;
   markdown.renderer.rules.fence = (tokens, index, ...rest) =>
     tokens[index].info === 'mermaid'

@@ -10,7 +10,7 @@ export const read = (page) => readFileSync(`target/source/${page}`, 'utf8');
 /** The pages link to headings by GitHub's anchors. */
 export const slugify = (heading) => heading.trim().toLowerCase().replace(/[^\p{L}\p{N}_ -]/gu, '').replaceAll(' ', '-');
 
-const withoutLinks = (text) => text.replace(/\[([^\]]*)\]\([^)]*\)|https?:\/\//g, '$1');
+const withoutLinks = (text) => text.replace(/\[([^\]]*)\]\([^)]*\)|<a id=.*?<\/a>|https?:\/\//g, '$1');
 
 /** The search box shows titles as HTML. */
 const asHtml = (heading) => heading.replaceAll('`', '').replaceAll('&', '&amp;').replaceAll('<', '&lt;');

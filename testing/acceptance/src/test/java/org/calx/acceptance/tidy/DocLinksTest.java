@@ -22,6 +22,7 @@ class DocLinksTest {
     private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]*`");
     private static final Pattern LOCAL_LINK = Pattern.compile("]\\((?!\\w+:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
 
     /** A Markdown file, or its address in the served manual, with an optional heading. */
     private static final Pattern CITED_PAGE =
@@ -95,6 +96,7 @@ class DocLinksTest {
                 anchor = slug + "-" + repeat;
             }
         });
+        ANCHOR.matcher(prose(page)).results().forEach(anchor -> anchors.add(anchor.group(1)));
         return anchors;
     }
 
