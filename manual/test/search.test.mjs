@@ -37,6 +37,17 @@ for (const [question, answer] of [
   test(`finds ${question}`, () => assert.match(firstThree(question).join(' '), new RegExp(answer)));
 }
 
+for (const [question, guide] of [
+  ['How to buy a put option', 'guides/options'],
+  ['期权', 'zh/options'],
+  ['做市商', 'zh/maker'],
+  ['经纪', 'zh/broker'],
+  ['保证金', 'zh/clearing'],
+  ['保证金怎么算', 'zh/clearing'],
+]) {
+  test(`finds ${guide} first for ${question}`, () => assert.equal(firstThree(question)[0].split('#')[0], guide));
+}
+
 test('a guide comes first, and the reference does not crowd out the manual', () => {
   for (const word of ['install', 'https', 'earnings']) assert.match(firstThree(word)[0], /^guides/);
   for (const word of ['backup', 'withdraw', 'instance start']) {
