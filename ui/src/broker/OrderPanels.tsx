@@ -2,24 +2,24 @@ import { useState } from 'react';
 import buttons from '../screens/shared/button.module.css';
 import { Panel } from '../screens/shared/Panel';
 import { Table } from '../screens/shared/Table';
-import { call, messageOf, pathOf, type Child, type Detail, type Order } from './api';
+import { messageOf, pathOf, type BrokerClient, type Child, type Detail, type Order } from './api';
 import css from './broker.module.css';
 import { amount, price, word, type Texts } from './texts';
 
 const BENCHMARKS = ['shortfall_bps', 'arrival_bps', 'vwap_bps', 'twap_bps'] as const;
 
 interface OrdersProps {
-  apiKey: string;
+  broker: BrokerClient;
   texts: Texts;
   orders: Order[];
   shown: Order | undefined;
   onChoose: (order: Order) => void;
 }
 
-export function OrdersPanel({ apiKey, texts, orders, shown, onChoose }: OrdersProps) {
+export function OrdersPanel({ broker, texts, orders, shown, onChoose }: OrdersProps) {
   const [error, setError] = useState('');
   const cancel = (order: Order) =>
-    call(apiKey, 'DELETE', pathOf(order)).then(
+    broker.call('DELETE', pathOf(order)).then(
       () => setError(''),
       (problem) => setError(messageOf(problem)),
     );
@@ -104,12 +104,12 @@ export function OrderPanels({ texts, detail }: { texts: Texts; detail: Detail | 
   const first = detail?.decisions[0];
   return (
     <>
-      <Panel title={texts.children} className={css.grows} actions={detail?.order.instrument}>
+      <Panel title={texts.children} about={texts.about.children} className={css.grows} actions={detail?.order.instrument}>
         {detail ? <Split detail={detail} /> : <p className={css.split}>{texts.noOrder}</p>}
         <p className={css.failure}>{detail?.order.reason}</p>
         <ChildrenTable texts={texts} rows={detail?.children ?? []} />
       </Panel>
-      <Panel title={texts.costs}>
+      <Panel title={texts.costs} about={texts.about.costs}>
         <dl className={css.figures}>
           {BENCHMARKS.map((key) => (
             <div key={key}>
@@ -119,7 +119,7 @@ export function OrderPanels({ texts, detail }: { texts: Texts; detail: Detail | 
           ))}
         </dl>
       </Panel>
-      <Panel title={texts.alternatives}>
+      <Panel title={texts.alternatives} about={texts.about.alternatives}>
         <Table
           label={texts.alternatives}
           rows={first?.alternatives ?? []}

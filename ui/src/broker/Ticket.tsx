@@ -1,11 +1,17 @@
-import { useState, type MouseEvent } from 'react';
+import { useId, useState, type MouseEvent } from 'react';
 import buttons from '../screens/shared/button.module.css';
 import { Panel } from '../screens/shared/Panel';
-import { call, messageOf, usePolled, type Desk, type Order, type Strategy } from './api';
+import { messageOf, usePolled, type BrokerClient, type Desk, type Order, type Strategy } from './api';
 import css from './broker.module.css';
 import { word, type Texts } from './texts';
 
 const STRATEGIES_EVERY_MS = 60_000;
+
+/** The broker has no defaults for these. The model's values trade early slices a few times as fast as late ones. */
+const FIRST_VALUES = { lots: '250', volatility: '0.01', temporary_impact: '0.0001', risk_aversion: '0.05' };
+
+/** Clients see no routes, only the venues in the books. */
+const firstVenue = ({ routes, books }: Desk) => [...routes, ...books.flatMap((book) => book.asks)][0]?.venue ?? '';
 
 const newOrderId = () => `web-${Date.now().toString(36)}`;
 
@@ -13,7 +19,7 @@ const newOrderId = () => `web-${Date.now().toString(36)}`;
 const once = (act: () => void) => (event: MouseEvent) => event.detail < 2 && act();
 
 interface TicketProps {
-  apiKey: string;
+  broker: BrokerClient;
   texts: Texts;
   desk: Desk;
   instrument: string;
@@ -41,18 +47,19 @@ function Choice({ label, value, options, onChange }: ChoiceProps) {
   );
 }
 
-export function Ticket({ apiKey, texts, desk, instrument, onInstrument, onSent }: TicketProps) {
-  const strategies = usePolled<Strategy[]>(apiKey, 'strategies', STRATEGIES_EVERY_MS).value ?? [];
+export function Ticket({ broker, texts, desk, instrument, onInstrument, onSent }: TicketProps) {
+  const strategies = usePolled<Strategy[]>(broker, 'strategies', STRATEGIES_EVERY_MS).value ?? [];
   const clients = desk.accounts.map((account) => account.client).filter((name) => name !== 'house');
   const [client, setClient] = useState(clients[0] ?? '');
   const [strategy, setStrategy] = useState('sweep');
-  const [fields, setFields] = useState<Record<string, string>>({ lots: '250' });
+  const [fields, setFields] = useState<Record<string, string>>({ ...FIRST_VALUES, venue: firstVenue(desk) });
+  const id = useId();
   const [error, setError] = useState('');
   const names = strategies.find((each) => each.name === strategy)?.parameters ?? [];
   const sent = [...names, 'trigger_price', 'position_effect'].filter((name) => fields[name]);
   const send = (side: Order['side']) => {
     setError('');
-    call<Order>(apiKey, 'POST', 'orders', {
+    broker.call<Order>('POST', 'orders', {
       client_order_id: newOrderId(),
       client,
       instrument,
@@ -65,7 +72,7 @@ export function Ticket({ apiKey, texts, desk, instrument, onInstrument, onSent }
   };
   const exercise = () => {
     setError('');
-    call(apiKey, 'POST', 'exercises', { reference: newOrderId(), client, instrument, lots: fields.lots }).catch(
+    broker.call('POST', 'exercises', { reference: newOrderId(), client, instrument, lots: fields.lots }).catch(
       (problem) => setError(messageOf(problem)),
     );
   };
@@ -75,6 +82,7 @@ export function Ticket({ apiKey, texts, desk, instrument, onInstrument, onSent }
       <input
         value={fields[name] ?? ''}
         placeholder={placeholder}
+        aria-describedby={names.includes(name) ? id + name : undefined}
         onChange={(event) => setFields({ ...fields, [name]: event.target.value })}
       />
     </label>
@@ -110,7 +118,13 @@ export function Ticket({ apiKey, texts, desk, instrument, onInstrument, onSent }
           options={strategies.map((each) => each.name)}
           onChange={setStrategy}
         />
-        {names.map((name) => field(name, name))}
+        <p className={css.rule}>{texts.strategies[strategy]}</p>
+        {names.map((name) => (
+          <div key={name}>
+            {field(name, texts.parameters[name]?.label ?? name)}
+            <p id={id + name} className={css.hint}>{texts.parameters[name]?.hint}</p>
+          </div>
+        ))}
       </div>
       <div className={css.form}>
         {(['buy', 'sell'] as const).map((side) => (

@@ -100,18 +100,34 @@ export interface Strategy {
 }
 
 const POLL_MS = 300;
+const OK = 200;
 
-/** Calls the broker with `name:secret`. A rejection throws the broker's message. */
-export async function call<T>(key: string, method: string, path: string, body?: object): Promise<T> {
-  const response = await fetch(`/api/${path}`, {
-    method,
-    headers: { Authorization: `Bearer ${key}` },
-    body: body ? JSON.stringify(body) : null,
-  });
-  const answer: unknown = await response.json();
-  if (!response.ok) throw new Error((answer as { error: { message: string } }).error.message);
-  return answer as T;
+/** A connection to the broker's HTTP API. */
+export interface BrokerClient {
+  /** Sends a request for a path after `/api/`. A rejection throws the broker's message. */
+  call<T>(method: string, path: string, body?: object): Promise<T>;
+  /** The pause between two readings of the desk. */
+  pollMs: number;
 }
+
+/** Returns the body of the broker's answer, or throws the message of its rejection. */
+export function resultOf<T>(status: number, body: unknown): T {
+  if (status !== OK) throw new Error((body as { error: { message: string } }).error.message);
+  return body as T;
+}
+
+/** Connects to the broker that serves this page, with `name:secret`. */
+export const directClient = (key: string): BrokerClient => ({
+  pollMs: POLL_MS,
+  async call(method, path, body) {
+    const response = await fetch(`/api/${path}`, {
+      method,
+      headers: { Authorization: `Bearer ${key}` },
+      body: body ? JSON.stringify(body) : null,
+    });
+    return resultOf(response.status, await response.json());
+  },
+});
 
 export const messageOf = (problem: unknown) => (problem instanceof Error ? problem.message : String(problem));
 
@@ -119,26 +135,28 @@ export const pathOf = ({ client, client_order_id }: Order) =>
   `orders/${encodeURIComponent(client_order_id)}?client=${encodeURIComponent(client)}`;
 
 /** The latest answer for a path, asked again after each one. It keeps the last value while there is an error. */
-export function usePolled<T>(key: string, path: string | null, everyMs = POLL_MS): { value?: T; error?: string } {
+export function usePolled<T>(broker: BrokerClient, path: string | null, everyMs = broker.pollMs): { value?: T; error?: string } {
   const [state, setState] = useState<{ path?: string; value?: T; error?: string }>({});
   useEffect(() => {
     if (path === null) return;
     let timer: ReturnType<typeof setTimeout>;
     let active = true;
     const poll = async () => {
+      let pauseMs = everyMs;
       try {
-        const value = await call<T>(key, 'GET', path);
+        const value = await broker.call<T>('GET', path);
         if (active) setState({ path, value });
       } catch (problem) {
+        pauseMs = broker.pollMs;
         if (active) setState((last) => ({ ...(last.path === path && last), path, error: messageOf(problem) }));
       }
-      if (active) timer = setTimeout(() => void poll(), everyMs);
+      if (active) timer = setTimeout(() => void poll(), pauseMs);
     };
     void poll();
     return () => {
       active = false;
       clearTimeout(timer);
     };
-  }, [key, path, everyMs]);
+  }, [broker, path, everyMs]);
   return state.path === path ? state : {};
 }

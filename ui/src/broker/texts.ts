@@ -1,10 +1,21 @@
+import { STRATEGY_TEXTS } from './strategyTexts';
+
 const en = {
+  ...STRATEGY_TEXTS.en,
   title: 'Broker',
   signInLead: 'Use the name and secret that your broker gave you.',
   noInstruments: 'No venue lists an instrument yet. Wait a moment, or ask your broker.',
   noQuotes: 'No venue quotes this instrument. Send a limit order, or choose another.',
   noOrders: 'You have no orders. Send one under “New order”.',
   noPositions: 'You have no positions. They appear when an order fills.',
+  demo: 'This broker routes its simulated clients’ orders over this exchange (calx) and a simulated second venue. Press Buy to see an order split, or try another strategy.',
+  starting: 'The demo’s broker is starting.',
+  onlyInDemo: 'Only the demo shows a broker here. Open the page that your broker serves.',
+  about: {
+    children: 'The parts of the selected order that the broker sent to each venue.',
+    costs: 'How much worse than each benchmark the order traded. A basis point is 0.01%.',
+    alternatives: 'What each venue alone offered, beside a sweep over all of them.',
+  },
   name: 'Name',
   secret: 'Secret',
   signIn: 'Sign in',
@@ -70,12 +81,21 @@ const en = {
 export type Texts = typeof en;
 
 const zh: Texts = {
+  ...STRATEGY_TEXTS.zh,
   title: '经纪商',
   signInLead: '请使用经纪商提供的名称和密钥。',
   noInstruments: '尚无交易所挂牌合约。请稍候，或联系经纪商。',
   noQuotes: '该合约暂无报价。可发送限价单，或选择其他合约。',
   noOrders: '暂无委托。请在“下单”中发送。',
   noPositions: '暂无持仓。委托成交后会显示在这里。',
+  demo: '该经纪商把模拟客户的委托路由到本交易所（calx）和另一家模拟交易所。点击“买入”查看委托如何拆分，也可以试试其他策略。',
+  starting: '演示中的经纪商正在启动。',
+  onlyInDemo: '只有演示会在这里显示经纪商。请打开您的经纪商自己的页面。',
+  about: {
+    children: '经纪商把所选委托拆分后发往各交易所的部分。',
+    costs: '该委托的成交价比各基准差多少。1 个基点为 0.01%。',
+    alternatives: '只在一家交易所成交的结果，以及在所有交易所扫单（sweep）的结果。',
+  },
   name: '名称',
   secret: '密钥',
   signIn: '登录',

@@ -21,7 +21,7 @@ export function DutiesPanel({ duties }: { duties: Duty[] }) {
     },
   ];
   return (
-    <Panel title={texts.duties}>
+    <Panel title={texts.duties} about={texts.about.duties}>
       {duties.length === 0 ? (
         <Empty>{texts.noDuties}</Empty>
       ) : (

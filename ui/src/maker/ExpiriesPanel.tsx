@@ -33,7 +33,7 @@ export function ExpiriesPanel({ months, chosen, onChoose }: ExpiriesProps) {
     })),
   ];
   return (
-    <Panel title={texts.byExpiry} className={css.wide}>
+    <Panel title={texts.byExpiry} about={texts.about.expiries} className={css.wide}>
       <Table label={texts.byExpiry} columns={columns} rows={months} rowKey={({ name }) => name} />
     </Panel>
   );

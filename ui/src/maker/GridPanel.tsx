@@ -25,7 +25,7 @@ export function GridPanel({ cells }: { cells: Cell[] }) {
     })),
   ];
   return (
-    <Panel title={texts.grid}>
+    <Panel title={texts.grid} about={texts.about.grid}>
       <Table
         label={texts.grid}
         columns={columns}

@@ -26,7 +26,7 @@ export function LimitsPanel({ gauges }: { gauges: Gauge[] }) {
     { key: 'action', head: texts.action, cell: ({ action }) => action && word(action) },
   ];
   return (
-    <Panel title={texts.limits}>
+    <Panel title={texts.limits} about={texts.about.limits}>
       <Table label={texts.limits} columns={columns} rows={gauges} rowKey={({ name }) => name} />
     </Panel>
   );

@@ -8,7 +8,7 @@ import { useTexts } from './useTexts';
 export function LogPanel({ notices }: Pick<VenueDesk, 'notices'>) {
   const { texts } = useTexts();
   return (
-    <Panel title={texts.notices}>
+    <Panel title={texts.notices} about={texts.about.log}>
       {notices.length === 0 ? (
         <Empty>{texts.noNotices}</Empty>
       ) : (

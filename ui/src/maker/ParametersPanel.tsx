@@ -47,7 +47,7 @@ export function ParametersPanel({ parameters, locked, onChange }: ParametersProp
     setSending(false);
   };
   return (
-    <Panel id="parameters" title={texts.parameters}>
+    <Panel id="parameters" title={texts.parameters} about={texts.about.parameters}>
       <form
         className={css.form}
         onSubmit={(event) => {

@@ -20,7 +20,7 @@ export function ProfitPanel({ today, days }: { today: DayProfit; days: DayProfit
     ...PARTS.map((part) => ({ key: part, head: word(part), cell: (day: DayProfit) => money(day[`${part}Micros`]) })),
   ];
   return (
-    <Panel title={texts.profit} className={css.wide}>
+    <Panel title={texts.profit} about={texts.about.profit} className={css.wide}>
       <Table label={texts.profit} columns={columns} rows={[today, ...days]} rowKey={dateOf} />
     </Panel>
   );

@@ -42,7 +42,7 @@ export function SmilePanel({ month }: { month: Month }) {
   const percent = (volatility: number) => `${format.decimal(100 * volatility, 1)}%`;
   const labelled = points.filter((_, i) => i % Math.ceil(points.length / MOST_LABELS) === 0);
   return (
-    <Panel title={`${texts.smile} · ${month.name}`}>
+    <Panel title={`${texts.smile} · ${month.name}`} about={texts.about.smile}>
       <svg className={css.smile} viewBox={`0 0 ${BOX.width} ${BOX.height}`} role="img" aria-label={texts.smile}>
         {y.steps.map((step, i) => (
           <g key={i} transform={`translate(0 ${y.at(step)})`}>

@@ -44,7 +44,7 @@ export function StrikesPanel({ month }: { month: Month }) {
   ];
   const strikes = [...new Set(month.options.map(({ strike }) => strike))];
   return (
-    <Panel title={`${texts.byStrike} · ${month.name}`}>
+    <Panel title={`${texts.byStrike} · ${month.name}`} about={texts.about.strikes}>
       <Table label={texts.byStrike} columns={columns} rows={strikes} rowKey={String} />
     </Panel>
   );

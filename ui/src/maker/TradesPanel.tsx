@@ -42,7 +42,7 @@ export function TradesPanel({ trades, watchers = [] }: { trades: Trade[]; watche
   return (
     <Panel
       id="fills"
-      title={texts.fills}
+      title={texts.fills} about={texts.about.trades}
       className={css.fills}
       actions={<Segmented label={texts.what} value={which} options={options} onChange={setChosen} />}
     >

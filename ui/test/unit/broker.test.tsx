@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs';
 import { fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Desk, Detail, Order } from '../../src/broker/api';
 import { BrokerPage } from '../../src/broker/BrokerPage';
+import { STRATEGY_TEXTS } from '../../src/broker/strategyTexts';
+import { relayedClient } from '../../src/sections/broker/relayedClient';
 import { settings } from '../../src/services/settings/settings';
 
 const KEY = 'operator:a-long-enough-secret';
@@ -65,7 +68,7 @@ function answer(path: string, request: RequestInit): [number, unknown] {
   }
   const answers: Record<string, unknown> = {
     '/api/desk': shownDesk,
-    '/api/strategies': [{ name: 'sweep', parameters: [] }],
+    '/api/strategies': [{ name: 'sweep', parameters: [] }, { name: 'directed', parameters: ['venue'] }],
     '/api/orders/%3Cb%3Ea%2F1%3C%2Fb%3E?client=ann': detail,
   };
   return [200, answers[path]];
@@ -145,4 +148,38 @@ it('a wrong secret shows the error and no desk', async () => {
   fireEvent.submit(screen.getByLabelText('Name'));
   await screen.findByText('the name or the secret is wrong');
   expect(screen.queryByRole('main')).toBeNull();
+});
+
+it.each(['en', 'zh'] as const)("each of the broker's strategies and parameters is explained in %s", (language) => {
+  const source = readFileSync('../trading/broker/src/main/java/org/calx/broker/routing/Strategy.java', 'utf8');
+  const names = [...source.matchAll(/(\w+)\(\s*When\./g)].map(([, name]) => name!.toLowerCase().replaceAll('_', '-'));
+  const keys = [...source.matchAll(/[A-Z]\(\s*("[^)]+)\)/g)].flatMap(([, list]) => list!.match(/\w+/g)!);
+  const { strategies, parameters } = STRATEGY_TEXTS[language];
+  expect(Object.keys(strategies)).toEqual(names);
+  expect(new Set(Object.keys(parameters))).toEqual(new Set(keys));
+});
+
+it('the ticket explains the chosen strategy, and fills in what that requires', async () => {
+  location.hash = `key=${KEY}`;
+  render(<BrokerPage />);
+  await screen.findByRole('option', { name: 'directed' });
+  fireEvent.change(screen.getByLabelText('Strategy'), { target: { value: 'directed' } });
+  screen.getByText(/to the venue that you name/);
+  screen.getByRole('textbox', { name: 'Venue', description: /as in the book/ });
+  fireEvent.click(screen.getByRole('button', { name: 'Sell' }));
+  expect(sent[0]?.parameters).toEqual({ venue: 'gamma' });
+  await screen.findByText('ann needs 5 USD more');
+});
+
+it("the demo's relay gives the broker's answer or rejection, and says while the broker is starting", async () => {
+  const call = vi
+    .fn()
+    .mockResolvedValueOnce({ status: 503, body: {} })
+    .mockResolvedValueOnce({ status: 422, body: { error: { message: 'too large' } } })
+    .mockResolvedValueOnce({ status: 200, body: order });
+  const send = () => relayedClient({ call }, 'starting').call('POST', 'orders', { lots: 2 });
+  await expect(send()).rejects.toThrow('starting');
+  await expect(send()).rejects.toThrow('too large');
+  await expect(send()).resolves.toBe(order);
+  expect(call).toHaveBeenCalledWith('private/calx.call_demo_broker', { method: 'POST', path: 'orders', body: { lots: 2 } });
 });

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import type { Month, Series } from '../../src/maker/desk';
@@ -85,4 +85,8 @@ test('the smile of a single strike has the quote of the option out of the money'
   const { container } = render(<SmilePanel month={month} />);
   expect([...container.querySelectorAll('title')].map((title) => title.textContent.split(' ')[1])).toEqual(['55.0%']);
   expect(container.innerHTML).not.toContain('NaN');
+});
+
+test.each(readdirSync('src/maker').filter((name) => name.endsWith('Panel.tsx')))('%s explains itself', (name) => {
+  expect(readFileSync(`src/maker/${name}`, 'utf8')).toContain('about={texts.about.');
 });

@@ -3,6 +3,8 @@ import css from './panel.module.css';
 
 interface PanelProps {
   title: string;
+  /** What the panel shows, in a sentence or two below the title. */
+  about?: string;
   id?: string;
   className?: string;
   /** Right of the title. */
@@ -11,7 +13,7 @@ interface PanelProps {
 }
 
 /** A titled region of the desk. */
-export function Panel({ title, id, className, actions, children }: PanelProps) {
+export function Panel({ title, about, id, className, actions, children }: PanelProps) {
   const titleId = useId();
   return (
     <section id={id} tabIndex={-1} aria-labelledby={titleId} className={`${css.panel} ${className ?? ''}`}>
@@ -19,6 +21,7 @@ export function Panel({ title, id, className, actions, children }: PanelProps) {
         <h2 id={titleId}>{title}</h2>
         {actions && <div className={css.actions}>{actions}</div>}
       </header>
+      {about && <p className={css.about}>{about}</p>}
       {children}
     </section>
   );

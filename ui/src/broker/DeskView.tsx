@@ -1,0 +1,50 @@
+import { useState } from 'react';
+import { Empty } from '../screens/shared/Empty';
+import { pathOf, usePolled, type BrokerClient, type Desk, type Detail, type Order } from './api';
+import css from './broker.module.css';
+import { BookPanel, CreditPanel, PositionsPanel, RoutesPanel } from './DeskPanels';
+import { OrderPanels, OrdersPanel } from './OrderPanels';
+import type { Texts } from './texts';
+import { Ticket } from './Ticket';
+
+/** The broker's desk, on its own page and in the demo's. */
+export function DeskView({ broker, texts }: { broker: BrokerClient; texts: Texts }) {
+  const { value: desk, error } = usePolled<Desk>(broker, 'desk');
+  const [instrument, setInstrument] = useState('');
+  const [chosen, setChosen] = useState<Order>();
+  const shown = chosen ?? desk?.orders[0];
+  const detail = usePolled<Detail>(broker, shown ? pathOf(shown) : null).value;
+  const book = desk?.books.find((each) => each.instrument === instrument) ?? desk?.books[0];
+  return (
+    <>
+      {error && (
+        <p role="alert" className={css.failure}>
+          {error}
+        </p>
+      )}
+      {desk && !book && <Empty>{texts.noInstruments}</Empty>}
+      {desk && book && (
+        <main id="main" className={css.desk}>
+          <div>
+            <Ticket
+              {...{ broker, texts, desk }}
+              instrument={book.instrument}
+              onInstrument={setInstrument}
+              onSent={setChosen}
+            />
+            <BookPanel texts={texts} book={book} />
+          </div>
+          <div>
+            <OrderPanels texts={texts} detail={detail} />
+          </div>
+          <div>
+            <OrdersPanel {...{ broker, texts, shown }} orders={desk.orders} onChoose={setChosen} />
+            {desk.routes.length > 0 && <RoutesPanel texts={texts} desk={desk} instrument={book.instrument} />}
+            <CreditPanel texts={texts} accounts={desk.accounts} />
+            <PositionsPanel texts={texts} desk={desk} />
+          </div>
+        </main>
+      )}
+    </>
+  );
+}
