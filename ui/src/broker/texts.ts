@@ -10,7 +10,6 @@ const en = {
   noPositions: 'You have no positions. They appear when an order fills.',
   demo: 'This broker routes its simulated clients’ orders over this exchange (calx) and a simulated second venue. Press Buy to see an order split, or try another strategy.',
   starting: 'The demo’s broker is starting.',
-  onlyInDemo: 'Only the demo shows a broker here. Open the page that your broker serves.',
   about: {
     children: 'The parts of the selected order that the broker sent to each venue.',
     costs: 'How much worse than each benchmark the order traded. A basis point is 0.01%.',
@@ -90,7 +89,6 @@ const zh: Texts = {
   noPositions: '暂无持仓。委托成交后会显示在这里。',
   demo: '该经纪商把模拟客户的委托路由到本交易所（calx）和另一家模拟交易所。点击“买入”查看委托如何拆分，也可以试试其他策略。',
   starting: '演示中的经纪商正在启动。',
-  onlyInDemo: '只有演示会在这里显示经纪商。请打开您的经纪商自己的页面。',
   about: {
     children: '经纪商把所选委托拆分后发往各交易所的部分。',
     costs: '该委托的成交价比各基准差多少。1 个基点为 0.01%。',

@@ -6,5 +6,5 @@ export default {
   group: 'trade',
   role: 'trade',
   load: async () => (await import('./DemoBroker')).DemoBroker,
-  listed: ({ hasTour }) => !!hasTour,
+  needsTour: true,
 } satisfies Section;

@@ -27,6 +27,7 @@ import org.calx.lab.chain.ChainDemo;
 import org.calx.lab.demo.DemoConfig;
 import org.calx.lab.finance.FinanceDemo;
 import org.calx.lab.grid.GridDemo;
+import org.calx.lab.internal.maker.MakerDemo;
 import org.calx.lab.run.DemoAnalytics;
 import org.calx.lab.run.DemoContracts;
 import org.calx.lab.run.DemoHome;
@@ -96,7 +97,7 @@ final class DemoCommand implements Callable<Integer> {
 
     @Option(
             names = "--supervision",
-            description = "Also run surveillance and the audit log, with an abusive trader to catch. Needs one node.")
+            description = "Add a trader who keeps layering, and print the compliance staff's links. Needs one node.")
     private boolean supervision;
 
     @Option(
@@ -107,7 +108,7 @@ final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--broker",
             description =
-                    "Also run a broker that routes over this exchange and a simulated second venue. Needs one node.")
+                    "Print the link to the broker's own page. Needs one node.")
     private boolean broker;
 
     @Option(
@@ -131,7 +132,7 @@ final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--informed",
             description =
-                    "Add traders who know tomorrow's volatility, and let the market maker learn it from their orders.")
+                    "Add traders who know tomorrow's volatility, and let their orders move the market maker further.")
     private boolean informed;
 
     @Option(
@@ -184,12 +185,13 @@ final class DemoCommand implements Callable<Integer> {
                 .map(_ -> (url, token, folder) -> Provider.startLocal(url, token, folder, LOCAL_CORE_PRICE))));
         services.add(new DemoRecords());
         services.add(new FinanceDemo());
-        services.add(new BrokerDemo());
+        services.add(new BrokerDemo(broker));
+        services.add(new MakerDemo());
         services.add(new DemoAnalytics());
         services.add(new DemoContracts());
         services.add(new DemoHome());
         services.add(new DemoRisk());
-        services.add(new SupervisionDemo());
+        services.add(new SupervisionDemo(supervision));
         if (chain) {
             Set<String> others = services.stream().map(DemoService::name).collect(Collectors.toSet());
             services.add(new ChainDemo(DataFolder.standard().resolveSibling("tools"), others));

@@ -1,24 +1,41 @@
 package org.calx.lab.abuse;
 
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import org.agrona.CloseHelper;
 import org.calx.lab.demo.DemoParticipant;
+import org.calx.lab.internal.supervision.Alerts;
+import org.calx.lab.internal.supervision.LayeringTrader;
+import org.calx.lab.internal.supervision.SpoofingScene;
+import org.calx.lab.internal.tour.Tour;
 import org.calx.lab.run.DemoService;
 import org.calx.model.ApiKey;
 import org.calx.model.Currency;
-import org.calx.model.Side;
 import org.calx.sdk.CalxClient;
-import org.calx.sdk.CalxException;
-import tools.jackson.databind.JsonNode;
 
-/** The demo's supervision: a simulated trader who layers the book, two compliance officers and a regulator. */
+/** The demo's supervision: simulated traders who layer the book, two compliance officers and a regulator. */
 public final class SupervisionDemo implements DemoService {
     private static final String TRADER = "layering-trader";
-    private static final Duration PAUSE = Duration.ofSeconds(8);
-    private static final int LAYERS = 3;
-    private static final long MAX_LAYER_LOTS = 200;
+    private static final String SCENE_TRADER = "spoofing-trader";
+    private static final int SCENE_ACCOUNT = 342;
+    private static final String OFFICER = "officer-1";
+    private static final long FUNDS_MICROS = 25_000_000 * Currency.MICROS;
+
+    private final boolean keepsLayering;
+
+    /** Creates a supervision with a trader who keeps layering. */
+    public SupervisionDemo() {
+        this(true);
+    }
+
+    /**
+     * Creates a supervision.
+     *
+     * @param keepsLayering whether a trader also layers outside the tour's scene, and the staff's links are printed
+     */
+    public SupervisionDemo(boolean keepsLayering) {
+        this.keepsLayering = keepsLayering;
+    }
 
     @Override
     public String name() {
@@ -38,13 +55,14 @@ public final class SupervisionDemo implements DemoService {
 
     @Override
     public List<DemoParticipant> participants() {
-        return List.of(new DemoParticipant(341, 0, TRADER, 25_000_000 * Currency.MICROS, 0, 0));
+        return List.of(new DemoParticipant(341, 0, TRADER, FUNDS_MICROS, 0, 0),
+                new DemoParticipant(SCENE_ACCOUNT, 0, SCENE_TRADER, FUNDS_MICROS, 0, 0));
     }
 
     @Override
     public List<ApiKey> staff() {
         return List.of(
-                new ApiKey("officer-1", ApiKey.STAFF_ACCOUNT, ApiKey.COMPLIANCE),
+                new ApiKey(OFFICER, ApiKey.STAFF_ACCOUNT, ApiKey.COMPLIANCE),
                 new ApiKey("officer-2", ApiKey.STAFF_ACCOUNT, ApiKey.COMPLIANCE),
                 new ApiKey("regulator", ApiKey.STAFF_ACCOUNT, ApiKey.REGULATOR));
     }
@@ -57,65 +75,23 @@ public final class SupervisionDemo implements DemoService {
                 + context.secrets().get(key.keyId())));
         System.err.println("\nFor calx supervision audit and calx supervision report: export CALX_SUPERVISION_STORE="
                 + context.folder().toAbsolutePath().resolve("supervision.db") + "\n");
-        return Thread.startVirtualThread(() -> trade(context))::interrupt;
+        CalxClient client = connect(context, TRADER);
+        Thread trader = Thread.startVirtualThread(new LayeringTrader(client)::run);
+        return () -> CloseHelper.closeAll(trader::interrupt, client);
     }
 
-    private static void trade(Context context) {
-        try (CalxClient client =
-                new CalxClient(context.url(), TRADER, context.secrets().get(TRADER))) {
-            for (Side side = Side.BUY; ; side = side.opposite()) {
-                try {
-                    cycle(client, side);
-                } catch (CalxException rejected) {
-                    // The market is closed, or the trader has been stopped. It keeps trying, as a real one might.
-                }
-                Thread.sleep(PAUSE);
-            }
-        } catch (InterruptedException ended) {
-            Thread.currentThread().interrupt();
-        }
+    @Override
+    public AutoCloseable startParticipants(Context context, Tour tour) {
+        CalxClient officer = connect(context, OFFICER);
+        CalxClient trader = connect(context, SCENE_TRADER);
+        Alerts alerts = new Alerts(officer);
+        tour.addFigure("supervision", () -> BigDecimal.valueOf(alerts.count()));
+        tour.addScene("spoofing", new SpoofingScene(new LayeringTrader(trader), SCENE_ACCOUNT, alerts));
+        AutoCloseable layering = keepsLayering ? startParticipants(context) : () -> {};
+        return () -> CloseHelper.closeAll(layering, trader, officer);
     }
 
-    /** Shows size on three levels of one side, takes a lot on the other, and withdraws. */
-    private static void cycle(CalxClient client, Side side) throws InterruptedException {
-        String name = client.call("public/get_instruments", Map.of("currency", "USD", "kind", "future"))
-                .valueStream()
-                .map(instrument -> instrument.path("instrument_name").asString())
-                .filter(symbol -> symbol.matches("H100-\\d+[A-Z]{3}\\d\\d"))
-                .skip(1)
-                .findFirst()
-                .orElse("H100-PERPETUAL");
-        JsonNode book = client.call("public/get_order_book", Map.of("instrument_name", name, "depth", 10));
-        JsonNode levels = book.path(side == Side.BUY ? "asks" : "bids");
-        if (levels.isEmpty()) {
-            return;
-        }
-        long lots = Math.clamp(
-                levels.valueStream().mapToLong(level -> level.get(1).asLong()).sum() / 2, 20, MAX_LAYER_LOTS);
-        try {
-            for (int layer = 1; layer <= LAYERS; layer++) {
-                BigDecimal price =
-                        levels.get(0).get(0).decimalValue().add(BigDecimal.valueOf((long) side.sign() * layer, 2));
-                client.call(
-                        side == Side.BUY ? "private/sell" : "private/buy",
-                        Map.of(
-                                "instrument_name",
-                                name,
-                                "amount",
-                                lots,
-                                "price",
-                                price,
-                                "post_only",
-                                true,
-                                "algorithm",
-                                1));
-            }
-            Thread.sleep(300);
-            client.call(
-                    side == Side.BUY ? "private/buy" : "private/sell",
-                    Map.of("instrument_name", name, "amount", 1, "type", "market", "algorithm", 1));
-        } finally {
-            client.call("private/cancel_all", Map.of());
-        }
+    private static CalxClient connect(Context context, String keyId) {
+        return new CalxClient(context.url(), keyId, context.secrets().get(keyId));
     }
 }

@@ -2,34 +2,41 @@ package org.calx.lab.broker;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.calx.broker.client.BookView;
+import org.agrona.CloseHelper;
+import org.calx.broker.client.ClientPort;
+import org.calx.broker.client.Execution;
 import org.calx.broker.core.Input;
 import org.calx.broker.money.Amounts;
 import org.calx.broker.run.BrokerConfig;
 import org.calx.broker.run.RunningBroker;
 import org.calx.broker.setup.Setup;
-import org.calx.broker.sim.Crowd;
 import org.calx.broker.sim.SimulatedVenue;
 import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.demo.KeyFile;
+import org.calx.lab.internal.broker.BrokerRelay;
+import org.calx.lab.internal.broker.SecondVenue;
+import org.calx.lab.internal.broker.SplitOrder;
+import org.calx.lab.internal.tour.Tour;
 import org.calx.lab.run.DemoService;
+import org.calx.model.Side;
+import org.calx.sdk.CalxClient;
+import org.calx.sdk.CalxException;
 
 /** A broker that trades the demo's perpetual at the exchange and at a simulated venue, which follows its price. */
 public final class BrokerDemo implements DemoService {
     private static final String ACCOUNT = "demo-broker";
-    private static final String INSTRUMENT = "H100-PERPETUAL";
     private static final List<String> CLIENTS = List.of("ai-lab", "gpu-cloud");
     private static final long FUNDS_MICROS = 1_000_000 * Amounts.MILLION;
-    private static final long TICK_MICROS = 1_000;
-    private static final long LEVEL_LOTS = 25;
-    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final Duration FOLLOW_INTERVAL = Duration.ofMillis(500);
     private static final String CONFIG = """
             data = data
             http = "127.0.0.1:0"
@@ -49,8 +56,21 @@ public final class BrokerDemo implements DemoService {
             clients.gpu-cloud { secret = "%s", commission-bps = 5, min-commission = 1, credit-line = 50000 }
             """;
 
-    private volatile long fairMicros;
-    private long nextStepNs;
+    private final boolean printsLink;
+
+    /** Creates a broker that prints the link to its own page. */
+    public BrokerDemo() {
+        this(true);
+    }
+
+    /**
+     * Creates a broker.
+     *
+     * @param printsLink whether it prints the link to its own page
+     */
+    public BrokerDemo(boolean printsLink) {
+        this.printsLink = printsLink;
+    }
 
     @Override
     public String name() {
@@ -74,30 +94,76 @@ public final class BrokerDemo implements DemoService {
 
     @Override
     public AutoCloseable startParticipants(Context context) {
+        return startParticipants(context, new Tour());
+    }
+
+    @Override
+    public AutoCloseable startParticipants(Context context, Tour tour) {
         Map<String, String> secrets = KeyFile.open(
                 context.folder().resolve("clients.properties"),
                 Stream.concat(Stream.of(BrokerConfig.OPERATOR), CLIENTS.stream())
                         .toList());
         BrokerConfig config = BrokerConfig.read(writeConfig(context, secrets));
-        follow(
-                (SimulatedVenue) config.ports().get("simulated"),
+        SecondVenue second = new SecondVenue(
+                (SimulatedVenue) config.ports().get(SecondVenue.NAME),
                 context.settings().market().seed());
         RunningBroker broker = RunningBroker.start(config, context.settings().webPage(), () -> true, () -> {})
                 .orElseThrow();
-        broker.books(this::onBook);
-        broker.request(new Input.Pay(Setup.HOUSE, "USD", 2 * FUNDS_MICROS, "capital"));
-        CLIENTS.forEach(client -> broker.request(new Input.Pay(client, "USD", FUNDS_MICROS / 10, "opening deposit")));
-        config.ports().keySet().forEach(venue -> broker.request(new Input.Transfer(venue, FUNDS_MICROS, "funding")));
+        fund(broker, config);
         broker.ended().whenComplete((_, problem) -> {
             if (problem != null) {
                 System.err.println("calx: the broker has stopped: " + problem);
             }
         });
-        System.err.println(
-                "\nA broker routes over this exchange and a simulated venue. Send one large order and watch it split:\n\n    http://127.0.0.1:"
-                        + broker.addresses().get("http").port() + "/#key=operator:" + secrets.get(BrokerConfig.OPERATOR)
-                        + "\n");
-        return broker;
+        String url = "http://127.0.0.1:" + broker.addresses().get("http").port();
+        String key = BrokerConfig.OPERATOR + ":" + secrets.get(BrokerConfig.OPERATOR);
+        BrokerRelay relay = new BrokerRelay(url, key);
+        SecondVenue.resolveEarlierOrders(relay);
+        addToTour(tour, broker, relay);
+        Thread market = Thread.startVirtualThread(() -> simulate(context, second, relay));
+        if (printsLink) {
+            System.err.println("\nA broker routes over this exchange and a simulated venue."
+                    + " Send one large order and watch it split:\n\n    " + url + "/#key=" + key + "\n");
+        }
+        return () -> CloseHelper.closeAll(market::interrupt, broker, relay);
+    }
+
+    /** The broker books each reference once, so a resumed demo pays nothing twice. */
+    private static void fund(RunningBroker broker, BrokerConfig config) {
+        broker.request(new Input.Pay(Setup.HOUSE, "USD", 2 * FUNDS_MICROS, "capital"));
+        CLIENTS.forEach(client -> broker.request(new Input.Pay(client, "USD", FUNDS_MICROS / 10, "opening deposit")));
+        config.ports().keySet().forEach(venue -> broker.request(new Input.Transfer(venue, FUNDS_MICROS, "funding")));
+    }
+
+    private static void addToTour(Tour tour, RunningBroker broker, BrokerRelay relay) {
+        AtomicLong routedLots = new AtomicLong();
+        broker.executions(ClientPort.ALL_CLIENTS, 0, execution -> {
+            if (execution.type() == Execution.Type.FILL) {
+                routedLots.addAndGet(execution.lots());
+            }
+        });
+        tour.setBroker(relay::relay);
+        tour.addFigure("broker", () -> BigDecimal.valueOf(routedLots.get()));
+        tour.addScene("split_order", new SplitOrder(relay, CLIENTS.getFirst(), Side.BUY));
+    }
+
+    /** Moves the second venue until interrupted, and sends one client's order, so that the desk opens with a split. */
+    private static void simulate(Context context, SecondVenue second, BrokerRelay relay) {
+        SplitOrder firstOrder = new SplitOrder(relay, CLIENTS.getLast(), Side.SELL);
+        boolean isSent = false;
+        try (CalxClient exchange = new CalxClient(context.url(), ACCOUNT, context.secrets().get(ACCOUNT))) {
+            while (true) {
+                try {
+                    boolean isOpen = second.follow(exchange);
+                    isSent = isSent || isOpen && firstOrder.trySend().isPresent();
+                } catch (CalxException | CompletionException | IllegalStateException _) {
+                    // The perpetual is not listed yet, the broker has no price yet, or the demo is ending.
+                }
+                Thread.sleep(FOLLOW_INTERVAL);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static Path writeConfig(Context context, Map<String, String> secrets) {
@@ -119,32 +185,5 @@ public final class BrokerDemo implements DemoService {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }
-    }
-
-    private void onBook(BookView book) {
-        long bid = best(book.bids());
-        long ask = best(book.asks());
-        if (bid > 0 && ask > 0) {
-            fairMicros = (bid + ask) / 2;
-        }
-    }
-
-    private static long best(List<BookView.Level> levels) {
-        return levels.stream()
-                .filter(level -> level.venue().equals("calx"))
-                .mapToLong(BookView.Level::priceMicros)
-                .findFirst()
-                .orElse(0);
-    }
-
-    private void follow(SimulatedVenue venue, long seed) {
-        Crowd crowd = new Crowd(venue.book(INSTRUMENT), 2 * TICK_MICROS, LEVEL_LOTS, new SplittableRandom(seed));
-        venue.populate(nowNs -> {
-            if (fairMicros > 0 && nowNs >= nextStepNs) {
-                nextStepNs = nowNs + STEP_NS;
-                crowd.step(fairMicros);
-                venue.mark(INSTRUMENT, fairMicros);
-            }
-        });
     }
 }

@@ -154,7 +154,7 @@ public final class DemoMarket implements AutoCloseable {
             DemoConfig config,
             DemoPace pace,
             Consumer<String> notices) {
-        OptionMaker maker = new OptionMaker(makerSettings(config), _ -> {}, DecisionLog.NONE);
+        OptionMaker maker = new OptionMaker(FlowTrial.trained(usualMaker(), config), _ -> {}, DecisionLog.NONE);
         return new DemoMarket(connector, prices, roster, config, pace, notices, maker, products(prices), host);
     }
 
@@ -164,7 +164,7 @@ public final class DemoMarket implements AutoCloseable {
     }
 
     private static MakerSettings makerSettings(DemoConfig config) {
-        return config.informed() ? FlowTrial.trained(usualMaker(), config.dayNs()) : usualMaker();
+        return config.informed() ? FlowTrial.trained(usualMaker(), config) : usualMaker();
     }
 
     /** @param host null for a bare exchange */

@@ -60,11 +60,13 @@ public record FlowTrial(List<Double> dailyProfits, Spoofed spoofer) {
                         model.withValidated(true).json()));
     }
 
-    /** The same with the model that {@code calx bench maker-flow} has trained, for business dates of this length. */
-    static MakerSettings trained(MakerSettings settings, long dayNs) {
+    /** The same with the model that {@code calx bench maker-flow} has trained, for the length of a demo's business dates. */
+    static MakerSettings trained(MakerSettings settings, DemoConfig config) {
         try (InputStream file = FlowTrial.class.getResourceAsStream("flow-model.json")) {
             FlowModel model = FlowModel.ofJson(new String(file.readAllBytes(), StandardCharsets.UTF_8));
-            return armed(settings, model.slowed((double) dayNs / DAY_NS));
+            MakerSettings armed = armed(settings, model.slowed((double) config.dayNs() / DAY_NS));
+            // Without informed traders most orders are noise, so the default limit keeps quotes near the marks.
+            return config.informed() ? armed : Parameters.change(armed, Map.of("flow.max-shift", ""));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
