@@ -63,4 +63,3 @@ function SignIn({ texts, onKey }: { texts: Texts; onKey: (key: string) => void }
     </Page>
   );
 }
-

@@ -104,7 +104,12 @@ export function OrderPanels({ texts, detail }: { texts: Texts; detail: Detail | 
   const first = detail?.decisions[0];
   return (
     <>
-      <Panel title={texts.children} about={texts.about.children} className={css.grows} actions={detail?.order.instrument}>
+      <Panel
+        title={texts.children}
+        about={texts.about.children}
+        className={css.grows}
+        actions={detail?.order.instrument}
+      >
         {detail ? <Split detail={detail} /> : <p className={css.split}>{texts.noOrder}</p>}
         <p className={css.failure}>{detail?.order.reason}</p>
         <ChildrenTable texts={texts} rows={detail?.children ?? []} />

@@ -59,22 +59,24 @@ export function Ticket({ broker, texts, desk, instrument, onInstrument, onSent }
   const sent = [...names, 'trigger_price', 'position_effect'].filter((name) => fields[name]);
   const send = (side: Order['side']) => {
     setError('');
-    broker.call<Order>('POST', 'orders', {
-      client_order_id: newOrderId(),
-      client,
-      instrument,
-      side,
-      strategy,
-      lots: fields.lots,
-      limit_price: fields.limit || null,
-      parameters: Object.fromEntries(sent.map((name) => [name, fields[name]])),
-    }).then(onSent, (problem) => setError(messageOf(problem)));
+    broker
+      .call<Order>('POST', 'orders', {
+        client_order_id: newOrderId(),
+        client,
+        instrument,
+        side,
+        strategy,
+        lots: fields.lots,
+        limit_price: fields.limit || null,
+        parameters: Object.fromEntries(sent.map((name) => [name, fields[name]])),
+      })
+      .then(onSent, (problem) => setError(messageOf(problem)));
   };
   const exercise = () => {
     setError('');
-    broker.call('POST', 'exercises', { reference: newOrderId(), client, instrument, lots: fields.lots }).catch(
-      (problem) => setError(messageOf(problem)),
-    );
+    broker
+      .call('POST', 'exercises', { reference: newOrderId(), client, instrument, lots: fields.lots })
+      .catch((problem) => setError(messageOf(problem)));
   };
   const field = (name: string, label: string, placeholder = '') => (
     <label key={name}>
@@ -122,7 +124,9 @@ export function Ticket({ broker, texts, desk, instrument, onInstrument, onSent }
         {names.map((name) => (
           <div key={name}>
             {field(name, texts.parameters[name]?.label ?? name)}
-            <p id={id + name} className={css.hint}>{texts.parameters[name]?.hint}</p>
+            <p id={id + name} className={css.hint}>
+              {texts.parameters[name]?.hint}
+            </p>
           </div>
         ))}
       </div>

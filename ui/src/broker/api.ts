@@ -135,7 +135,11 @@ export const pathOf = ({ client, client_order_id }: Order) =>
   `orders/${encodeURIComponent(client_order_id)}?client=${encodeURIComponent(client)}`;
 
 /** The latest answer for a path, asked again after each one. It keeps the last value while there is an error. */
-export function usePolled<T>(broker: BrokerClient, path: string | null, everyMs = broker.pollMs): { value?: T; error?: string } {
+export function usePolled<T>(
+  broker: BrokerClient,
+  path: string | null,
+  everyMs = broker.pollMs,
+): { value?: T; error?: string } {
   const [state, setState] = useState<{ path?: string; value?: T; error?: string }>({});
   useEffect(() => {
     if (path === null) return;

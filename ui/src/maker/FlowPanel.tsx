@@ -26,7 +26,11 @@ export function FlowPanel({ flow }: { flow: FlowDesk }) {
     { key: 'move', head: texts.movePoints, cell: ({ movePoints }) => points(movePoints, 2) },
   ];
   return (
-    <Panel title={`${texts.flow} · ${flow.armed ? texts.armed : texts.shadow}`} about={texts.about.flow} className={css.wide}>
+    <Panel
+      title={`${texts.flow} · ${flow.armed ? texts.armed : texts.shadow}`}
+      about={texts.about.flow}
+      className={css.wide}
+    >
       <ul className={css.legend}>
         {Object.entries(flow.shifts).map(([product, shift]) => (
           <li key={product}>

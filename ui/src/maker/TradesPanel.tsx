@@ -42,7 +42,8 @@ export function TradesPanel({ trades, watchers = [] }: { trades: Trade[]; watche
   return (
     <Panel
       id="fills"
-      title={texts.fills} about={texts.about.trades}
+      title={texts.fills}
+      about={texts.about.trades}
       className={css.fills}
       actions={<Segmented label={texts.what} value={which} options={options} onChange={setChosen} />}
     >

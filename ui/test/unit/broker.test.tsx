@@ -68,7 +68,10 @@ function answer(path: string, request: RequestInit): [number, unknown] {
   }
   const answers: Record<string, unknown> = {
     '/api/desk': shownDesk,
-    '/api/strategies': [{ name: 'sweep', parameters: [] }, { name: 'directed', parameters: ['venue'] }],
+    '/api/strategies': [
+      { name: 'sweep', parameters: [] },
+      { name: 'directed', parameters: ['venue'] },
+    ],
     '/api/orders/%3Cb%3Ea%2F1%3C%2Fb%3E?client=ann': detail,
   };
   return [200, answers[path]];
@@ -181,5 +184,9 @@ it("the demo's relay gives the broker's answer or rejection, and says while the 
   await expect(send()).rejects.toThrow('starting');
   await expect(send()).rejects.toThrow('too large');
   await expect(send()).resolves.toBe(order);
-  expect(call).toHaveBeenCalledWith('private/calx.call_demo_broker', { method: 'POST', path: 'orders', body: { lots: 2 } });
+  expect(call).toHaveBeenCalledWith('private/calx.call_demo_broker', {
+    method: 'POST',
+    path: 'orders',
+    body: { lots: 2 },
+  });
 });

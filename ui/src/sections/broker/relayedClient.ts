@@ -9,7 +9,11 @@ const UNAVAILABLE = 503;
 export const relayedClient = (api: Pick<Exchange['api'], 'call'>, startingText: string): BrokerClient => ({
   pollMs: POLL_MS,
   async call(method, path, body) {
-    const answer = await api.call<{ status: number; body: object }>('private/calx.call_demo_broker', { method, path, body });
+    const answer = await api.call<{ status: number; body: object }>('private/calx.call_demo_broker', {
+      method,
+      path,
+      body,
+    });
     if (answer.status === UNAVAILABLE && !('error' in answer.body)) throw new Error(startingText);
     return resultOf(answer.status, answer.body);
   },
