@@ -11,10 +11,10 @@ import { hasDisk, type Instance } from './useInstances';
 
 /** One instance, with its output and how to connect. */
 export function InstancePage({ name, currency }: { name: string; currency: string }) {
-  const { t, l } = useGrid();
+  const { t, i, l } = useGrid();
   const answer = usePolled<Instance>('private/grid.get_instance', { name });
   return (
-    <Page title={name} back={{ href: '#machines', text: t.yourMachines }}>
+    <Page title={name} lead={answer.value?.simulated ? i.aboutSimulated : undefined} back={{ href: '#machines', text: t.yourMachines }}>
       {/* A failed query must not end the shell. */}
       <TerminalPanel leaseId={answer.value?.state === 'running' ? answer.value.lease_id : undefined} />
       <Loaded answer={answer}>

@@ -4,8 +4,20 @@ import { CommissionNote } from './CommissionNote';
 import css from './contracts.module.css';
 import { useContractTexts } from './contractTexts';
 import type { Tender, TenderAnswer } from './contractTypes';
-import { useGrid } from './useGrid';
+import type { Info } from './types';
+import { SLOW_MS, useGrid } from './useGrid';
 import { WholePriceNote } from './WholePriceNote';
+
+const USUAL_GPUS = 8;
+const USUAL_MONTHS = 3;
+const ANSWER_TIME_S = 14 * 86_400;
+
+/** The first day of a month that leaves providers time to answer, by the venue's clock. */
+function usualStart(nowS: number): string {
+  const day = new Date((nowS + ANSWER_TIME_S) * 1000);
+  day.setUTCMonth(day.getUTCMonth() + 1, 1);
+  return day.toISOString().slice(0, 'yyyy-mm-dd'.length);
+}
 
 /** The terms that the venue has written, a paragraph for each line. `of` names them for their translation. */
 export function Confirmation({ english, of }: { english: string; of: object }) {
@@ -52,6 +64,7 @@ export function Tenders() {
 function Post({ mistaken }: { mistaken?: Pick<Tender, 'tender_id' | 'terms'> }) {
   const c = useContractTexts();
   const { call } = useGrid();
+  const nowS = usePolled<Info>('public/grid.get_info', {}, SLOW_MS).value?.now_s;
   const old = mistaken?.terms;
   const oldDate = old && new Date(old.start_s * 1000).toISOString().slice(0, 'yyyy-mm-dd'.length);
   return (
@@ -62,9 +75,9 @@ function Post({ mistaken }: { mistaken?: Pick<Tender, 'tender_id' | 'terms'> }) 
       description={old ? c.aboutChange : c.aboutPost}
       fields={[
         { name: 'model', label: c.model, defaultValue: old?.model ?? 'H100' },
-        { name: 'gpus', label: c.gpus, number: 'whole', defaultValue: old?.gpus },
-        { name: 'start', label: c.start, type: 'date', defaultValue: oldDate },
-        { name: 'months', label: c.months, number: 'whole', defaultValue: old?.months },
+        { name: 'gpus', label: c.gpus, number: 'whole', defaultValue: old?.gpus ?? USUAL_GPUS },
+        { name: 'start', label: c.start, type: 'date', defaultValue: oldDate ?? (nowS && usualStart(nowS)) },
+        { name: 'months', label: c.months, number: 'whole', defaultValue: old?.months ?? USUAL_MONTHS },
         { name: 'pricing', label: c.pricing, options: c.pricings, defaultValue: old?.pricing ?? 'fixed' },
       ]}
       onSubmit={async ({ model, gpus, start, months, pricing }) => {

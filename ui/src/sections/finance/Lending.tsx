@@ -11,7 +11,7 @@ import { field, shareOf, useFinance, useMe } from './useFinance';
 const LOAN_FIELDS = {
   model: field.text('H100'),
   gpus: field.whole(8),
-  commitment: field.amount(),
+  commitment: field.amount(50_000),
   rate: field.decimal(10),
   months: field.whole(36),
   runningCost: field.decimal(0.55),

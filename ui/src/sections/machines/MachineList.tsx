@@ -25,7 +25,7 @@ export function MachineList() {
         { key: 'name', head: texts.name, start: true, cell: ({ name, href }) => <a href={href}>{name}</a> },
         { key: 'state', head: t.state, start: true, cell: (row) => row.state },
         { key: 'what', head: t.machines, start: true, cell: (row) => row.machines },
-        { key: 'provider', head: t.provider, start: true, spare: true, cell: (row) => row.provider },
+        { key: 'provider', head: t.provider, start: true, cell: (row) => row.provider },
         { key: 'until', head: texts.until, start: true, spare: true, cell: (row) => row.until },
         { key: 'price', head: t.eachHour, spare: true, cell: (row) => price(row.price) },
         { key: 'billed', head: t.billed, cell: (row) => (row.isEstimate ? '≈ ' : '') + money(row.billed) },

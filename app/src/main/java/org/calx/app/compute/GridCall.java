@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.demo.DefaultDemo;
 import org.calx.grid.cli.BookCommands;
 import org.calx.grid.cli.Buyer;
 import org.calx.grid.cli.ConversionCommands;
@@ -72,6 +73,8 @@ abstract class GridCall implements Callable<Integer> {
         Logins.Key key = Optional.ofNullable(System.getenv("CLIENT_ID"))
                 .map(id -> new Logins.Key(id, System.getenv("CLIENT_SECRET")))
                 .or(() -> Logins.read().key(venue))
+                .or(() -> DefaultDemo.secret(DefaultDemo.folder(), venue)
+                        .map(secret -> new Logins.Key(DefaultDemo.trader(), secret)))
                 .orElse(new Logins.Key(null, null));
         try (HttpRpc http = new HttpRpc(venue, key.clientId(), key.clientSecret())) {
             rpc = (method, params) -> {

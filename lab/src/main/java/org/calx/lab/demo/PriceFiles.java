@@ -40,10 +40,19 @@ final class PriceFiles {
     private static final int QUARTERS = 4;
     private static final int QUARTER_MINUTES = 15;
     private static final int MICRO_DIGITS = 6;
-    private static final String HEADER =
-            "# Replayed by calx demo. Rows outside the dates of its price data are simulated, and so are the tour's jumps.\n"
-                    + PriceTableReader.HEADER + "\n";
+    private static final String NOTE =
+            "# Replayed by calx demo. Rows outside the dates of its price data are simulated, and so are the tour's jumps.\n";
+    private static final String HEADER = NOTE + PriceTableReader.HEADER + "\n";
 
+    /** The demo's providers sell at the index, so in its market these prices can be dealt on, unlike a real list. */
+    private static final String FIRM_HEADER = NOTE
+            + "# The prices are list prices. That they are firm offers is simulated.\n"
+            + "date,kind,provider,group,region,model,gpu_count,term,currency,unit,price,gpu_hours,source,generated\n";
+
+    private static final String FIRM_ROW = "%1$s,executable,\"%3$s\",,,%2$s,1,on-demand,USD,gpu-hour,%4$s,,demo,0\n";
+    private static final String LIST_ROW = "%s,%s,\"%s\",%s,USD/GPUh\n";
+
+    private final boolean areOffersFirm;
     private final Path folder;
     private final ReferencePrices prices;
     private final PriceShocks shocks;
@@ -59,6 +68,7 @@ final class PriceFiles {
         this.prices = prices;
         firstDate = DemoMarket.startDate(prices).minusDays(HISTORY_DAYS);
         next = YearMonth.from(firstDate);
+        areOffersFirm = !hasListPrices(gpuFile(next));
         powerDays = prices.power().series();
         for (GpuOffer offer : prices.table().offers()) {
             if (prices.models().contains(offer.model())
@@ -74,11 +84,24 @@ final class PriceFiles {
                 .forEach(hour -> powerMicros.put(hour.start(), hour.priceMicros()));
     }
 
+    private Path gpuFile(YearMonth month) {
+        return folder.resolve("demo-gpus-" + month + ".csv");
+    }
+
+    /** Final prints name their kind of input, so a folder that began with list prices keeps them. */
+    private static boolean hasListPrices(Path file) {
+        try {
+            return Files.exists(file) && Files.readAllLines(file).contains(PriceTableReader.HEADER);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+
     /** Writes the months up to the one after a date's. The index publishes no day before it is due. */
     void writeThrough(LocalDate date) {
         shocks.takeChange().map(YearMonth::from).filter(next::isAfter).ifPresent(changed -> next = changed);
         while (!next.isAfter(YearMonth.from(date).plusMonths(1))) {
-            write(folder.resolve("demo-gpus-" + next + ".csv"), HEADER, this::gpuRows);
+            write(gpuFile(next), areOffersFirm ? FIRM_HEADER : HEADER, this::gpuRows);
             write(folder.resolve("demo-rates-" + next + ".csv"), "date,from,to,rate,source\n", DemoRates::rows);
             write(folder.resolve("power").resolve("demo-" + next + ".csv"), HEADER, this::powerRows);
             next = next.plusMonths(1);
@@ -102,7 +125,7 @@ final class PriceFiles {
     private String gpuRows(LocalDate day) {
         return offers.keySet().stream()
                 .flatMap(model -> offersOn(model, day))
-                .map(offer -> "%s,%s,\"%s\",%s,USD/GPUh\n"
+                .map(offer -> (areOffersFirm ? FIRM_ROW : LIST_ROW)
                         .formatted(
                                 day,
                                 offer.model(),

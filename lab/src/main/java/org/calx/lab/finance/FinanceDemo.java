@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.lab.demo.DemoParticipant;
+import org.calx.lab.internal.tour.Tour;
 import org.calx.lab.run.DemoService;
 import org.calx.model.Currency;
 
@@ -16,6 +17,7 @@ public record FinanceDemo() implements DemoService {
     static final List<String> FUNDS = List.of("H100-1X", "H100-2X", "H100-INV");
 
     static final int LENDER_ACCOUNT = 351;
+    static final int BORROWER_ACCOUNT = 352;
     private static final int FIRST_FUND_ACCOUNT = 353;
     private static final int[] LEVERAGES = {1, 2, -1};
 
@@ -44,7 +46,7 @@ public record FinanceDemo() implements DemoService {
                         Stream.of(
                                 new DemoParticipant(LENDER_ACCOUNT, 0, LENDER, 10_000_000 * Currency.MICROS, 0, 0),
                                 new DemoParticipant(
-                                        LENDER_ACCOUNT + 1, 0, BORROWER, 1_000_000 * Currency.MICROS, 0, 0)),
+                                        BORROWER_ACCOUNT, 0, BORROWER, 1_000_000 * Currency.MICROS, 0, 0)),
                         IntStream.range(0, FUNDS.size())
                                 .mapToObj(i -> new DemoParticipant(
                                         FIRST_FUND_ACCOUNT + i,
@@ -58,6 +60,14 @@ public record FinanceDemo() implements DemoService {
 
     @Override
     public AutoCloseable startParticipants(Context context) {
-        return new SimulatedCredit(context.url(), context.secrets());
+        return startParticipants(context, new Tour());
+    }
+
+    @Override
+    public AutoCloseable startParticipants(Context context, Tour tour) {
+        SimulatedCredit credit = new SimulatedCredit(context);
+        credit.start();
+        tour.addFigure("finance", credit::financedAmount);
+        return credit;
     }
 }

@@ -1,17 +1,23 @@
 package org.calx.lab.finance;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.calx.finance.api.Common.Act;
 import org.calx.finance.api.Common.ActWith;
 import org.calx.finance.api.Common.Info;
+import org.calx.finance.api.Investing.ClassReport;
 import org.calx.finance.api.Investing.CreatePool;
 import org.calx.finance.api.Investing.CreateUnits;
+import org.calx.finance.api.Investing.FundView;
+import org.calx.finance.api.Investing.Holding;
 import org.calx.finance.api.Investing.OfferUnits;
+import org.calx.finance.api.Investing.OfferView;
 import org.calx.finance.api.Investing.PoolTerms;
 import org.calx.finance.api.Investing.PoolView;
 import org.calx.finance.api.Investing.Tranche;
@@ -23,99 +29,143 @@ import org.calx.finance.api.Lending.LoanTerms;
 import org.calx.finance.api.Lending.LoanView;
 import org.calx.finance.api.Lending.Ratio;
 import org.calx.finance.api.Lending.RequestLoan;
-import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.Rpc;
-import org.calx.grid.client.RpcException;
-import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Enrolment.GradeClass;
-import org.calx.grid.protocol.Enrolment.Price;
-import org.calx.grid.state.Digests;
 import org.calx.lab.demo.DemoConfig;
+import org.calx.lab.internal.compute.IndexPrices;
+import org.calx.lab.internal.compute.Routine;
+import org.calx.lab.internal.compute.SalesDesk;
+import org.calx.lab.internal.compute.SimulatedProvider;
+import org.calx.lab.internal.compute.Site;
+import org.calx.lab.run.DemoService.Context;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.NoParams;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A lender and a borrower, who use the public API alone. The lender funds one of the borrower's two requests and leaves the other to visitors.
+ * A lender and a borrower, who use the public API alone. The lender keeps one loan funded, and another request is left to visitors.
  * The borrower draws more than its loan-to-value covenant allows, and its machines are too dear to be rented, so it also breaches its cover
  * each month. It cures both with cash.
  */
 final class SimulatedCredit implements AutoCloseable {
-    private static final long TICK_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final Site SITE = new Site("mesa", "US-TEX", GradeClass.A, new BigDecimal("1.5"), 4, 0);
+    private static final int LOAN_TICKS = 2;
+    private static final int UPKEEP_TICKS = 5;
+    private static final long ALLOWANCE = 10_000_000;
+    private static final BigDecimal SEED = new BigDecimal("30000");
     private static final long USUAL_DAY_MS = TimeUnit.NANOSECONDS.toMillis(DemoConfig.DEFAULT.dayNs());
     private static final long FIRST_DAY_MS = 10_000;
-    private static final int MAX_HURRIED_TICKS = 6;
+    private static final int MAX_HURRIED_TICKS = 9;
+    private static final BigDecimal COMMITMENT = new BigDecimal("80000");
+    private static final BigDecimal SENIOR_SHARE = new BigDecimal("0.8");
+    private static final BigDecimal SENIOR_UNITS = COMMITMENT.multiply(SENIOR_SHARE);
+    private static final int PRICE_DIGITS = 4;
     private static final BigDecimal CURE = new BigDecimal("10000");
 
     private final HttpRpc lender;
-    private final HttpRpc borrower;
-    private final SimulatedCluster cluster;
-    private final Thread thread;
-    private volatile boolean stopping;
-    private boolean isSecuritised;
+    private final Rpc borrower;
+    private final SimulatedProvider provider;
+    private final Routine routine = new Routine("calx-finance-demo");
+    private boolean isAllowed;
+    private boolean isSeeded;
     private boolean hasUnits;
     private boolean hasHurried;
     private int hurriedTicks;
 
-    SimulatedCredit(String url, Map<String, String> secrets) {
-        lender = new HttpRpc(url, FinanceDemo.LENDER, secrets.get(FinanceDemo.LENDER));
-        borrower = new HttpRpc(url, FinanceDemo.BORROWER, secrets.get(FinanceDemo.BORROWER));
-        cluster = new SimulatedCluster(new AgentClient(borrower), Digests.hex(secrets.get(FinanceDemo.BORROWER)));
-        thread = Thread.ofPlatform().name("calx-finance-demo").daemon().start(this::run);
+    SimulatedCredit(Context context) {
+        Map<String, String> secrets = context.secrets();
+        lender = new HttpRpc(context.url(), FinanceDemo.LENDER, secrets.get(FinanceDemo.LENDER));
+        provider = new SimulatedProvider(
+                SITE, context.url(), FinanceDemo.BORROWER, secrets.get(FinanceDemo.BORROWER), context.folder());
+        borrower = provider.rpc();
     }
 
-    private void run() {
-        for (boolean isSetUp = false; !stopping; LockSupport.parkNanos(TICK_NS)) {
-            try {
-                if (!isSetUp) {
-                    setUp();
-                    isSetUp = true;
-                }
-                cluster.tick();
-                hurryToFirstUnits();
-                borrower.list("private/finance.get_loans", new NoParams(), LoanView.class).stream()
-                        .filter(loan -> loan.state() == LoanState.ACTIVE)
-                        .forEach(this::manage);
-            } catch (RpcException e) {
-                // The gateway has yet to see a service, or a view is behind. Request ids make it safe to start again.
-            }
+    /** Each task adds what is missing at the venue, so the same ones start, resume and refill the market. */
+    void start() {
+        routine.every(1, this::allowOnce);
+        routine.every(UPKEEP_TICKS, this::seedFunds);
+        routine.every(1, this::hurryToFirstUnits);
+        routine.every(LOAN_TICKS, () -> IndexPrices.read(borrower).ifPresent(provider::follow));
+        routine.every(LOAN_TICKS, provider::tick);
+        routine.every(UPKEEP_TICKS, this::requestLoans);
+        routine.every(LOAN_TICKS, () -> loans().forEach(this::manage));
+        routine.every(UPKEEP_TICKS, this::offerSeniorUnits);
+        routine.start();
+    }
+
+    /** Returns the borrower's outstanding loans plus the funds' net assets, in the service's currency. */
+    BigDecimal financedAmount() {
+        Stream<BigDecimal> owed = loans().stream().map(loan -> loan.loan().outstanding());
+        Stream<BigDecimal> invested = lender.list("public/finance.get_funds", new NoParams(), FundView.class).stream()
+                .map(fund -> fund.nav().multiply(BigDecimal.valueOf(fund.units())));
+        return Stream.concat(owed, invested).reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    private List<LoanView> loans() {
+        return borrower.list("private/finance.get_loans", new NoParams(), LoanView.class).stream()
+                .filter(loan -> loan.borrower() == FinanceDemo.BORROWER_ACCOUNT)
+                .toList();
+    }
+
+    private void allowOnce() {
+        if (isAllowed) {
+            return;
         }
-    }
-
-    private void setUp() {
         Info info = lender.call("public/finance.get_info", new NoParams(), Info.class);
         for (Rpc account : List.of(lender, borrower)) {
             call(
                     account,
                     "calx.set_allowance",
-                    Map.of("agent_id", info.agentId(), "currency", info.currency(), "amount", 10_000_000));
+                    Map.of("agent_id", info.agentId(), "currency", info.currency(), "amount", ALLOWANCE));
         }
+        isAllowed = true;
+    }
+
+    private List<Holding> holdings() {
+        return lender.list("private/finance.get_holdings", new NoParams(), Holding.class);
+    }
+
+    private void seedFunds() {
+        List<String> seeded = holdings().stream()
+                .filter(holding -> holding.units() > 0 || holding.investing().signum() > 0)
+                .map(Holding::symbol)
+                .toList();
         for (String fund : FinanceDemo.FUNDS) {
-            call(lender, "finance.create_units", new CreateUnits("seed " + fund, fund, new BigDecimal("30000")));
+            if (!seeded.contains(fund)) {
+                call(lender, "finance.create_units", new CreateUnits(requestId(), fund, SEED));
+            }
         }
-        boolean hasJoined = !call(borrower, "grid.get_fleet", new NoParams())
-                .get("clusters")
-                .isEmpty();
-        cluster.join(
-                hasJoined
-                        ? ""
-                        : call(borrower, "grid.create_join_token", new NoParams())
-                                .get("token")
-                                .asString(),
-                "mesa",
-                "US-TEX");
-        cluster.offer(
-                2, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal("4.90"), false, Optional.empty(), 0));
-        cluster.tick();
-        call(borrower, "finance.register_titles", call(borrower, "grid.get_title_statement", new NoParams()));
-        call(lender, "finance.fund_loan", new Act("fund", request("first", Optional.of(FinanceDemo.LENDER_ACCOUNT))));
-        request("second", Optional.empty());
+        isSeeded = true;
+    }
+
+    private void requestLoans() {
+        new SalesDesk(borrower).registerTitles();
+        if (loans().stream().noneMatch(loan -> loan.state() == LoanState.ACTIVE && isLenders(loan))) {
+            call(lender, "finance.fund_loan", new Act(requestId(), openRequest()));
+        }
+        openRequest();
+    }
+
+    private long openRequest() {
+        return loans().stream()
+                .filter(loan -> loan.state() == LoanState.REQUESTED)
+                .map(LoanView::id)
+                .findFirst()
+                .orElseGet(this::request);
+    }
+
+    private static boolean isLenders(LoanView loan) {
+        return loan.lender().equals(Optional.of(FinanceDemo.LENDER_ACCOUNT));
+    }
+
+    private static String requestId() {
+        return UUID.randomUUID().toString();
     }
 
     /** Units are issued at a settlement. So that visitors find some, a demo at the usual pace runs faster until the first. */
     private void hurryToFirstUnits() {
-        if (hasUnits) {
+        if (hasUnits || !isSeeded) {
             return;
         }
         boolean isIssued = lender.call("public/finance.get_funds", ApiJson.MAPPER.createObjectNode())
@@ -133,7 +183,7 @@ final class SimulatedCredit implements AutoCloseable {
         hasUnits = isIssued;
     }
 
-    private long request(String requestId, Optional<Integer> onlyLender) {
+    private long request() {
         List<Covenant> covenants = List.of(
                 new Covenant(Ratio.DSCR, new BigDecimal("1.15"), 1, 1, 10, Consequence.TRAP_CASH),
                 new Covenant(Ratio.LTV, new BigDecimal("0.18"), 1, 0, 3, Consequence.TRAP_CASH),
@@ -141,7 +191,7 @@ final class SimulatedCredit implements AutoCloseable {
         LoanTerms terms = new LoanTerms(
                 "H100",
                 8,
-                new BigDecimal("80000"),
+                COMMITMENT,
                 new BigDecimal("0.10"),
                 36,
                 new BigDecimal("0.55"),
@@ -153,19 +203,18 @@ final class SimulatedCredit implements AutoCloseable {
                 0,
                 BigDecimal.ZERO,
                 covenants);
-        return call(borrower, "finance.request_loan", new RequestLoan(requestId, terms, onlyLender))
+        return call(borrower, "finance.request_loan", new RequestLoan(requestId(), terms, Optional.empty()))
                 .get("id")
                 .asLong();
     }
 
     /** It cures only once cash is trapped, so that visitors see every state of a covenant. */
     private void manage(LoanView loan) {
+        if (loan.state() != LoanState.ACTIVE) {
+            return;
+        }
         if (loan.undrawn().signum() > 0) {
             call(borrower, "finance.draw", new ActWith("draw " + loan.id(), loan.id(), loan.undrawn()));
-        }
-        if (loan.lender().orElseThrow() == FinanceDemo.LENDER_ACCOUNT && !isSecuritised) {
-            securitise(loan);
-            isSecuritised = true;
         }
         if (loan.covenants().stream().anyMatch(covenant -> covenant.state() == CovenantState.UNCURED)) {
             call(
@@ -176,19 +225,36 @@ final class SimulatedCredit implements AutoCloseable {
                             loan.id(),
                             CURE));
         }
+        if (isLenders(loan) && loan.poolId().isEmpty()) {
+            securitise(loan);
+        }
     }
 
     private void securitise(LoanView loan) {
         List<Tranche> tranches = List.of(
-                new Tranche(new BigDecimal("0.8"), new BigDecimal("0.06")),
-                new Tranche(new BigDecimal("0.2"), BigDecimal.ZERO));
+                new Tranche(SENIOR_SHARE, new BigDecimal("0.06")),
+                new Tranche(BigDecimal.ONE.subtract(SENIOR_SHARE), BigDecimal.ZERO));
         PoolTerms terms = new PoolTerms(tranches, BigDecimal.ZERO, BigDecimal.ZERO, new BigDecimal("0.15"));
-        PoolView pool = lender.call(
-                "private/finance.create_pool", new CreatePool("pool", List.of(loan.id()), terms), PoolView.class);
-        call(
-                lender,
-                "finance.offer_units",
-                new OfferUnits("offer", pool.report().classes().getFirst().symbol(), 64_000, BigDecimal.ONE));
+        call(lender, "finance.create_pool", new CreatePool(requestId(), List.of(loan.id()), terms));
+    }
+
+    /** An offer lapses at each payment date. The next one asks for what is then left of a unit's principal. */
+    private void offerSeniorUnits() {
+        List<String> offered = lender.list("private/finance.get_offers", new NoParams(), OfferView.class).stream()
+                .map(OfferView::symbol)
+                .toList();
+        for (PoolView pool : lender.list("private/finance.get_pools", new NoParams(), PoolView.class)) {
+            ClassReport senior = pool.report().classes().getFirst();
+            if (pool.ended() || offered.contains(senior.symbol())) {
+                continue;
+            }
+            BigDecimal price = senior.balance().divide(SENIOR_UNITS, PRICE_DIGITS, RoundingMode.DOWN);
+            for (Holding held : holdings()) {
+                if (held.symbol().equals(senior.symbol()) && held.units() > 0 && price.signum() > 0) {
+                    call(lender, "finance.offer_units", new OfferUnits(requestId(), held.symbol(), held.units(), price));
+                }
+            }
+        }
     }
 
     private static JsonNode call(Rpc account, String method, Object params) {
@@ -197,14 +263,8 @@ final class SimulatedCredit implements AutoCloseable {
 
     @Override
     public void close() {
-        stopping = true;
-        thread.interrupt();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        routine.close();
         lender.close();
-        borrower.close();
+        provider.close();
     }
 }

@@ -8,14 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.calx.app.config.ConfigFile;
-import org.calx.grid.api.Selling.JoinToken;
 import org.calx.lab.demo.DemoParticipant;
+import org.calx.lab.internal.tour.Tour;
 import org.calx.lab.run.DemoService;
 import org.calx.lab.run.DemoService.Context;
 import org.calx.model.Currency;
-import org.calx.service.method.NoParams;
-import org.calx.venue.VenueFolder;
 
 /**
  * The compute market of the demo: simulated providers, a simulated buyer, and made-up carbon intensities.
@@ -25,11 +22,16 @@ import org.calx.venue.VenueFolder;
 public record GridDemo(Optional<LocalProvider> local) implements DemoService {
     static final List<String> PROVIDERS = List.of("provider-1", "provider-2", "provider-3");
     static final String BUYER = "compute-buyer";
+    static final String LOCAL = "provider-local";
 
-    private static final String LOCAL = "provider-local";
     private static final int FIRST_ACCOUNT = 301;
     private static final long FUNDS_MICROS = 10_000_000 * Currency.MICROS;
     private static final int DAY_HOURS = 24;
+    private static final List<PowerGrid> POWER_GRIDS =
+            List.of(new PowerGrid("NO", 11, 30), new PowerGrid("DE", 11, 380), new PowerGrid("US-TEX", 18, 400));
+
+    /** A region with its made-up carbon intensity, in g/kWh. */
+    private record PowerGrid(String region, int noonUtc, int meanCarbon) {}
 
     /** Joins real machines. */
     @FunctionalInterface
@@ -68,7 +70,7 @@ public record GridDemo(Optional<LocalProvider> local) implements DemoService {
     @Override
     public Map<String, String> files() {
         StringBuilder csv = new StringBuilder("zone,hour_utc,g_co2_per_kwh_lifecycle\n");
-        for (SimulatedMarket.Site site : SimulatedMarket.SITES) {
+        for (PowerGrid site : POWER_GRIDS) {
             for (int hour = 0; hour < DAY_HOURS; hour++) {
                 double sun = Math.cos(2 * Math.PI * (hour - site.noonUtc()) / DAY_HOURS);
                 csv.append(String.format(
@@ -93,16 +95,13 @@ public record GridDemo(Optional<LocalProvider> local) implements DemoService {
 
     @Override
     public AutoCloseable startParticipants(Context context) {
-        boolean isRealTime = ConfigFile.readWithAnyKeys(
-                        context.settings().folder().resolve(VenueFolder.CONFIG))
-                .yes("services.grid.real-time", false);
-        SimulatedMarket market = new SimulatedMarket(context.url(), context.secrets(), isRealTime);
-        market.start(local.map(provider -> () -> {
-            String token = market.client(LOCAL)
-                    .call("create_join_token", new NoParams(), JoinToken.class)
-                    .token();
-            return provider.start(context.url(), token, context.folder().resolve("local"));
-        }));
+        return startParticipants(context, new Tour());
+    }
+
+    @Override
+    public AutoCloseable startParticipants(Context context, Tour tour) {
+        SimulatedMarket market = new SimulatedMarket(context);
+        market.start(local, tour);
         return market;
     }
 }

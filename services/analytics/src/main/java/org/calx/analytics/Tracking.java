@@ -79,11 +79,11 @@ record Tracking(ServiceRuntime runtime, MeteredUses uses) {
                         && runtime.underlyings().of(product.spec).covers(day.region()))
                 .collect(Collectors.groupingBy(RentDay::day))
                 .forEach((day, rows) -> {
-                    rents.put(
-                            day,
-                            HOUR_S
-                                    * rows.stream().mapToLong(RentDay::micros).sum()
-                                    / rows.stream().mapToLong(RentDay::gpuS).sum());
+                    long gpuS = rows.stream().mapToLong(RentDay::gpuS).sum();
+                    // All days weigh the same, so a few seconds of one rental must not stand for a day.
+                    if (gpuS >= HOUR_S) {
+                        rents.put(day, HOUR_S * rows.stream().mapToLong(RentDay::micros).sum() / gpuS);
+                    }
                     product.fixings
                             .on(day)
                             .ifPresent(published ->

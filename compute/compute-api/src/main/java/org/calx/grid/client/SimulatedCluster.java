@@ -61,6 +61,8 @@ public final class SimulatedCluster {
     private final Map<String, NodeState> nodes = new LinkedHashMap<>();
     private final Map<String, Long> energyJ = new HashMap<>();
     private final Map<Long, Long> jobStartsS = new HashMap<>();
+    private final List<String> features;
+    private Syncing.Synced lastSync;
     private long clusterId;
     private Plan plan = new Plan(List.of(), List.of());
     private long revision;
@@ -69,6 +71,12 @@ public final class SimulatedCluster {
 
     /** @param secret the cluster's secret, from which its signing key is derived too */
     public SimulatedCluster(AgentApi api, String secret) {
+        this(api, secret, List.of(Drawing.FEATURE));
+    }
+
+    /** Creates a cluster that offers these features of {@link Syncing}, which its caller must then simulate. */
+    public SimulatedCluster(AgentApi api, String secret, List<String> features) {
+        this.features = List.copyOf(features);
         this.api = api;
         this.secret = secret;
         key = SigningKey.ofSeed(Digests.sha256().digest(("key " + secret).getBytes(StandardCharsets.UTF_8)));
@@ -130,6 +138,11 @@ public final class SimulatedCluster {
         return plan;
     }
 
+    /** Returns the venue's last answer to a request for work; null before the first. */
+    public Syncing.Synced lastSync() {
+        return lastSync;
+    }
+
     /** Reports the time since the last call and the nodes' health, and takes the new plan. */
     public void tick() {
         meter();
@@ -169,8 +182,8 @@ public final class SimulatedCluster {
     }
 
     private Update sync(long knownRevision) {
-        return api.sync(new Syncing.Sync(secret, knownRevision, List.of(), List.of(Drawing.FEATURE)))
-                .update();
+        lastSync = api.sync(new Syncing.Sync(secret, knownRevision, List.of(), features));
+        return lastSync.update();
     }
 
     private void reportUsage(long nowS) {

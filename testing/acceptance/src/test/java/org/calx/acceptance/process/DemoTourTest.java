@@ -3,6 +3,7 @@ package org.calx.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,6 +84,7 @@ class DemoTourTest {
     @Test
     void theIndexJumpsAndTheFutureFollows() {
         JsonNode run = play("index_jump");
+        new DemoRenting(url, key, api).pricesFollowTheIndex();
 
         // The replayed prices move a little on the same day, and quotes move the mark.
         for (String price : List.of("fixed", "marked")) {
@@ -111,6 +113,29 @@ class DemoTourTest {
                 .toList();
         assertThat(paid.subList(0, 3)).allMatch(amount -> amount.signum() > 0);
         assertThat(paid.stream().reduce(BigDecimal.ZERO, BigDecimal::add)).isEqualByComparingTo(amount(waterfall, "debt"));
+    }
+
+    @Test
+    void simulatedProvidersRunInstancesAndBorrow() throws IOException {
+        DemoRenting visitor = new DemoRenting(url, key, api);
+        visitor.findsLoansAndUnitsOnOffer();
+        visitor.usesAnInstanceOfEachTemplate();
+    }
+
+    @Test
+    void aNodeFailsAndItsBuyerPaysOnlyForWhatWasDelivered() {
+        JsonNode run = play("node_failure");
+
+        assertThat(step(run, "restarted").get("node")).isNotEqualTo(step(run, "running").get("node"));
+        double pricePerS = amount(step(run, "running"), "price").doubleValue() / 3_600;
+        JsonNode bill = step(run, "billed");
+        long usedS = bill.get("used").asLong();
+        long lostS = bill.get("lost").asLong();
+        assertThat(bill.get("rent").asDouble()).isCloseTo(usedS * pricePerS, withinPercentage(1));
+        // The guaranteed tier credits the lost time beyond 0.1 % of the lease.
+        assertThat(step(run, "credited").get("credit").asDouble())
+                .isPositive()
+                .isCloseTo((lostS - (usedS + lostS) / 1_000) * pricePerS, withinPercentage(1));
     }
 
     /** Plays a scene to its end, and returns its run. The page must have a sentence for each of its steps. */
