@@ -22,7 +22,26 @@ public final class DemoApi {
 
     /** Changes parameters of the demo's market maker, all or none. */
     public static Request<List<JsonNode>> setDemoMaker(Map<String, JsonNode> parameters) {
-        return Request.of("private/calx.set_demo_maker", new TypeReference<List<JsonNode>>() {})
-                .with("parameters", parameters);
+        return Request.of("private/calx.set_demo_maker", new TypeReference<List<JsonNode>>() {}).with("parameters", parameters);
+    }
+
+    /** Returns the live figures and scenes of the demo's tour. */
+    public static Request<TourState> getDemoTour() {
+        return Request.of("public/calx.get_demo_tour", TourState.class);
+    }
+
+    /** Starts a scene of the tour, unless it is running. */
+    public static Request<TourState> startDemoScene(String scene) {
+        return Request.of("private/calx.start_demo_scene", TourState.class).with("scene", scene);
+    }
+
+    /** Returns the keys of the demo's roles, those of its staff included. */
+    public static Request<List<DemoRole>> getDemoRoles() {
+        return Request.of("private/calx.get_demo_roles", new TypeReference<List<DemoRole>>() {});
+    }
+
+    /** Calls the HTTP API of the demo's broker as its operator. Optional: body. */
+    public static Request<BrokerAnswer> callDemoBroker(String method, String path) {
+        return Request.of("private/calx.call_demo_broker", BrokerAnswer.class).with("method", method).with("path", path);
     }
 }
