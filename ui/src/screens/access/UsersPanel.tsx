@@ -1,25 +1,12 @@
-import { useState } from 'react';
 import { useStore } from 'zustand';
 import { Ask, List, Note, usePolled, type Column } from '../../kit';
 import { useExchange } from '../../services/context';
+import { Invite, RoleGuide } from './Invite';
+import { CUSTOMER_ROLES, STAFF_ROLES, useRoleNames, type Role } from './roles';
 import { ShownOnce } from './ShownOnce';
 import { useTexts } from './texts';
 import { useCorrectionTexts } from '../operate/correctionTexts';
-import { usePublicAddress } from '../operate/useSigning';
-
-type Role = 'admin' | 'member' | 'renter' | 'trader' | 'viewer' | 'provider' | 'operator' | 'compliance' | 'regulator';
-
-/** The roles that go together most often; the command line sets any. */
-const CUSTOMER_CHOICES: Role[][] = [
-  ['trader'],
-  ['viewer'],
-  ['provider'],
-  ['trader', 'provider'],
-  ['admin'],
-  ['member'],
-  ['renter'],
-];
-const STAFF_CHOICES: Role[][] = [['operator'], ['compliance'], ['regulator']];
+import { useOperatorInvitation } from './useOperatorInvitation';
 
 interface User {
   user_id: number;
@@ -37,31 +24,24 @@ export function UsersPanel({ accountId }: { accountId: number }) {
   const { value: users, error } = usePolled<User[]>('private/identity.get_users');
   const held = usePolled<{ user_id: number; roles: Role[] }[]>('private/identity.get_roles').value;
   const rolesOf = (user: User) => held?.find((each) => each.user_id === user.user_id)?.roles ?? [user.role];
-  const address = usePublicAddress();
+  const { named } = useRoleNames();
   const words = useCorrectionTexts();
-  const [links, setLinks] = useState<string[]>([]);
+  const { invite, invited, nameHint } = useOperatorInvitation();
   const title = accountId === 0 ? texts.staff : texts.users;
 
-  const invite = async (username: string, [role, ...others]: string[], reset: boolean) => {
-    const params = { username, role, other_roles: others, account_id: accountId, reset };
-    const { token } = await api.call<{ token: string }>('private/identity.invite', params);
-    setLinks([`${address}#invite=${token}`]);
-  };
+  const own = users?.filter((user) => user.account_id === accountId);
   const act = (method: string, user: User) => api.call(method, { user_id: user.user_id });
 
-  const named = (roles: Role[]) => roles.map((role) => texts[role]).join(' + ');
   const columns: Column<User>[] = [
     { key: 'name', head: texts.username, start: true, cell: (user) => user.username },
     { key: 'role', head: texts.role, start: true, cell: (user) => named(rolesOf(user)) },
     { key: 'method', head: texts.method, start: true, cell: (user) => texts[user.method] },
   ];
-  const roles = Object.fromEntries(
-    (accountId === 0 ? STAFF_CHOICES : CUSTOMER_CHOICES).map((each) => [each.join(), named(each)]),
-  );
+  const choices = accountId === 0 ? STAFF_ROLES : CUSTOMER_ROLES;
 
   const actions = (user: User) => (
     <>
-      <RoleChange userId={user.user_id} options={roles} present={rolesOf(user).join()} />
+      <RoleChange userId={user.user_id} choices={choices} present={rolesOf(user)} />
       <Ask
         small
         label={texts.signOut}
@@ -72,7 +52,7 @@ export function UsersPanel({ accountId }: { accountId: number }) {
         small
         label={texts.reset}
         description={texts.confirmReset}
-        onSubmit={() => invite(user.username, rolesOf(user), true)}
+        onSubmit={() => invite(accountId, user.username, rolesOf(user), true)}
       />
       <Ask
         small
@@ -82,21 +62,18 @@ export function UsersPanel({ accountId }: { accountId: number }) {
       />
     </>
   );
-  const add = (
-    <Ask
-      small
-      label={texts.invite}
-      fields={[
-        { name: 'username', label: texts.username, maxLength: 140 },
-        { name: 'role', label: texts.role, options: roles },
-      ]}
-      onSubmit={({ username, role }) => invite(username, role.split(','), false)}
+  const add = own && (
+    <Invite
+      fields={[{ name: 'username', label: texts.username, hint: nameHint, maxLength: 140 }]}
+      choices={choices}
+      present={own.flatMap(rolesOf)}
+      onInvite={({ username }, roles) => invite(accountId, username, roles)}
     />
   );
   return (
     <List
       title={title}
-      answer={{ value: users?.filter((user) => user.account_id === accountId), error }}
+      answer={{ value: own, error }}
       columns={columns}
       rowKey={(user) => user.username}
       empty={texts.noUsers}
@@ -104,21 +81,15 @@ export function UsersPanel({ accountId }: { accountId: number }) {
       // One wrong click on their own row would lock a venue's only operator out.
       rowActions={(user) => (accountId !== 0 || user.username !== ownName) && actions(user)}
     >
-      <ShownOnce values={links} />
+      {invited?.mailNote && <Note>{invited.mailNote}</Note>}
+      <ShownOnce values={invited ? [invited.link] : []} />
       <Note>{words.wrongInvitation}</Note>
     </List>
   );
 }
 
-function RoleChange({
-  userId,
-  options,
-  present,
-}: {
-  userId: number;
-  options: Record<string, string>;
-  present: string;
-}) {
+function RoleChange({ userId, choices, present }: { userId: number; choices: Role[][]; present: Role[] }) {
+  const options = useRoleNames().optionsOf([...choices, present]);
   const words = useCorrectionTexts();
   const { api } = useExchange();
   return (
@@ -126,8 +97,10 @@ function RoleChange({
       small
       label={words.changeRole}
       description={words.aboutRole}
-      fields={[{ name: 'role', label: useTexts().role, options, defaultValue: present }]}
+      fields={[{ name: 'role', label: useTexts().role, options, defaultValue: present.join() }]}
       onSubmit={({ role }) => api.call('private/identity.set_roles', { user_id: userId, roles: role.split(',') })}
-    />
+    >
+      <RoleGuide choices={choices} />
+    </Ask>
   );
 }

@@ -1,7 +1,8 @@
-import { useRef, useState } from 'react';
+import { useRef } from 'react';
 import { Body, Code, Form, LinkButton, Row } from '../../kit';
 import { CURRENCIES } from '../../services/operate/command';
-import { choices, DAY_MS, useCurrencies, usePublicAddress, useSigning } from './useSigning';
+import { useOperatorInvitation } from '../access/useOperatorInvitation';
+import { choices, DAY_MS, useCurrencies, useSigning } from './useSigning';
 
 type Typed = Record<'name' | 'username' | 'amount' | 'currency' | 'reference', string>;
 
@@ -9,9 +10,8 @@ type Typed = Record<'name' | 'username' | 'amount' | 'currency' | 'reference', s
 export function FirstCustomer({ isOpen }: { isOpen: boolean }) {
   const { texts, format, operator, api, microsOf, common } = useSigning();
   const currencies = useCurrencies();
-  const address = usePublicAddress();
   const accountIds = useRef(new Map<string, number>());
-  const [invited, setInvited] = useState<{ username: string; accountId: number; token: string }>();
+  const { invite, invited } = useOperatorInvitation();
 
   const open = async ({ name, username, currency, reference }: Typed, amountMicros: number) => {
     const accountId =
@@ -19,9 +19,7 @@ export function FirstCustomer({ isOpen }: { isOpen: boolean }) {
       (await api.call<{ account_id: number }>('private/identity.open_account', { name })).account_id;
     accountIds.current.set(name, accountId);
     if (invited?.accountId !== accountId || invited.username !== username) {
-      const invitation = { username, role: 'admin', account_id: accountId };
-      const { token } = await api.call<{ token: string }>('private/identity.invite', invitation);
-      setInvited({ username, accountId, token });
+      await invite(accountId, username, ['admin']);
     }
     const deposit = { accountId, currency: CURRENCIES.indexOf(currency), amountMicros };
     await operator.act('BookDeposit', { ...deposit, bookingDay: Math.floor(Date.now() / DAY_MS) }, reference.trim());
@@ -53,8 +51,8 @@ export function FirstCustomer({ isOpen }: { isOpen: boolean }) {
       {invited && (
         <div role="status">
           <Body>
-            {texts.invited(invited.username)}
-            <Code>{`${address}#invite=${invited.token}`}</Code>
+            {texts.invited(invited.username)} {invited.mailNote}
+            <Code>{invited.link}</Code>
             <Row>
               <LinkButton href={`#operate/customers/${invited.accountId}`}>{texts.customer}</LinkButton>
             </Row>

@@ -1,20 +1,11 @@
 import { useFormat } from '../../format/useFormat';
 import { Ask, List, Note, useAction, usePolled, type Column } from '../../kit';
+import { Invite } from '../../screens/access/Invite';
+import { CUSTOMER_ROLES, useRoleNames, type Role } from '../../screens/access/roles';
 import { useTexts } from '../../screens/access/texts';
 import { useExchange, useSettings } from '../../services/context';
 import { useVisitor } from '../useVisitor';
 import { useAccountTexts } from './texts';
-
-type Role = 'admin' | 'trader' | 'member' | 'renter' | 'viewer' | 'provider';
-const CHOICES: Role[][] = [
-  ['member'],
-  ['renter'],
-  ['viewer'],
-  ['trader'],
-  ['provider'],
-  ['admin'],
-  ['admin', 'provider'],
-];
 
 interface Person {
   user_id?: number;
@@ -52,9 +43,7 @@ export function PeoplePanel() {
 
   const budgetOf = (person: Person) => budgets?.find((each) => each.user_id === person.user_id);
   const act = (method: string, params: object) => api.call(`private/identity.${method}`, params);
-  const named = (roles: Role[]) => roles.map((role) => words[role]).join(' + ');
-  const choices = (more: Role[][]) =>
-    Object.fromEntries([...CHOICES, ...more].map((each) => [each.join(), named(each)]));
+  const { named, optionsOf } = useRoleNames();
   const isOther = ({ user_id }: Person) => !!team?.admin && user_id !== team.user_id;
 
   const role = (person: Person) =>
@@ -66,7 +55,7 @@ export function PeoplePanel() {
           void run(() => act('set_colleague_roles', { user_id: person.user_id, roles: target.value.split(',') }))
         }
       >
-        {Object.entries(choices([person.roles]))
+        {Object.entries(optionsOf([...CUSTOMER_ROLES, person.roles]))
           .filter(([value]) => isOther(person) || value.includes('admin'))
           .map(([value, text]) => (
             <option key={value} value={value}>
@@ -129,19 +118,17 @@ export function PeoplePanel() {
     </>
   );
   const invite = team?.admin && team.invites && (
-    <Ask
-      small
-      primary
-      label={words.invite}
+    <Invite
+      choices={CUSTOMER_ROLES}
+      present={team.people.flatMap(({ roles }) => roles)}
       fields={[
         { name: 'email', label: texts.email, type: 'email', maxLength: 140 },
-        { name: 'role', label: words.role, options: choices([]) },
         ...(hasGrid ? [{ name: 'budget', label: texts.askBudget, number: 'amount', required: false } as const] : []),
       ]}
-      onSubmit={(values) =>
+      onInvite={(values, roles) =>
         act('invite_colleague', {
           email: values.email,
-          roles: values.role.split(','),
+          roles,
           language,
           budget: values.budget ? Number(values.budget) : undefined,
         })

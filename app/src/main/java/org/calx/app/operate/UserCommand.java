@@ -1,6 +1,7 @@
 package org.calx.app.operate;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,24 +36,27 @@ final class UserCommand {
             @Option(
                             names = "--reset",
                             description = "Replace an existing user's credentials and role, and end their sessions.")
-                    boolean reset) {
+                    boolean reset,
+            @Option(names = "--mail", paramLabel = "LANGUAGE", description = "Also mail the link to NAME, in en or zh.")
+                    String mailLanguage) {
+        Map<String, Object> params = new LinkedHashMap<>();
+        params.put("username", name);
+        params.put("role", names(roles).getFirst());
+        params.put("other_roles", names(roles).subList(1, roles.size()));
+        params.put("account_id", account);
+        params.put("reset", reset);
+        if (mailLanguage != null) {
+            params.put("mail_language", mailLanguage);
+        }
+        String delivery = mailLanguage == null ? "Send them" : "They are being mailed";
         return venue.callIdentity(
                 "invite",
-                Map.of(
-                        "username",
-                        name,
-                        "role",
-                        names(roles).getFirst(),
-                        "other_roles",
-                        names(roles).subList(1, roles.size()),
-                        "account_id",
-                        account,
-                        "reset",
-                        reset),
+                params,
                 invitation ->
-                        "user %d is invited. Send them the web page's address followed by this, which works once until %s:\n/#invite=%s"
+                        "user %d is invited. %s the web page's address followed by this, which works once until %s:\n/#invite=%s"
                                 .formatted(
                                         invitation.get("user_id").asInt(),
+                                        delivery,
                                         time(invitation, "expires_at"),
                                         invitation.get("token").asString()));
     }

@@ -59,6 +59,21 @@ final class Letters implements MailQueue.Owner {
 
             如不认识对方，请忽略此邮件。该账户及您转入的资金均由对方控制。
             """),
+        OPERATOR_INVITATION("""
+            You are invited to %1$s
+            The operator of %1$s invites you. To choose how you sign in, follow this link within %3$d hours:
+
+            %2$s
+
+            The link works once. If you did not expect it, ignore this.
+            """, """
+            您受邀加入 %1$s
+            %1$s 的运营方邀请您加入。请在 %3$d 小时内打开以下链接，设置登录方式：
+
+            %2$s
+
+            链接只能使用一次。如与您无关，请忽略此邮件。
+            """),
         KNOWN("""
             You are already a user at %1$s
             This address was entered for an account at %1$s, but you are in that account already, or have one of your own. Sign in here:

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.model.ApiKey;
 import org.calx.model.ProtocolVersion;
+import org.calx.service.mail.Mail;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
@@ -39,7 +40,10 @@ final class UserAdmin {
             boolean reset,
 
             @Field(value = "Further roles, all of an account or all of staff.", max = 6)
-            Optional<List<Role>> otherRoles) {}
+            Optional<List<Role>> otherRoles,
+
+            @Field("Also mails the link to `username`, in this language. The venue needs a mail server.")
+            Optional<Letters.Language> mailLanguage) {}
 
     record UserRoles(
             @Field(value = "The user's number.", min = 1) int userId,
@@ -88,10 +92,10 @@ final class UserAdmin {
                         .returns(Invitation.class)
                         .errors(Errors.NOT_FOUND, Errors.CONFLICT)
                         .example(
-                                new Invite("trader@example.com", Role.TRADER, 1, false, Optional.empty()),
+                                new Invite("trader@example.com", Role.TRADER, 1, false, Optional.empty(), Optional.empty()),
                                 new Invitation(1, "5be0…", 1_798_761_600_000L)),
                 Context.forOperators((caller, invite) ->
-                        context.runtime.transact(transaction -> invite(transaction, caller, invite))));
+                        context.runtime.transact(transaction -> inviteAndMail(transaction, caller, invite))));
         api.method(
                 MethodSpec.query("private/identity.get_users", Access.OPERATOR, "Lists all users.")
                         .returnsList(UserInfo.class)
@@ -132,6 +136,23 @@ final class UserAdmin {
                         .example(new UserRoles(1, List.of(Role.TRADER, Role.PROVIDER)), "ok"),
                 Context.forOperators(
                         (_, change) -> context.runtime.transact(transaction -> setRoles(transaction, change))));
+    }
+
+    private Invitation inviteAndMail(Transaction transaction, Caller caller, Invite invite) {
+        if (invite.mailLanguage().isEmpty()) {
+            return invite(transaction, caller, invite);
+        }
+        String address = Context.cleanName("username", invite.username());
+        if (context.settings.selfService().mailer().isEmpty() || !Mail.isAddress(address)) {
+            throw ApiException.invalid("mail_language", "needs a mail server, and an e-mail address as the name");
+        }
+        Invitation invitation = invite(transaction, caller, invite);
+        String token = invitation.token();
+        Mail mail = context.letters.write(
+                Letters.Letter.OPERATOR_INVITATION, invite.mailLanguage().get(), address, "#invite=" + token, "");
+        String name = LinkName.ofInvitation(context.vault().index("invitation", token));
+        context.letters.send(transaction, mail, name, invite.accountId(), context.settings.invitationLifetime());
+        return invitation;
     }
 
     private Invitation invite(Transaction transaction, Caller caller, Invite invite) {

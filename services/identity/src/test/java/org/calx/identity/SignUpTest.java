@@ -281,6 +281,17 @@ class SignUpTest {
     }
 
     @Test
+    void anOperatorsInvitationIsMailedOnlyToAnAddress() {
+        String invite = "'username':'%s','role':'compliance','mail_language':'zh'";
+        JsonNode invitation = venue.staff().result("private/identity.invite", json(invite, "officer@venue.example"));
+        assertThat(mail.take("officer@venue.example").text())
+                .contains("运营方", "/#invite=" + invitation.get("token").asString());
+
+        JsonNode error = venue.staff().error("private/identity.invite", json(invite, "officer"));
+        assertThat(error.at("/data/param").asString()).isEqualTo("mail_language");
+    }
+
+    @Test
     void anAdminHearsOfAResetInTheirLanguageAndStaysAContact() {
         String ascii = "post@xn--bcher-kva.example";
         stranger.result(SIGN_UP, json("'email':'post@bücher.example','language':'zh'"));

@@ -1,0 +1,25 @@
+import { useTexts } from './texts';
+
+export type Role =
+  'admin' | 'member' | 'renter' | 'trader' | 'viewer' | 'provider' | 'operator' | 'compliance' | 'regulator';
+
+/** The roles that go together most often, with the usual one first. The command line sets any. */
+export const CUSTOMER_ROLES: Role[][] = [
+  ['member'],
+  ['renter'],
+  ['viewer'],
+  ['trader'],
+  ['provider'],
+  ['admin'],
+  ['trader', 'provider'],
+  ['admin', 'provider'],
+];
+export const STAFF_ROLES: Role[][] = [['operator'], ['compliance'], ['regulator']];
+
+/** Names a person's roles, and makes a field's options of several such choices. */
+export function useRoleNames() {
+  const texts = useTexts();
+  const named = (roles: Role[]) => roles.map((role) => texts[role]).join(' + ');
+  const optionsOf = (choices: Role[][]) => Object.fromEntries(choices.map((each) => [each.join(), named(each)]));
+  return { named, optionsOf };
+}
