@@ -1,5 +1,5 @@
 import { Ask, Body, LinkButton, List, Loaded, Note, requestId, ServerText, usePolled } from '../../kit';
-import { useVisitor } from '../../sections/useVisitor';
+import { BillingDetails, useBillingDetails, type Details } from '../../sections/billing/BillingDetails';
 import { keepSignIn } from '../../services/account/signInLinks';
 import { useExchange, useSettings } from '../../services/context';
 import { save } from '../shared/save';
@@ -47,12 +47,11 @@ interface Paper {
 }
 
 /** Returns what saves the last invoices. It must run before the closing, which ends the session. */
-function useLastInvoices(): () => Promise<void> {
+function useLastInvoices(issuers: string[]): () => Promise<void> {
   const { api } = useExchange();
-  const { services } = useVisitor();
   const { language } = useSettings();
   return async () => {
-    for (const service of ['grid', 'records'].filter((name) => services?.[name] !== undefined)) {
+    for (const service of issuers) {
       for (const { number, html, ubl } of await api.call<Paper[]>(`private/${service}.issue_open_papers`, {
         language,
       })) {
@@ -97,16 +96,28 @@ function EndedLeases({ obligations }: { obligations: Obligation[] }) {
   );
 }
 
-/** What keeps the account open, and the button that closes it. */
+/** The billing details for the last invoices, what keeps the account open, and the button that closes it. */
 export function ClosingView() {
   const answer = usePolled<OwnCredentials>('private/identity.get_credentials', {}, PAUSE_MS);
-  return <Loaded answer={answer}>{(own) => <Obligations own={own} />}</Loaded>;
+  const texts = useCredentialTexts();
+  const { issuers, keeper, saved } = useBillingDetails();
+  const addressee = (details?: Details) =>
+    details
+      ? texts.invoicedTo([details.name, details.address, details.country, details.tax_id].filter(Boolean).join(', '))
+      : texts.noBillingDetails;
+  const invoiceNote = saved.value && addressee(saved.value.details);
+  return (
+    <>
+      {keeper && <BillingDetails service={keeper} answer={saved} mayChange />}
+      <Loaded answer={answer}>{(own) => <Obligations {...{ own, issuers, invoiceNote }} />}</Loaded>
+    </>
+  );
 }
 
-function Obligations({ own }: { own: OwnCredentials }) {
+function Obligations({ own, issuers, invoiceNote }: { own: OwnCredentials; issuers: string[]; invoiceNote?: string }) {
   const texts = useCredentialTexts();
   const { api, session } = useExchange();
-  const saveLastInvoices = useLastInvoices();
+  const saveLastInvoices = useLastInvoices(issuers);
   const { fields, call, note } = useProof(own);
   const { value, error } = usePolled<{ obligations: Obligation[] }>('private/identity.get_closing', {}, PAUSE_MS);
   const close = async (values: Record<string, string>) => {
@@ -155,6 +166,7 @@ function Obligations({ own }: { own: OwnCredentials }) {
           label={texts.close}
           description={`${texts.closeLead} ${note ?? ''}`}
           disabled={value?.obligations.length !== 0}
+          top={invoiceNote && <b>{invoiceNote}</b>}
           fields={fields}
           onSubmit={close}
         />

@@ -73,6 +73,10 @@ const TEXTS = {
     idle: 'You were signed out after a time without activity.',
     weakPassword: 'This password is common or easy to guess. Use several unrelated words.',
     close: 'Close the account',
+    invoicedTo: (details: string) =>
+      `Your last invoices are made out to ${details}. You cannot correct this afterwards.`,
+    noBillingDetails:
+      'You have saved no billing details, so your last invoices have no address or tax number. To add them, cancel and fill in the form on this page.',
     closeLead:
       'Closing is final. It ends all keys and the access of everyone in the account. Download your files and statements first. Card credit goes back to your cards, a fraction of a cent is rounded off, and your browser saves the last invoices.',
     obligations: 'What must end first',
@@ -171,6 +175,8 @@ const TEXTS = {
     idle: '由于长时间未操作，您已退出登录。',
     weakPassword: '此密码过于常见或容易猜到，请使用几个互不相关的词。',
     close: '注销账户',
+    invoicedTo: (details: string) => `最后的发票将开给：${details}。注销后无法更正。`,
+    noBillingDetails: '您尚未保存开票信息，最后的发票将没有地址和税号。如需补充，请取消并填写本页的表单。',
     closeLead:
       '注销后无法恢复，所有密钥及账户内所有人的访问权限都将终止。请先下载文件和结算单。银行卡余额将退回原卡，不足一分的尾差将被结清，浏览器会保存最后的发票。',
     obligations: '须先了结的事项',

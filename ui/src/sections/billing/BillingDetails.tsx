@@ -1,5 +1,6 @@
-import { Form, Loaded, Note, Panel, type Answer } from '../../kit';
+import { Form, Loaded, Note, ONCE, Panel, usePolled, type Answer } from '../../kit';
 import { useExchange } from '../../services/context';
+import { useVisitor } from '../useVisitor';
 import { useInvoiceTexts } from './invoiceTexts';
 
 export interface Details {
@@ -7,6 +8,19 @@ export interface Details {
   address: string;
   country: string;
   tax_id?: string;
+}
+
+/** The first of these that runs keeps the billing details. */
+const ISSUERS = ['grid', 'records'] as const;
+export type Issuer = (typeof ISSUERS)[number];
+
+/** The venue's services that issue invoices, the one that keeps the billing details, and its answer. */
+export function useBillingDetails() {
+  const { services } = useVisitor();
+  const issuers = ISSUERS.filter((name) => services?.[name] !== undefined);
+  const [keeper] = issuers;
+  const saved = usePolled<{ details?: Details }>(`private/${keeper}.get_billing_details`, keeper ? {} : null, ONCE);
+  return { issuers, keeper, saved };
 }
 
 interface Props {

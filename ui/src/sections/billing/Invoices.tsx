@@ -4,11 +4,9 @@ import { save } from '../../screens/shared/save';
 import { useExchange } from '../../services/context';
 import { useTranslated } from '../section';
 import { useVisitor } from '../useVisitor';
-import { BillingDetails, type Details } from './BillingDetails';
+import { BillingDetails, useBillingDetails, type Details, type Issuer } from './BillingDetails';
 import { useInvoiceTexts } from './invoiceTexts';
 
-/** The first of these that runs keeps the billing details. */
-const ISSUERS = ['grid', 'records'] as const;
 /** The length of a full answer of `get_own_papers`. */
 const PAGE_SIZE = 200;
 
@@ -24,17 +22,15 @@ interface Paper {
 }
 
 interface PapersProps {
-  service: (typeof ISSUERS)[number];
+  service: Issuer;
   details?: Details;
   mayIssue: boolean;
 }
 
 /** The account's billing details, and its papers to download. */
 export function Invoices() {
-  const { services, roles } = useVisitor();
-  const issuers = ISSUERS.filter((name) => services?.[name] !== undefined);
-  const [keeper] = issuers;
-  const saved = usePolled<{ details?: Details }>(`private/${keeper}.get_billing_details`, keeper ? {} : null, ONCE);
+  const { roles } = useVisitor();
+  const { issuers, keeper, saved } = useBillingDetails();
   const mayManage = roles.includes('manage');
   return (
     <>
