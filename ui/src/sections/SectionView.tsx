@@ -6,6 +6,7 @@ import { askForKey } from '../screens/header/loginStore';
 import button from '../screens/shared/button.module.css';
 import { Empty } from '../screens/shared/Empty';
 import { useExchange } from '../services/context';
+import { door } from '../services/door/door';
 import { obstacleOf, SECTIONS } from './registry';
 import { SectionBoundary } from './SectionBoundary';
 import { useVisitor } from './useVisitor';
@@ -19,16 +20,18 @@ const LOADING = <main id="main" className={css.opening} aria-busy />;
 /** A section, or why it cannot be shown. It is mounted afresh when its service returns, and so reloads what it has missed. */
 export function SectionView({ name }: { name: string }) {
   const { t } = useTranslation();
-  const obstacle = obstacleOf(SECTIONS.get(name)!, useVisitor());
+  const page = useStore(door, (state) => state.path[0]);
+  const obstacle = obstacleOf(SECTIONS.get(name)!, useVisitor(), page);
+  const needsSignIn = obstacle === 'needsKey' || obstacle === 'needsOperator';
   const status = useStore(useExchange().session.store, (state) => state.status);
   const isSignedOut = status === 'signedOut';
-  if (obstacle === 'loading' || (obstacle === 'needsKey' && status === 'signingIn')) return LOADING;
+  if (obstacle === 'loading' || (needsSignIn && status === 'signingIn')) return LOADING;
   if (obstacle) {
     return (
       <main id="main" className={css.opening} data-testid="section-obstacle">
         <Empty>
           {t(`sections.${obstacle}`)}
-          {obstacle === 'needsKey' && isSignedOut && (
+          {needsSignIn && isSignedOut && (
             <button type="button" className={button.primary} onClick={askForKey}>
               {t('session.logIn')}
             </button>

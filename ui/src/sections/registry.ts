@@ -1,3 +1,4 @@
+import { ALL_SCOPES } from '../services/account/session';
 import type { Section, Visitor } from './section';
 
 const modules = import.meta.glob<Section>('./*/section.ts', { eager: true, import: 'default' });
@@ -9,18 +10,22 @@ export const SECTIONS: ReadonlyMap<string, Section> = new Map(
     .sort(([, a], [, b]) => a.order - b.order),
 );
 
+/** Stands for whoever may sign in, to distinguish a page that needs a sign-in from one that the venue lacks. */
+const ANY_USER = { roles: ALL_SCOPES, isPerson: true };
+
 export type Obstacle = 'loading' | 'notOffered' | 'needsOperator' | 'needsKey' | 'unavailable';
 
-/** Why the visitor cannot use a section now; null if nothing is in the way. */
-export function obstacleOf(
-  { service, role, needsTour }: Section,
-  { services, roles, hasTour }: Visitor,
-): Obstacle | null {
+/** Why the visitor cannot use a section, or the given page of it, now; null if nothing is in the way. */
+export function obstacleOf({ service, role, pages, needsTour }: Section, visitor: Visitor, page = ''): Obstacle | null {
+  const { services, roles, hasTour } = visitor;
   if (needsTour && !hasTour) return hasTour === null ? 'loading' : 'notOffered';
   if (service && !services) return 'loading';
   const available = service ? services?.[service] : true;
   if (available === undefined) return 'notOffered';
   if (role && !roles.includes(role)) return role === 'operator' ? 'needsOperator' : 'needsKey';
+  const isPageListed = pages?.[page]?.listed;
+  if (roles.length === 0 && isPageListed?.(visitor) === false && isPageListed({ ...visitor, ...ANY_USER }))
+    return 'needsKey';
   return available ? null : 'unavailable';
 }
 

@@ -29,6 +29,7 @@ const SCOPES = {
   regulator: ['regulator', 'compliance'],
 } as const;
 export type Scope = keyof typeof SCOPES;
+export const ALL_SCOPES = Object.keys(SCOPES) as Scope[];
 
 export interface SessionState {
   status: 'signedOut' | 'signingIn' | 'signedIn';
@@ -140,7 +141,7 @@ export function createSession(rpc: RpcClient, hub: ChannelHub, onSignedIn: () =>
 
 function scopesOf(answer: unknown): Scope[] {
   const granted = ((isWire(answer) && str(answer.scope)) || '').split(' ');
-  return (Object.keys(SCOPES) as Scope[]).filter((scope) => SCOPES[scope].some((word) => granted.includes(word)));
+  return ALL_SCOPES.filter((scope) => SCOPES[scope].some((word) => granted.includes(word)));
 }
 
 /** Sets the key with which this tab signs in when the page loads. */
