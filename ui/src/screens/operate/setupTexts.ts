@@ -6,7 +6,8 @@ const en = {
   tryIt: 'Try it',
   tryLead: 'The suggested values will do. Nobody else can reach a new venue yet.',
   goPublic: 'Go public',
-  publicLead: 'Do these before you take real money. Also take back the trial’s deposit, on that customer’s page.',
+  publicLead:
+    'Do these before you take real money. A trial leaves made-up money in the books, so create a new venue for real customers.',
   progress: (done: number, all: number) => `${done} of ${all} done`,
   states: {
     done: 'Done',
@@ -94,7 +95,7 @@ const zh: typeof en = {
   tryIt: '先试用',
   tryLead: '使用建议值即可。新建的交易所暂时只有您能访问。',
   goPublic: '再对外开放',
-  publicLead: '接受真实资金之前，请完成以下步骤，并在试用客户的页面冲销试用入金。',
+  publicLead: '接受真实资金之前，请完成以下步骤。试用会在账簿里留下虚构的资金，因此请为真实客户另建一个交易所。',
   progress: (done, all) => `已完成 ${done}/${all}`,
   states: {
     done: '已完成',
