@@ -23,7 +23,7 @@ export type RiskScenario = { name: string; uncovered: Decimal; account_ids: Arra
 export type WaitingHedge = { signature: string; instrument_name: string; amount: number; months: number };
 export type WaitingOrder = { instrument_name: string; amount: number; price: Decimal };
 export type Methods = {
-  /** Returns all the cash that a hedge needs now, and could need after a move of 30 % either way. */ 'private/risk.get_hedge_cash': { params: { orders: Array<HedgeCashOrder> }; result: HedgeCashNeeds };
+  /** Returns all the cash that a hedge needs now, and could need after a move of 30 % either way. */ 'private/risk.get_hedge_cash': { params: { orders: Array<HedgeCashOrder>; net?: boolean }; result: HedgeCashNeeds };
   /** Returns the house's capital and the default fund, and what the stated stress would leave unpaid. */ 'private/risk.get_resources': { params: Record<string, never>; result: RiskResources };
   /** Returns the scan ranges, and the announced changes of margin. */ 'public/risk.get_parameters': { params: Record<string, never>; result: RiskNotices };
   /** Returns the announced changes with what they would cost the account, and its fund contributions. */ 'private/risk.get_notices': { params: Record<string, never>; result: RiskNotices };

@@ -33,7 +33,7 @@ RiskScenario = TypedDict("RiskScenario", {"name": "str", "uncovered": "Decimal",
 WaitingHedge = TypedDict("WaitingHedge", {"signature": "str", "instrument_name": "str", "amount": "int", "months": "int"})
 WaitingOrder = TypedDict("WaitingOrder", {"instrument_name": "str", "amount": "int", "price": "Decimal"})
 
-def get_hedge_cash(*, orders: Sequence[Mapping[str, Any]]) -> Request[HedgeCashNeeds]: "Returns all the cash that a hedge needs now, and could need after a move of 30 % either way."; return Request("private/risk.get_hedge_cash", locals())
+def get_hedge_cash(*, orders: Sequence[Mapping[str, Any]], net: bool | None = None) -> Request[HedgeCashNeeds]: "Returns all the cash that a hedge needs now, and could need after a move of 30 % either way."; return Request("private/risk.get_hedge_cash", locals())
 def get_parameters() -> Request[RiskNotices]: "Returns the scan ranges, and the announced changes of margin."; return Request("public/risk.get_parameters", locals())
 def get_notices() -> Request[RiskNotices]: "Returns the announced changes with what they would cost the account, and its fund contributions."; return Request("private/risk.get_notices", locals())
 def compare_hedges(*, product: str, direction: str, amount: int, months: int, first_month: str | None = None) -> Request[HedgeComparison]: "Compares futures, a capped hedge and a firm contract by price, cash now and cash at worst."; return Request("private/risk.compare_hedges", locals())

@@ -98,14 +98,14 @@ final class CappedCommands {
                     .result(
                             result,
                             () ->
-                                    "The rent is %.2f %s, at %.4f an hour on the curve. At worst, prices move %.0f %% against the hedge.%n%s"
+                                    "The rent is %.2f %s, at %.4f an hour on the curve. The move is %.0f %% against the hedge.%n%s"
                                                     .formatted(
                                                             result.rent(),
                                                             result.currency(),
                                                             result.curvePrice(),
                                                             result.move().movePointRight(2),
                                                             Terminal.table(
-                                                                    "WAY,PRICE,CASH NOW,CASH AT WORST,HOLDS FROM,TO,NOTE",
+                                                                    "WAY,PRICE,CASH NOW,CASH FOR THE MOVE,HOLDS FROM,TO,NOTE",
                                                                     result.ways(),
                                                                     way -> List.of(
                                                                             way.kind(),

@@ -1,5 +1,7 @@
 package org.calx.risk.daily;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -53,11 +55,11 @@ final class HedgeCash {
         AccountView account = venue.accounts()
                 .find(accountId)
                 .orElseThrow(() -> ServiceErrors.NOT_FOUND.because("there is no account " + accountId));
-        return of(account, HedgeOrders.read(venue, request));
+        List<HypotheticalOrder> orders = HedgeOrders.read(venue, request);
+        return request.net() ? net(account, orders) : of(account, orders);
     }
 
-    /** The same for orders in one currency. */
-    Shapes.HedgeCashNeeds of(AccountView account, List<HypotheticalOrder> orders) {
+    private Shapes.HedgeCashNeeds of(AccountView account, List<HypotheticalOrder> orders) {
         try {
             return of(account, orders.getFirst().instrument().product.spec.currency(), orders);
         } catch (UnknownRiskException _) {
@@ -97,6 +99,24 @@ final class HedgeCash {
                 currency, now, moved, depositNowMicros, Math.max(depositNowMicros, whole.totalMicros() - ownMicros));
     }
 
+    /** The cash for orders in one currency, with totals that are reduced by the account's guarantees, lines and offsets. */
+    Shapes.HedgeCashNeeds net(AccountView account, List<HypotheticalOrder> orders) {
+        Shapes.HedgeCashNeeds alone = of(account, orders);
+        return new Shapes.HedgeCashNeeds(
+                alone.currency(),
+                alone.move(),
+                less(alone.cashNow(), reliefMicros(account, orders)),
+                less(alone.cashAfterMove(), guaranteedMicros(account, orders)),
+                alone.depositNow(),
+                alone.depositAfterMove(),
+                alone.now(),
+                alone.afterMove());
+    }
+
+    private static BigDecimal less(BigDecimal cash, long savedMicros) {
+        return cash.subtract(Figures.money(savedMicros)).setScale(2, RoundingMode.CEILING);
+    }
+
     /** Guarantees given need cash, and those received save some. Opposite months share one stress, so only one side counts. */
     private static CashNeed guarantees(AccountView account, Currency currency, Collection<MovedMonth> months) {
         Backing backing = account.cover().backing();
@@ -109,7 +129,7 @@ final class HedgeCash {
     }
 
     /** The cash that the orders save after the move, by guarantees that the account's positions do not use. */
-    static long guaranteedMicros(AccountView account, List<HypotheticalOrder> orders) {
+    private static long guaranteedMicros(AccountView account, List<HypotheticalOrder> orders) {
         Currency currency = orders.getFirst().instrument().product.spec.currency();
         List<PositionView> held = held(account, currency);
         return Math.max(
@@ -126,7 +146,7 @@ final class HedgeCash {
     }
 
     /** How much less the orders add to this account's requirement than they need alone, by its guarantees, lines and offsets. */
-    long reliefMicros(AccountView account, List<HypotheticalOrder> orders) {
+    private long reliefMicros(AccountView account, List<HypotheticalOrder> orders) {
         Currency currency = orders.getFirst().instrument().product.spec.currency();
         long addedMicros = margin(account, true, orders).requiredMicros(currency)
                 - margin(account, true, List.of()).requiredMicros(currency);

@@ -1,6 +1,5 @@
 package org.calx.risk.daily;
 
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,8 @@ import org.calx.view.margin.HypotheticalOrder;
  */
 record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, long lots) {
     private static final int DAY_HOURS = 24;
+    private static final int LEEWAY_PERCENT = 1;
+    private static final int MIN_LEEWAY_TICKS = 2;
 
     /** Compares the ways; one whose terms are empty is left out. */
     HedgeComparison compare(
@@ -82,7 +83,7 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
             }
             costTicks += leftLots * ticks;
             missingLots += leftLots;
-            orders.add(new HypotheticalOrder(future, side, ticks, lots));
+            orders.add(new HypotheticalOrder(future, side, limitTicks(ticks), lots));
         }
         long allLots = lots * futures.size();
         Optional<String> obstacle = missingLots == 0
@@ -90,6 +91,12 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
                 : Optional.of(
                         "the books lack %d of %d lots; ask providers for a price".formatted(missingLots, allLots));
         return ofOrders(HedgeKind.FUTURES, cash, orders, costTicks * tickMicros / allLots, obstacle);
+    }
+
+    /** The limit that the web page gives an order, so that a small move does not make it miss. The cash must cover it. */
+    private long limitTicks(long worstTicks) {
+        long leewayTicks = Math.max(MIN_LEEWAY_TICKS, Math.ceilDiv(Math.abs(worstTicks) * LEEWAY_PERCENT, 100));
+        return side == Side.BUY ? worstTicks + leewayTicks : Math.max(1, worstTicks - leewayTicks);
     }
 
     /** Limit orders that the house fills when the next prices arrive, unless those have moved against the customer. */
@@ -112,17 +119,13 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
             List<HypotheticalOrder> orders,
             long priceMicros,
             Optional<String> obstacle) {
-        Shapes.HedgeCashNeeds needs = cash.of(account, orders);
+        Shapes.HedgeCashNeeds needs = cash.net(account, orders);
         boolean waits = kind == HedgeKind.WAITING_FUTURES;
         return new HedgeWay(
                 kind,
                 CappedHedges.price(priceMicros),
-                needs.cashNow()
-                        .subtract(Figures.money(cash.reliefMicros(account, orders)))
-                        .setScale(2, RoundingMode.CEILING),
-                needs.cashAfterMove()
-                        .subtract(Figures.money(HedgeCash.guaranteedMicros(account, orders)))
-                        .setScale(2, RoundingMode.CEILING),
+                needs.cashNow(),
+                needs.cashAfterMove(),
                 Optional.empty(),
                 Optional.empty(),
                 obstacle,

@@ -205,7 +205,12 @@ interface Shapes {
 
     /** A proposed hedge. */
     record HedgeCashRequest(
-            @Field("1 to 100 orders in one currency.") List<HedgeCashOrder> orders) {}
+            @Field("1 to 100 orders in one currency.") List<HedgeCashOrder> orders,
+
+            @Field(
+                    value = "Reduce both totals by what your guarantees, lines and offsets save, as `compare_hedges` does.",
+                    byDefault = "false")
+            boolean net) {}
 
     /** The parts of a cash figure. */
     record HedgeCashParts(
