@@ -5,6 +5,9 @@ export const NONE = '–';
 
 const LOCALES = { en: 'en-US', zh: 'zh-CN' } as const;
 
+/** Neither gives a sign to a value that rounds to zero. */
+export type Sign = 'negative' | 'exceptZero';
+
 export type Language = keyof typeof LOCALES;
 
 /** Numbers and times as the language writes them. Times are UTC, as the venue's are. */
@@ -14,11 +17,11 @@ export function createFormat(language: Language) {
 
   const numbers = (key: string, options: Intl.NumberFormatOptions): Intl.NumberFormat => {
     let format = cache.get(key);
-    if (!format) cache.set(key, (format = new Intl.NumberFormat(locale, options)));
+    if (!format) cache.set(key, (format = new Intl.NumberFormat(locale, { signDisplay: 'negative', ...options })));
     return format;
   };
 
-  const decimal = (value: number | null, decimals: number, sign: 'auto' | 'exceptZero' = 'auto'): string => {
+  const decimal = (value: number | null, decimals: number, sign: Sign = 'negative'): string => {
     if (value === null) return NONE;
     const options = { minimumFractionDigits: decimals, maximumFractionDigits: decimals, signDisplay: sign } as const;
     return numbers(`d${decimals}${sign}`, options).format(value);

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Messages } from '../i18n/messages';
-import { NOT_CONNECTED, TIMED_OUT, TOO_MANY_REQUESTS, type RpcError } from '../services/rpc/RpcError';
+import { NOT_CONNECTED, TIMED_OUT, TOO_MANY_REQUESTS, UnknownResult, type RpcError } from '../services/rpc/RpcError';
 import { useFormat } from './useFormat';
 import { useServerText } from './useServerText';
 
@@ -30,6 +30,8 @@ export function useErrorText(): (error: RpcError) => string {
   };
 
   return (error) => {
+    if (error instanceof UnknownResult) return t('lost.unknown');
+    if (error.isExpired) return t('errors.expired');
     if (error.code === NOT_CONNECTED) return t('errors.notConnected');
     if (error.code === TIMED_OUT) return t('errors.timedOut');
     if (error.code === TOO_MANY_REQUESTS) return t('errors.tooMany');

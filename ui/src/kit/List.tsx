@@ -39,7 +39,8 @@ interface ListProps<Item> {
 export function List<Item>({ title, answer, columns, rowKey, empty, actions, rowActions, children }: ListProps<Item>) {
   const texts = useKitTexts();
   const cell = (item: Item) => <div className={css.rowActions}>{rowActions?.(item)}</div>;
-  const all = rowActions ? [...columns, { key: 'actions', head: texts.actions, sticky: true, cell }] : columns;
+  const hasActions = answer.value?.some((item) => !!rowActions?.(item));
+  const all = hasActions ? [...columns, { key: 'actions', head: texts.actions, sticky: true, cell }] : columns;
   return (
     <Panel title={title} actions={actions}>
       <Loaded answer={answer}>

@@ -1,13 +1,15 @@
 import { useCallback, useState } from 'react';
 import { useErrorText } from '../format/useErrorText';
 import { useServerText } from '../format/useServerText';
-import { RpcError, TIMED_OUT } from '../services/rpc/RpcError';
+import { RpcError, UnknownResult } from '../services/rpc/RpcError';
 import { Failure } from './Failure';
+import { Resolving } from './Resolving';
 import { useKitTexts } from './texts';
 import { refreshAll } from './usePolled';
 
 /**
- * Runs a user's action, and then refreshes the screen's queries. `fault` is an element that says why the last one failed.
+ * Runs a user's action, and then refreshes the screen's queries. `fault` is an element that says why the last one failed,
+ * or that its result is unknown.
  *
  * @param fields a rejected parameter is called by the label of the field with its name
  */
@@ -27,6 +29,7 @@ export function useAction(fields: { name: string; label: string }[] = []) {
       refreshAll();
       return true;
     } catch (thrown) {
+      if (thrown instanceof UnknownResult) refreshAll();
       setFailure(thrown instanceof Error ? thrown : new Error(String(thrown)));
       return false;
     } finally {
@@ -36,11 +39,10 @@ export function useAction(fields: { name: string; label: string }[] = []) {
 
   const text = (error: Error) => {
     if (!(error instanceof RpcError)) return say(error.message);
-    if (error.code === TIMED_OUT || error.message === 'timed_out') return texts.timedOut;
     const field = error.message === 'invalid_params' && fields.find(({ name }) => name === error.parameter);
     return field && error.reason ? texts.ofField(field.label, say(error.reason)) : errorText(error);
   };
-  return { run, busy, fault: failure && <Failure text={text(failure)} /> };
+  return { run, busy, fault: busy ? <Resolving /> : failure && <Failure text={text(failure)} /> };
 }
 
 /** Names a command, so that the venue carries it out once. */

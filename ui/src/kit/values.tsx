@@ -29,7 +29,7 @@ export function Money({ value, currency, decimals = MIN_DECIMALS, signed }: Mone
   if (value === null || value === undefined) return NONE;
   return (
     <span className={`${css.money} ${signed && value !== 0 ? (value > 0 ? 'up' : 'down') : ''}`}>
-      {format.decimal(value, decimals, signed ? 'exceptZero' : 'auto')}
+      {format.decimal(value, decimals, signed ? 'exceptZero' : 'negative')}
       {currency && <small> {currency}</small>}
     </span>
   );

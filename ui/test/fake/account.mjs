@@ -16,6 +16,7 @@ export class Account {
   constructor(id) {
     this.id = id;
     this.orders = new Map();
+    this.ordersByClientId = new Map();
     this.fills = [];
     this.settlements = [];
     this.positions = new Map();
@@ -66,6 +67,7 @@ export class Account {
       last_update_timestamp: now,
       ...(stop && { trigger: 'last_price', trigger_price: params.trigger_price }),
     };
+    this.ordersByClientId.set(params.client_order_id, order);
     if (params.linked_order_id) this.link(order, params.linked_order_id);
     const trades = crosses ? [this.fill(order, market, opposite, 'T')] : [];
     const rests = stop || (!market_order && ['good_til_cancelled', 'good_til_day'].includes(order.time_in_force));

@@ -128,6 +128,10 @@ export const privateMethods = {
   'calx.get_demo_roles': (venue) => venue.roles,
   buy: placing('buy'),
   sell: placing('sell'),
+  'calx.resolve_order'(venue, { client_order_id }, account) {
+    if (!account.ordersByClientId.has(client_order_id)) throw new Refusal(10004, 'order_not_found');
+    return account.ordersByClientId.get(client_order_id);
+  },
   edit(venue, { order_id, amount, price }, account) {
     const edited = account.edit(order_id, amount, price);
     venue.tellFill(account, edited.order, edited.trades);

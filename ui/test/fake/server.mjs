@@ -59,6 +59,8 @@ export async function startFakeExchange({ port = 0, dist, ...options } = {}) {
     },
     /** Keeps the connections open but says nothing any more, as a gateway that hangs would. */
     fallSilent: () => peers.forEach((peer) => (peer.silent = true)),
+    /** The same from the next call of a method on, which is still executed. */
+    fallSilentAt: (method) => peers.forEach((peer) => (peer.silentAt = method)),
     /** Stops the markets where they are. */
     freeze: () => timers.forEach(clearInterval),
     close: () => {
@@ -80,6 +82,7 @@ const send = (peer, message) => {
 const notify = (peer, channel, data) => send(peer, { method: 'subscription', params: { channel, data } });
 
 function answer(venue, peer, { id, method, params = {} }) {
+  if (method === peer.silentAt) peer.silent = true;
   try {
     send(peer, { id, result: call(venue, peer, method, params), usIn: 0, usOut: 0, usDiff: 0 });
   } catch (error) {

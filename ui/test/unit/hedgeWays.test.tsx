@@ -1,5 +1,6 @@
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
+import { ShownFutures, type Futures } from '../../src/screens/hedge/shownFutures';
 import type { Plan } from '../../src/screens/hedge/usePlan';
 import { WaitOffer } from '../../src/screens/hedge/ways/WaitOffer';
 import { Ways } from '../../src/screens/hedge/ways/Ways';
@@ -55,4 +56,25 @@ it('a price that was not shown is not traded', async () => {
   const call = await press('Open', 2.51);
   await screen.findByText(/price has changed/);
   expect(call).not.toHaveBeenCalledWith('private/execute_block_trade', trade);
+});
+
+it('the futures have the figures of the card, and no empty column of actions', async () => {
+  const card = {
+    legs: [order, order],
+    price: 2.6,
+    cash: { now: { total: 100 }, afterMove: { total: 200 } },
+  } as Futures;
+  show(
+    () => (
+      <ShownFutures value={card}>
+        <Ways plan={plan} />
+      </ShownFutures>
+    ),
+    {
+      compare_hedges: { currency: 'USD', move: 0.3, ways: [{ ...capped, kind: 'futures' }] },
+      get_capped_exits: { exits: [], waiting: [] },
+    },
+  );
+  expect((await screen.findByText('Futures')).closest('tr')!.textContent).toContain('$2.60$100$200');
+  expect(screen.queryByText('Actions')).toBeNull();
 });

@@ -52,9 +52,9 @@ describe('connection', () => {
     expect(reasoned.detail).toBe('PRICE_OUT_OF_BAND: The price is …');
   });
 
-  it('a break rejects what is unanswered, is told, and is followed by a new connection', async () => {
+  it('a break rejects an unanswered query, is told, and is followed by a new connection', async () => {
     goLive();
-    const unanswered = rpc.call('private/buy').catch((error: unknown) => error);
+    const unanswered = rpc.call('public/ticker').catch((error: unknown) => error);
     FakeSocket.last.break();
     expect(await unanswered).toMatchObject({ code: NOT_CONNECTED });
     expect(states).toEqual(['live', 'lost']);

@@ -10,6 +10,7 @@ import { Notices } from '../notices/Notices';
 import { Banner } from './Banner';
 import css from './desk.module.css';
 import { Footer } from './Footer';
+import { LostAnswers } from './LostAnswers';
 
 const SKIP_LINKS = { main: { en: 'Skip to the content', zh: '跳到正文' } };
 
@@ -33,6 +34,7 @@ export function Desk() {
       </nav>
       <Header />
       <Banner />
+      <LostAnswers />
       <SectionView name={open} />
       <Footer />
       <Notices />

@@ -2,32 +2,28 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useErrorText } from '../../format/useErrorText';
 import { useVisitor } from '../../sections/useVisitor';
-import { useExchange } from '../../services/context';
 import { draft, draftOfMonth } from '../compute/draft';
-import { basket, clearUp, forget, isOpenQuestion, restOf, type Line } from './basketStore';
+import { basket, forget, isOpenQuestion, restOf, type Line } from './basketStore';
 import css from './offer.module.css';
 import { monthOf } from './plan';
 import { StageTitle } from './StageTitle';
 import { useHedgeFormat } from './useHedgeFormat';
 
-const UNKNOWN_ORDER = 10004;
-
 /** What became of each order, and what to do about those that were not filled. */
 export function DoneView({ onDiary }: { onDiary: () => void }) {
   const { t } = useTranslation();
-  const exchange = useExchange();
-  const { lines, planned } = useStore(basket);
+  const { lines, planned, stage } = useStore(basket);
   const rest = restOf({ lines, planned });
   const lost = lines.some(isOpenQuestion);
+  const isResolving = stage === 'sending';
   const anyFilled = lines.some(({ filled }) => filled && filled.lots > 0);
-  const title = rest.length === 0 ? 'all' : anyFilled ? 'part' : 'none';
+  const title = lost ? 'unknown' : rest.length === 0 ? 'all' : anyFilled ? 'part' : 'none';
   const missed = lines.some(({ order, filled }) => filled?.lots !== order.lots);
   const next = lost ? 'nextLost' : lines.some(({ error }) => error) ? 'nextRefused' : missed ? 'nextRest' : 'nextShort';
   const toDiary = { text: 'diary', act: onDiary } as const;
   const another = { text: 'another', act: forget } as const;
-  const goOn = lost
-    ? ({ text: 'ask', act: () => void clearUp(exchange) } as const)
-    : rest.length > 0
+  const goOn =
+    !lost && rest.length > 0
       ? ({ text: 'rest', act: () => basket.setState({ stage: 'price', lines: [], rest }) } as const)
       : toDiary;
   const other = goOn !== toDiary && anyFilled ? toDiary : another;
@@ -41,15 +37,17 @@ export function DoneView({ onDiary }: { onDiary: () => void }) {
           <Outcome key={line.order.id} line={line} />
         ))}
       </ul>
-      {rest.length > 0 && <p className={css.caution}>{t(`hedge.done.${next}`)}</p>}
-      <div className={css.acts}>
-        <button type="button" className={css.other} onClick={other.act}>
-          {t(`hedge.done.${other.text}`)}
-        </button>
-        <button type="button" className={css.go} onClick={goOn.act} data-testid="next-step">
-          {t(`hedge.done.${goOn.text}`)}
-        </button>
-      </div>
+      {rest.length > 0 && <p className={css.caution}>{t(isResolving ? 'lost.resolving' : `hedge.done.${next}`)}</p>}
+      {!isResolving && (
+        <div className={css.acts}>
+          <button type="button" className={css.other} onClick={other.act}>
+            {t(`hedge.done.${other.text}`)}
+          </button>
+          <button type="button" className={css.go} onClick={goOn.act} data-testid="next-step">
+            {t(`hedge.done.${goOn.text}`)}
+          </button>
+        </div>
+      )}
     </div>
   );
 }
@@ -62,7 +60,7 @@ function Outcome({ line }: { line: Line }) {
   const hoursOf = (lots: number) => format.lots(lots * order.instrument.contractSize);
   const text = () => {
     if (isOpenQuestion(line)) return t('hedge.done.lost');
-    if (error) return error.code === UNKNOWN_ORDER ? t('hedge.done.never') : errorText(error);
+    if (error) return errorText(error);
     if (!filled || filled.price === null) return t('hedge.done.nothing');
     const price = format.price(filled.price, order.instrument.settlementCurrency);
     const values = { hours: hoursOf(filled.lots), wanted: hoursOf(order.lots), price };
@@ -73,7 +71,7 @@ function Outcome({ line }: { line: Line }) {
   const whole = filled?.lots === order.lots;
   return (
     <li data-whole={whole}>
-      <i aria-hidden="true">{whole ? '✓' : '!'}</i>
+      <i aria-hidden="true">{whole ? '✓' : isOpenQuestion(line) ? '?' : '!'}</i>
       <b>{format.month(month ?? '')}</b>
       <span>
         {text()}

@@ -10,6 +10,7 @@ import { Explained } from './Explained';
 import { OfferPanel } from './OfferPanel';
 import { RentChart } from './RentChart';
 import { Sentence } from './Sentence';
+import { ShownFutures, useFutures } from './shownFutures';
 import { usePaper } from './usePaper';
 import { usePlan } from './usePlan';
 import { useQuote } from './useQuote';
@@ -32,6 +33,7 @@ export function HedgeDoor() {
   const plan = usePlan();
   const side = plan?.side ?? 'buy';
   const { quote, fresh } = useQuote(rest ?? plan?.planned ?? NOTHING, side);
+  const futures = useFutures(quote);
   const takesRequests = useVisitor().services?.grid;
   const comparesWays = useVisitor().services?.risk;
 
@@ -40,44 +42,46 @@ export function HedgeDoor() {
   useEffect(() => wishes.subscribe(forget), []);
 
   return (
-    <main className={css.door}>
-      <section id="wish" tabIndex={-1} inert={sending} className={css.wish} aria-labelledby="wish-title">
-        <h2 id="wish-title">{t(side === 'buy' ? 'hedge.title' : 'hedge.titleSell')}</h2>
-        <Segmented
-          label={t('hedge.side.label')}
-          size="large"
-          value={side}
-          options={[
-            { value: 'buy', text: t('hedge.side.buy') },
-            { value: 'sell', text: t('hedge.side.sell') },
-          ]}
-          onChange={(chosen) => wishes.setState({ side: chosen })}
-        />
-        {plan ? <Sentence plan={plan} /> : <p className="muted">{loaded && t('hedge.nothingListed')}</p>}
-        {comparesWays && plan && (
-          <Suspense>
-            <Ways plan={plan} className={css.requests} />
-          </Suspense>
-        )}
-        {takesRequests && (
-          <Suspense>
-            <div className={css.requests}>
-              <OwnRequests plan={plan} lacksQuotes={!!quote && quote.totals.hours < quote.totals.plannedHours} />
-            </div>
-          </Suspense>
-        )}
-      </section>
-      {!isUnlisted && <OfferPanel plan={plan} quote={quote} fresh={fresh} />}
-      {plan && quote && quote.totals.price !== null && (
-        <section className={css.how} aria-labelledby="how-title">
-          <h2 id="how-title">{t('hedge.how.title')}</h2>
-          <Explained product={plan.product} quote={quote} />
-          <RentChart product={plan.product} quote={quote} />
+    <ShownFutures value={futures}>
+      <main className={css.door}>
+        <section id="wish" tabIndex={-1} inert={sending} className={css.wish} aria-labelledby="wish-title">
+          <h2 id="wish-title">{t(side === 'buy' ? 'hedge.title' : 'hedge.titleSell')}</h2>
+          <Segmented
+            label={t('hedge.side.label')}
+            size="large"
+            value={side}
+            options={[
+              { value: 'buy', text: t('hedge.side.buy') },
+              { value: 'sell', text: t('hedge.side.sell') },
+            ]}
+            onChange={(chosen) => wishes.setState({ side: chosen })}
+          />
+          {plan ? <Sentence plan={plan} /> : <p className="muted">{loaded && t('hedge.nothingListed')}</p>}
+          {comparesWays && plan && (
+            <Suspense>
+              <Ways plan={plan} className={css.requests} />
+            </Suspense>
+          )}
+          {takesRequests && (
+            <Suspense>
+              <div className={css.requests}>
+                <OwnRequests plan={plan} lacksQuotes={!!quote && quote.totals.hours < quote.totals.plannedHours} />
+              </div>
+            </Suspense>
+          )}
         </section>
-      )}
-      <Suspense>
-        <Structured plan={plan} className={css.more} />
-      </Suspense>
-    </main>
+        {!isUnlisted && <OfferPanel plan={plan} quote={quote} fresh={fresh} />}
+        {plan && quote && quote.totals.price !== null && (
+          <section className={css.how} aria-labelledby="how-title">
+            <h2 id="how-title">{t('hedge.how.title')}</h2>
+            <Explained product={plan.product} quote={quote} />
+            <RentChart product={plan.product} quote={quote} />
+          </section>
+        )}
+        <Suspense>
+          <Structured plan={plan} className={css.more} />
+        </Suspense>
+      </main>
+    </ShownFutures>
   );
 }

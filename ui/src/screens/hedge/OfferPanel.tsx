@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useLinkState } from '../../services/context';
+import { lostAnswers } from '../../services/rpc/lostAnswers';
 import { HaltCover } from '../shared/HaltCover';
 import { Segmented } from '../shared/Segmented';
 import { basket } from './basketStore';
@@ -30,6 +31,8 @@ export function OfferPanel({ plan, quote, fresh }: OfferPanelProps) {
   const { t } = useTranslation();
   const link = useLinkState();
   const { stage, rest } = useStore(basket);
+  const isResolving = useStore(lostAnswers, (state) => state.resolving > 0);
+  const hasResult = stage === 'done' || (stage === 'sending' && isResolving);
   const diary = useDiary();
   const [chosen, choose] = useState<View | null>(null);
   // Who comes back sees first how the hedge goes on; who fills in the sentence wants to know its price.
@@ -51,9 +54,11 @@ export function OfferPanel({ plan, quote, fresh }: OfferPanelProps) {
           />
         </div>
       )}
-      {link === 'live' && view === 'price' && stage !== 'done' && plan && <Tracking product={plan.product} />}
+      {link === 'live' && view === 'price' && !hasResult && plan && <Tracking product={plan.product} />}
       {link === 'live' && view === 'price' && stage === 'price' && plan && <WaitNotice plan={plan} />}
-      {link !== 'live' ? (
+      {view === 'price' && hasResult ? (
+        <DoneView onDiary={() => choose('diary')} />
+      ) : link !== 'live' ? (
         <p className={css.wait} data-testid="veil">
           {t(link === 'lost' ? 'link.suspended' : 'link.connecting')}
         </p>
@@ -61,8 +66,6 @@ export function OfferPanel({ plan, quote, fresh }: OfferPanelProps) {
         <DiaryView hedges={diary} />
       ) : stage === 'price' ? (
         <PriceView plan={plan} quote={quote} fresh={fresh} />
-      ) : stage === 'done' ? (
-        <DoneView onDiary={() => choose('diary')} />
       ) : (
         <ReviewView />
       )}

@@ -1,12 +1,13 @@
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { legOf } from '../../services/hedge/hedgeService';
 import { basket, review } from './basketStore';
-import { CashFacts } from './CashFacts';
+import { CashLines } from './CashFacts';
 import { DepositFact } from './DepositFact';
 import { Fact } from './Fact';
 import css from './offer.module.css';
 import { ordersOf } from './orders';
+import { ShownFutures } from './shownFutures';
 import { SizeFact } from './SizeFact';
 import { useHedgeFormat } from './useHedgeFormat';
 import type { Plan } from './usePlan';
@@ -22,23 +23,21 @@ interface PriceViewProps {
 export function PriceView({ plan, quote, fresh }: PriceViewProps) {
   const { t } = useTranslation();
   const format = useHedgeFormat();
+  const { cash } = use(ShownFutures);
   const rest = useStore(basket, (state) => state.rest);
   if (!plan || !quote) {
     return <p className={css.wait}>{plan && plan.planned.length > 0 ? t('hedge.loading') : ''}</p>;
   }
-  const { months, totals, side, terms } = quote;
+  const { months, totals, side, terms, pause } = quote;
   const currency = months[0]!.instrument.settlementCurrency;
   const deposit = <DepositFact deposit={quote.deposit} currency={currency} />;
   if (totals.price === null) {
-    const legs = months
-      .filter(({ lots }) => lots > 0)
-      .map(({ instrument, lots }) => ({ instrument_name: instrument.name, direction: side, amount: lots }));
     return (
       <div className={css.view} data-testid="no-offer">
-        <p className={css.caution}>{t('hedge.price.nobody')}</p>
+        <p className={css.caution}>{t(pause ? 'hedge.price.notOpen' : 'hedge.price.nobody')}</p>
         <dl className={css.facts}>
           <SizeFact months={months} />
-          <CashFacts legs={legs} currency={currency} fallback={deposit} />
+          <CashLines cash={cash} currency={currency} fallback={deposit} />
         </dl>
       </div>
     );
@@ -60,6 +59,11 @@ export function PriceView({ plan, quote, fresh }: PriceViewProps) {
           })}
         </p>
       </div>
+      {pause && (
+        <p className={css.caution} data-testid="pause">
+          {t(`hedge.price.${pause}`)}
+        </p>
+      )}
       {short.length > 0 && (
         <div className={css.caution} data-testid="short">
           <p>{t(side === 'buy' ? 'hedge.price.short' : 'hedge.price.shortSell')}</p>
@@ -78,7 +82,7 @@ export function PriceView({ plan, quote, fresh }: PriceViewProps) {
       )}
       <dl className={css.facts}>
         <SizeFact months={months} />
-        <CashFacts legs={ordersOf(months, side, terms).map(legOf)} currency={currency} fallback={deposit} />
+        <CashLines cash={cash} currency={currency} fallback={deposit} />
         <Fact
           name={t('hedge.price.worst')}
           value={format.money(totals.cost, currency)}

@@ -1,13 +1,14 @@
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useExchange } from '../../services/context';
-import { legOf } from '../../services/hedge/hedgeService';
 import { askForKey } from '../header/loginStore';
 import { back, basket, lockIn, type Line } from './basketStore';
-import { CashFacts } from './CashFacts';
+import { CashLines } from './CashFacts';
 import css from './offer.module.css';
 import { feeOf } from './orders';
 import { monthOf } from './plan';
+import { ShownFutures } from './shownFutures';
 import { StageTitle } from './StageTitle';
 import { useHedgeFormat } from './useHedgeFormat';
 
@@ -15,6 +16,7 @@ import { useHedgeFormat } from './useHedgeFormat';
 export function ReviewView() {
   const { t } = useTranslation();
   const format = useHedgeFormat();
+  const { cash } = use(ShownFutures);
   const exchange = useExchange();
   const signedIn = useStore(exchange.session.store, (state) => state.status === 'signedIn');
   const { stage, lines, terms } = useStore(basket);
@@ -57,7 +59,7 @@ export function ReviewView() {
       </table>
       {stage === 'review' && (
         <dl className={css.facts}>
-          <CashFacts legs={lines.map(({ order }) => legOf(order))} currency={currency} />
+          <CashLines cash={cash} currency={currency} />
         </dl>
       )}
       {stage === 'review' ? (

@@ -1,8 +1,9 @@
 import { createStore } from 'zustand/vanilla';
 import type { Exchange } from '../../services/exchange';
 import type { Filled, HedgeOrder, Terms } from '../../services/hedge/hedgeService';
-import { asRpcError, NOT_CONNECTED, TIMED_OUT, type RpcError } from '../../services/rpc/RpcError';
-import { forMarket } from '../../services/venue/venueService';
+import { pause } from '../../services/rpc/resolveCommand';
+import { asRpcError, UnknownResult, type RpcError } from '../../services/rpc/RpcError';
+import { isBeforeOpening, untilOpening } from '../../services/venue/opening';
 import type { PlannedMonth } from './plan';
 
 export interface Line {
@@ -25,7 +26,11 @@ export interface Basket {
 }
 
 const EMPTY: Basket = { stage: 'price', lines: [], terms: {}, planned: [], rest: null };
-const TRADING = ['OPEN', 'CLOSING'];
+/** Makers need a moment to quote after the opening, and an order that comes sooner would meet an empty book. */
+const MAX_BOOK_CHECKS = 20;
+const BOOK_PAUSE_MS = 250;
+
+type Market = Pick<Exchange, 'hedge' | 'venue'>;
 
 export const basket = createStore<Basket>(() => EMPTY);
 
@@ -42,7 +47,7 @@ export const review = (planned: PlannedMonth[], orders: HedgeOrder[], terms: Rec
 
 /** Whether an order may have been carried out although no answer came. */
 export const isOpenQuestion = ({ filled, error }: Line): boolean =>
-  !filled && (error?.code === NOT_CONNECTED || error?.code === TIMED_OUT);
+  !filled && (!error || error instanceof UnknownResult);
 
 const update = (id: string, change: Partial<Line>) =>
   basket.setState({
@@ -55,39 +60,49 @@ const settle = ({ id }: HedgeOrder, answer: Promise<Filled>) =>
     (thrown: unknown) => update(id, { error: asRpcError(thrown) }),
   );
 
-/** Sends all orders at once, as soon as the market trades. */
-export async function lockIn({ hedge, venue }: Pick<Exchange, 'hedge' | 'venue'>): Promise<void> {
+/** Sends all orders at once, as soon as the market trades. Their limits stay as they were reviewed. */
+export async function lockIn(market: Market): Promise<void> {
   const { lines, stage } = basket.getState();
   if (stage !== 'review') return;
-  basket.setState({ stage: 'waiting' });
-  await marketTrades(venue, lines[0]?.order.instrument.product);
-  if (basket.getState().stage !== 'waiting') return;
-  basket.setState({ stage: 'sending' });
-  await Promise.all(lines.map(({ order }) => settle(order, hedge.place(order))));
+  const orders = lines.map(({ order }) => order);
+  const send = () => {
+    basket.setState({ stage: 'sending', lines });
+    return Promise.all(orders.map((order) => settle(order, market.hedge.place(order))));
+  };
+  if (!(await waitForOpening(market, orders))) return;
+  await send();
+  if (basket.getState().lines.every(({ error }) => error?.reason === 'MARKET_CLOSED')) {
+    // The market closed while the orders were on their way.
+    await market.venue.reload();
+    if (!(await waitForOpening(market, orders))) return;
+    await send();
+  }
   basket.setState({ stage: 'done' });
 }
 
-/** Asks again about orders whose answers were lost. */
-export async function clearUp({ hedge }: Pick<Exchange, 'hedge'>): Promise<void> {
-  const open = basket.getState().lines.filter(isOpenQuestion);
-  await Promise.all(open.map(({ order }) => settle(order, hedge.resolve(order))));
+/** Resolves to whether the orders may go out. They may not after the user has gone back or the connection was lost. */
+async function waitForOpening({ hedge, venue }: Market, orders: HedgeOrder[]): Promise<boolean> {
+  const { instrument } = orders[0]!;
+  basket.setState({ stage: 'waiting' });
+  if (!isBeforeOpening(venue.store.getState(), instrument)) return true;
+  const waiting = new AbortController();
+  const unsubscribe = basket.subscribe(({ stage }) => stage !== 'waiting' && waiting.abort());
+  const hasOpened = await untilOpening(venue.store, instrument, waiting.signal);
+  if (hasOpened) await untilQuoted(hedge, orders);
+  unsubscribe();
+  if (waiting.signal.aborted) return false;
+  if (!hasOpened) basket.setState({ stage: 'review' });
+  return hasOpened;
 }
 
-/** Resolves when the product's market trades, or when nobody waits for it any more. */
-function marketTrades(venue: Exchange['venue'], product: string | undefined): Promise<void> {
-  const trades = () => {
-    const phase = forMarket(venue.store.getState().phases, product);
-    return phase === null || TRADING.includes(phase.toUpperCase());
-  };
-  if (trades()) return Promise.resolve();
-  return new Promise((resolve) => {
-    const look = () => {
-      if (!trades() && basket.getState().stage === 'waiting') return;
-      stops.forEach((stop) => stop());
-      resolve();
-    };
-    const stops = [venue.store.subscribe(look), basket.subscribe(look)];
-  });
+async function untilQuoted(hedge: Market['hedge'], orders: HedgeOrder[]): Promise<void> {
+  for (let checks = 0; checks < MAX_BOOK_CHECKS; checks++) {
+    const books = await Promise.all(
+      orders.map(({ instrument, side }) => hedge.offers(instrument, side).catch(() => [])),
+    );
+    if (books.every((offers) => offers.length > 0)) return;
+    await pause(BOOK_PAUSE_MS);
+  }
 }
 
 /** What was not locked in, by month, to be priced anew. */

@@ -1,5 +1,6 @@
 import type { Side } from '../../services/account/records';
-import { newOrderId, type HedgeOrder, type Terms } from '../../services/hedge/hedgeService';
+import type { HedgeOrder, Terms } from '../../services/hedge/hedgeService';
+import { newOrderId } from '../../services/rpc/requestIds';
 import type { PricedMonth } from './quote';
 
 /** The orders for what the books hold: several where a month needs more than one order may hold. */

@@ -22,8 +22,11 @@ export interface Totals {
   price: number | null;
 }
 
-/** Prices may move while somebody reads the list of orders: by how much they may without the order missing them. */
-const LEEWAY = 0.01;
+/**
+ * Prices may move while somebody reads the list of orders: by how much they may without the order missing them.
+ * `risk.compare_hedges` allows the same, so that both state the same cash.
+ */
+const LEEWAY_PERCENT = 1;
 const LEAST_LEEWAY_TICKS = 2;
 
 /** Walks through the offers, best first, until the planned lots are there. */
@@ -42,7 +45,7 @@ export function priceMonth(month: PlannedMonth, offers: Offer[], side: 'buy' | '
 }
 
 function withLeeway(ticks: number, side: 'buy' | 'sell'): number {
-  const leeway = Math.max(LEAST_LEEWAY_TICKS, Math.ceil(Math.abs(ticks) * LEEWAY));
+  const leeway = Math.max(LEAST_LEEWAY_TICKS, Math.ceil((Math.abs(ticks) * LEEWAY_PERCENT) / 100));
   return side === 'buy' ? ticks + leeway : Math.max(1, ticks - leeway);
 }
 

@@ -5,6 +5,10 @@ import type { Cash, CashLeg } from '../../services/hedge/hedgeService';
 
 const REFRESH_MS = 5_000;
 
+/** Equal for legs that differ only in their prices. */
+export const sizesOf = (legs: CashLeg[]): string =>
+  legs.map((leg) => `${leg.direction} ${leg.amount} ${leg.instrument_name}`).join();
+
 /** The cash that a hedge needs; null while it is unknown, when signed out, and without the risk service. */
 export function useCash(legs: CashLeg[]): Cash | null {
   const { hedge, session, services } = useExchange();
@@ -13,22 +17,23 @@ export function useCash(legs: CashLeg[]): Cash | null {
   const enabled = signedIn && available && legs.length > 0;
   const request = JSON.stringify(legs);
   // An answer stays on screen while only prices change, so that it does not flicker with the book.
-  const sizes = legs.map((leg) => `${leg.direction} ${leg.amount} ${leg.instrument_name}`).join();
+  const sizes = sizesOf(legs);
   const [answer, setAnswer] = useState<{ sizes: string; cash: Cash } | null>(null);
 
   useEffect(() => {
     if (!enabled) return;
     let current = true;
-    const refresh = () =>
-      void hedge.cash(JSON.parse(request) as CashLeg[]).then(
-        (cash) => current && setAnswer({ sizes, cash }),
-        () => current && setAnswer(null),
-      );
-    refresh();
-    const timer = setInterval(refresh, REFRESH_MS);
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const refresh = async () => {
+      const cash = await hedge.cash(JSON.parse(request) as CashLeg[]).catch(() => null);
+      if (!current) return;
+      setAnswer(cash && { sizes, cash });
+      timer = setTimeout(() => void refresh(), REFRESH_MS);
+    };
+    void refresh();
     return () => {
       current = false;
-      clearInterval(timer);
+      clearTimeout(timer);
     };
   }, [hedge, enabled, request, sizes]);
 

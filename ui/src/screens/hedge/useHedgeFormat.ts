@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
 import { useFormat } from '../../format/useFormat';
 import { useSettings } from '../../services/context';
-import type { Language } from '../../format/format';
+import type { Language, Sign } from '../../format/format';
 
 const LOCALES: Record<Language, string> = { en: 'en-US', zh: 'zh-CN' };
 
 /** Money with its currency's sign, and months by their names, as the language writes them. */
 function createHedgeFormat(language: Language) {
   const locale = LOCALES[language];
-  const money = (currency: string, least: number, most: number, sign: 'auto' | 'exceptZero' = 'auto') =>
+  const money = (currency: string, least: number, most: number, sign: Sign = 'negative') =>
     new Intl.NumberFormat(locale, {
       style: 'currency',
       currency,

@@ -1,9 +1,11 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Side } from '../../services/account/records';
 import { useExchange, useLinkState } from '../../services/context';
 import type { Exchange } from '../../services/exchange';
-import type { Deposit, Terms } from '../../services/hedge/hedgeService';
+import type { Deposit, Offer, Terms } from '../../services/hedge/hedgeService';
+import { isBeforeOpening } from '../../services/venue/opening';
+import { forMarket } from '../../services/venue/venueService';
 import { ordersOf } from './orders';
 import type { PlannedMonth } from './plan';
 import { priceMonth, totalsOf, type PricedMonth, type Totals } from './quote';
@@ -15,19 +17,46 @@ export interface Quote {
   terms: Record<string, Terms>;
   /** Null for who is not signed in, and when the exchange cannot tell. */
   deposit: Deposit | null;
+  /** Why nothing trades now, which makes the price an estimate; null while the market is open. */
+  pause: 'closed' | 'auction' | null;
+  /** The offers behind the price, by contract. */
+  offers: Map<string, Offer[]>;
 }
 
 /** Slow enough to be read. */
 const REFRESH_MS = 2_000;
 
-async function ask(hedge: Exchange['hedge'], planned: PlannedMonth[], side: Side, signedIn: boolean): Promise<Quote> {
-  const [terms, ...months] = await Promise.all([
-    hedge.terms(planned[0]!.instrument.product),
-    ...planned.map(async (month) => priceMonth(month, await hedge.offers(month.instrument, side), side)),
+function pauseOf({ store }: Exchange['venue'], product: string): Quote['pause'] {
+  if (!isBeforeOpening(store.getState(), { product })) return null;
+  return forMarket(store.getState().phases, product)?.toUpperCase() === 'AUCTION' ? 'auction' : 'closed';
+}
+
+/** @param last its offers stand in for the books until the market opens */
+async function ask(
+  { hedge, venue }: Exchange,
+  planned: PlannedMonth[],
+  side: Side,
+  signedIn: boolean,
+  last: Quote | null,
+): Promise<Quote> {
+  const { product } = planned[0]!.instrument;
+  const [terms, ...books] = await Promise.all([
+    hedge.terms(product),
+    ...planned.map(({ instrument }) => hedge.offers(instrument, side)),
   ]);
+  const pause = pauseOf(venue, product);
+  const offers = new Map<string, Offer[]>();
+  const price = async (month: PlannedMonth, book: Offer[]) => {
+    const { instrument } = month;
+    const seen = last?.side === side ? last.offers.get(instrument.name) : undefined;
+    const used = !pause ? book : seen?.length ? seen : await hedge.estimate(instrument);
+    offers.set(instrument.name, used);
+    return priceMonth(month, used, side);
+  };
+  const months = await Promise.all(planned.map((month, at) => price(month, books[at]!)));
   const orders = ordersOf(months, side, terms);
   const deposit = signedIn && orders.length > 0 ? await hedge.deposit(orders).catch(() => null) : null;
-  return { side, months, totals: totalsOf(months), terms, deposit };
+  return { side, months, totals: totalsOf(months), terms, deposit, pause, offers };
 }
 
 /**
@@ -35,26 +64,29 @@ async function ask(hedge: Exchange['hedge'], planned: PlannedMonth[], side: Side
  * under way the one before stays, marked as old; without a connection there is none.
  */
 export function useQuote(planned: PlannedMonth[], side: Side): { quote: Quote | null; fresh: boolean } {
-  const { hedge, session } = useExchange();
+  const exchange = useExchange();
+  const last = useRef<Quote>(null);
   const live = useLinkState() === 'live';
-  const signedIn = useStore(session.store, (state) => state.status === 'signedIn');
+  const signedIn = useStore(exchange.session.store, (state) => state.status === 'signedIn');
   const [answer, setAnswer] = useState<{ planned: PlannedMonth[]; quote: Quote } | null>(null);
 
   useEffect(() => {
     if (!live || planned.length === 0) return;
     let wanted = true;
-    const refresh = () =>
-      ask(hedge, planned, side, signedIn).then(
-        (quote) => wanted && setAnswer({ planned, quote }),
-        () => wanted && setAnswer(null),
-      );
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const refresh = async () => {
+      const quote = await ask(exchange, planned, side, signedIn, last.current).catch(() => null);
+      if (!wanted) return;
+      last.current = quote;
+      setAnswer(quote && { planned, quote });
+      timer = setTimeout(() => void refresh(), REFRESH_MS);
+    };
     void refresh();
-    const timer = setInterval(() => void refresh(), REFRESH_MS);
     return () => {
       wanted = false;
-      clearInterval(timer);
+      clearTimeout(timer);
     };
-  }, [hedge, live, planned, side, signedIn]);
+  }, [exchange, live, planned, side, signedIn]);
 
   const quote = live && planned.length > 0 ? (answer?.quote ?? null) : null;
   return { quote, fresh: answer?.planned === planned };

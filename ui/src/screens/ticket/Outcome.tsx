@@ -1,6 +1,7 @@
 import type { TFunction } from 'i18next';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Resolving } from '../../kit/Resolving';
 import type { Order } from '../../services/account/records';
 import { Refused } from './Refused';
 import css from './ticket.module.css';
@@ -15,6 +16,7 @@ export function Outcome({ outcome }: { outcome: TicketOutcome | null }) {
   }, [outcome]);
   return (
     <div ref={line} aria-live="polite" className={css.outcome} data-testid="outcome" data-kind={outcome?.kind}>
+      <Resolving />
       {outcome?.kind === 'refused' && <Refused {...outcome} />}
       {outcome?.kind === 'placed' && <PlacedText {...outcome} />}
     </div>

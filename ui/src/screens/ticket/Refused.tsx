@@ -25,7 +25,7 @@ export function Refused({ order, error, limits }: Extract<TicketOutcome, { kind:
     const largest = error.reason === 'QUANTITY_TOO_LARGE' ? instrument.maxOrderLots : null;
     return largest === null ? errorText(error) : t('limits.QUANTITY_TOO_LARGE', { available: lots(largest) });
   };
-  const byExchange = error.code > 0 || error.code < -100;
+  const byExchange = !error.isUnanswered && (error.code > 0 || error.code < -100);
   const { acceptableLots } = error;
   return (
     <div className={css.refusal} role="alert">

@@ -1,6 +1,7 @@
 import { useFormat } from '../../format/useFormat';
 import { Ask, ONCE, requestId, usePolled, type FieldProps } from '../../kit';
 import { useExchange } from '../../services/context';
+import { UnknownResult } from '../../services/rpc/RpcError';
 import { useTranslated } from '../section';
 import { useVisitor } from '../useVisitor';
 import { TEXTS, type Word } from './texts';
@@ -53,7 +54,8 @@ export function useFinance() {
       await new Promise((resolve) => setTimeout(resolve, ALLOWANCE_PAUSE_MS));
     }
     await api.call(`private/finance.${method}`, { request_id: requestId(), ...params }).catch(async (failure) => {
-      await allow(-Math.ceil(cost));
+      // A command that may have been executed still needs its allowance.
+      if (!(failure instanceof UnknownResult)) await allow(-Math.ceil(cost));
       throw failure;
     });
   };

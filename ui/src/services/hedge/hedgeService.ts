@@ -44,6 +44,8 @@ export interface CashNeed {
   variation: number;
   fees: number;
   fund: number;
+  /** What the account's guarantees and other positions save of these parts. */
+  saved: number;
 }
 
 export interface Cash {
@@ -72,10 +74,6 @@ export interface Filled {
 export const LABEL = 'hedge';
 const WHOLE_BOOK = 1_000;
 
-/** Twelve random digits: the exchange takes a mark once and answers a second order with the first one's outcome. */
-export const newOrderId = (): string =>
-  [...crypto.getRandomValues(new Uint8Array(6))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
-
 const priceOf = ({ limitTicks, instrument }: HedgeOrder) => fromTicks(limitTicks, instrument.tickSize);
 
 export const legOf = (order: HedgeOrder): CashLeg => ({
@@ -99,6 +97,12 @@ export function createHedgeService(rpc: RpcClient) {
       });
     },
 
+    /** The venue's own price as an offer of any size, which stands in for the book of a closed market. */
+    async estimate(instrument: Instrument): Promise<Offer[]> {
+      const mark = num((await rpc.call<Wire>('public/ticker', { instrument_name: instrument.name })).mark_price);
+      return mark ? [{ ticks: Math.round(mark / instrument.tickSize), lots: Infinity }] : [];
+    },
+
     /** Terms by contract. */
     async terms(product: string): Promise<Record<string, Terms>> {
       const listed = rows(await rpc.call('public/get_instruments', { currency: product, kind: 'future' }));
@@ -115,7 +119,7 @@ export function createHedgeService(rpc: RpcClient) {
 
     /** Needs the risk service. */
     async cash(legs: CashLeg[]): Promise<Cash> {
-      const answer = await rpc.call<Wire>('private/risk.get_hedge_cash', { orders: legs });
+      const answer = await rpc.call<Wire>('private/risk.get_hedge_cash', { orders: legs, net: true });
       return { move: num(answer.move) ?? 0, now: parseNeed(answer, 'now'), afterMove: parseNeed(answer, 'after_move') };
     },
 
@@ -132,10 +136,6 @@ export function createHedgeService(rpc: RpcClient) {
       return parseFilled(answer.order);
     },
 
-    /** What became of an order whose answer was lost. */
-    resolve: async (order: HedgeOrder): Promise<Filled> =>
-      parseFilled(await rpc.call('private/calx.resolve_order', { client_order_id: order.id })),
-
     settlements: () => readSettlements(rpc),
   };
 }
@@ -150,7 +150,9 @@ function parseNeed(answer: Wire, when: 'now' | 'after_move'): CashNeed {
   const parts = isWire(answer[when]) ? answer[when] : {};
   // The page shows whole amounts, and paying in the amount shown must be enough.
   const whole = (value: unknown) => Math.ceil(num(value) ?? 0);
+  const gross = Object.values(parts).reduce<number>((sum, part) => sum + (num(part) ?? 0), 0);
   return {
+    saved: Math.round(gross - (num(answer[`cash_${when}`]) ?? 0)),
     total: whole(answer[`cash_${when}`]),
     missing: whole(answer[`deposit_${when}`]),
     margin: num(parts.margin) ?? 0,

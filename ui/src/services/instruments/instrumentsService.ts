@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { RpcClient } from '../rpc/RpcClient';
-import { asRpcError, NOT_CONNECTED, TIMED_OUT } from '../rpc/RpcError';
+import { asRpcError } from '../rpc/RpcError';
 import { isWire, rows } from '../wire';
 import { rememberChoice, rememberedChoice } from './choice';
 import { compareInstruments, openingContract, parseInstrument, type Instrument } from './Instrument';
@@ -55,8 +55,8 @@ export function createInstrumentsService(
       const answer = await rpc.call('public/get_instrument', { instrument_name: name });
       return isWire(answer) ? parseInstrument(answer) : known;
     } catch (thrown) {
-      const { code } = asRpcError(thrown);
-      if (code === NOT_CONNECTED || code === TIMED_OUT) return known;
+      const error = asRpcError(thrown);
+      if (error.isUnanswered || error.isBusy) return known;
       return known && { ...known, expired: true };
     }
   };

@@ -1,7 +1,7 @@
 import type { VenueDesk } from '../../maker/desk';
 import { Refusal, type MakerLine } from '../../maker/line';
 import type { RpcClient } from '../rpc/RpcClient';
-import { asRpcError, NOT_CONNECTED, TIMED_OUT } from '../rpc/RpcError';
+import { asRpcError } from '../rpc/RpcError';
 
 /** The way to a demo's maker, which the demo shows through the exchange's own API: it has no token. */
 export const createDemoMakerLine = (rpc: RpcClient): MakerLine => ({
@@ -9,7 +9,6 @@ export const createDemoMakerLine = (rpc: RpcClient): MakerLine => ({
   change: (_, parameters) =>
     rpc.call<VenueDesk[]>('private/calx.set_demo_maker', { parameters }).catch((thrown: unknown) => {
       const error = asRpcError(thrown);
-      const unanswered = error.code === NOT_CONNECTED || error.code === TIMED_OUT;
-      throw unanswered ? error : new Refusal(error.code, error.reason ?? error.message);
+      throw error.isUnanswered ? error : new Refusal(error.code, error.reason ?? error.message);
     }),
 });

@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { RpcClient } from '../rpc/RpcClient';
-import { asRpcError, NOT_CONNECTED, TIMED_OUT, type RpcError } from '../rpc/RpcError';
+import { asRpcError, NOT_CONNECTED, type RpcError } from '../rpc/RpcError';
 import { isWire, num, str } from '../wire';
 import { address, encode, HALT_SUBJECTS, sealed, toHex, type CommandName, type Fields } from './command';
 import { readOperatorKey, sign, type KeyFault, type OperatorKey } from './operatorKey';
@@ -13,7 +13,6 @@ export interface OperatorState {
 
 export type HaltSubject = keyof typeof HALT_SUBJECTS;
 
-const MOST_SENDS = 3;
 const LONGEST_JUMP = 4_096;
 const MIN_FIRST_SEQUENCE = 2 ** 32;
 const FIRST_SEQUENCE_RANGE = 2 ** 51;
@@ -55,16 +54,6 @@ export function createOperatorService(rpc: RpcClient) {
     }
   };
 
-  /** Sends the same bytes again where no answer comes: the exchange carries them out once. */
-  const send = async (params: object, left = MOST_SENDS): Promise<unknown> => {
-    try {
-      return await rpc.call('public/calx.operate', params);
-    } catch (thrown) {
-      if (asRpcError(thrown).code !== TIMED_OUT || left <= 1) throw thrown;
-      return send(params, left - 1);
-    }
-  };
-
   /** Signs a command as this operator's next one and has it carried out. */
   const order = async (message: Uint8Array): Promise<void> => {
     const { operator } = store.getState();
@@ -74,7 +63,7 @@ export function createOperatorService(rpc: RpcClient) {
       const own = address(message, { senderId: operator.senderId, epoch, sequence: ++sequence });
       const command = toHex(sealed(own, await sign(key, own)));
       try {
-        await send({ command });
+        await rpc.call('public/calx.operate', { command });
         return;
       } catch (thrown) {
         // The same key has spoken elsewhere since, by a clock that may be ahead of this one.

@@ -1,7 +1,10 @@
-import { NOT_CONNECTED, RpcError as SdkError } from 'calx-exchange';
+import { NOT_CONNECTED, RpcError as SdkError, TIMED_OUT, TOO_MANY_REQUESTS } from 'calx-exchange';
 import { isWire, num, str, type Wire } from '../wire';
 
 export { NOT_CONNECTED, TIMED_OUT, TOO_MANY_REQUESTS } from 'calx-exchange';
+
+const BUSY = ['timed_out', 'too_many_requests', 'matching_engine_queue_full', 'retry'];
+const UNANSWERED = ['timed_out', 'internal_server_error'];
 
 /** A refusal by the exchange, kept word for word, or a failure to reach it. */
 export class RpcError extends SdkError {
@@ -38,9 +41,33 @@ export class RpcError extends SdkError {
       : { required: would, available: may, missing: lacks, currency: str(currency) };
   }
 
+  /** Whether the venue rejected the request because its deadline had passed. */
+  get isExpired(): boolean {
+    return this.reason === 'DEADLINE_PASSED';
+  }
+
+  /** Whether the venue was too slow or too busy to answer. */
+  get isBusy(): boolean {
+    return this.code === TIMED_OUT || this.code === TOO_MANY_REQUESTS || BUSY.includes(this.message);
+  }
+
+  /** Whether a request that was sent may have been executed in spite of this error. */
+  get isUnanswered(): boolean {
+    return (
+      this.code === NOT_CONNECTED || this.code === TIMED_OUT || (UNANSWERED.includes(this.message) && !this.isExpired)
+    );
+  }
+
   /** The size in lots that the exchange would have accepted; null when it does not say. */
   get acceptableLots(): number | null {
     return num(this.particulars.acceptable_amount);
+  }
+}
+
+/** A command may or may not have been executed, and the page could not find out. It must never be shown as a failure. */
+export class UnknownResult extends RpcError {
+  constructor({ code, message, data }: RpcError) {
+    super(code, message, data);
   }
 }
 

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { Form } from '../../../kit';
 import { useExchange } from '../../../services/context';
 import { LABEL } from '../../../services/hedge/hedgeService';
+import { useOpening } from '../../shared/useOpening';
 import { CashFacts } from '../CashFacts';
 import css from '../offer.module.css';
 import { useHedgeFormat } from '../useHedgeFormat';
@@ -13,6 +14,7 @@ export function Accept({ request, close }: { request: HedgeRequest; close: () =>
   const texts = useRequestTexts();
   const format = useHedgeFormat();
   const { api } = useExchange();
+  const { whenOpen } = useOpening();
   const { side, currency } = request;
   const [orders] = useState(() =>
     request.months.flatMap(({ instrument_name, offered_lots: amount, offered_price: price }) =>
@@ -26,7 +28,10 @@ export function Accept({ request, close }: { request: HedgeRequest; close: () =>
     let missedLots = 0;
     for (const order of orders) {
       const params = { ...order, time_in_force: 'immediate_or_cancel', label: LABEL };
-      const answer = await api.call<{ order: { filled_amount: number } }>(`private/${side}`, params);
+      const answer = await whenOpen({ product: order.instrument_name.split('-')[0]! }, () =>
+        api.call<{ order: { filled_amount: number } }>(`private/${side}`, params),
+      );
+      if (!answer) return false;
       missedLots += order.amount - answer.order.filled_amount;
     }
     if (missedLots > 0) throw new Error(texts.missed(missedLots));

@@ -4,6 +4,7 @@ import { Ask, List, Money, Time, usePolled } from '../../../kit';
 import { useVisitor } from '../../../sections/useVisitor';
 import { useExchange } from '../../../services/context';
 import { LABEL, type CashLeg } from '../../../services/hedge/hedgeService';
+import { useOpening } from '../../shared/useOpening';
 import { CashFacts } from '../CashFacts';
 import css from '../offer.module.css';
 import { useHedgeFormat } from '../useHedgeFormat';
@@ -54,6 +55,7 @@ export function OpenRequests() {
 function AnswerButton({ row }: { row: Row }) {
   const texts = useRequestTexts();
   const { api } = useExchange();
+  const { whenOpen } = useOpening();
   const [typedLots, setTypedLots] = useState<string>();
   const [typedPrice, setTypedPrice] = useState('');
   const lots = typedLots ?? String(row.remaining_lots);
@@ -64,7 +66,9 @@ function AnswerButton({ row }: { row: Row }) {
   const send = async (price: number, hours: number) => {
     if (limit !== undefined && (row.side === 'buy' ? price > limit : price < limit)) throw new Error(texts.beyondLimit);
     const good_til = (row.nowS + hours * HOUR_S) * 1000;
-    await api.call(`private/${direction}`, { instrument_name, amount, price, good_til, label: LABEL });
+    const order = { instrument_name, amount, price, good_til, label: LABEL };
+    const target = { product: instrument_name.split('-')[0]!, joinsAuction: true };
+    return (await whenOpen(target, () => api.call(`private/${direction}`, order))) !== null;
   };
   return (
     <Ask

@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { use, useState, type ReactNode } from 'react';
 import { NONE } from '../../../format/format';
 import { readDecimal } from '../../../format/readNumber';
 import { useFormat } from '../../../format/useFormat';
@@ -10,7 +10,8 @@ import { num } from '../../../services/wire';
 import { useChains } from '../../options/useChains';
 import { Table } from '../../shared/Table';
 import { hoursOf } from '../plan';
-import { useCash } from '../useCash';
+import { ShownFutures } from '../shownFutures';
+import { sizesOf, useCash } from '../useCash';
 import type { Plan } from '../usePlan';
 import css from './structured.module.css';
 import { MOVES, rangeOf, recommend, structuresOf, type Month, type Structure } from './structures';
@@ -78,7 +79,10 @@ function cashLegs({ kind, legs }: Structure, months: PlanMonth[], side: Plan['si
 
 function CashCell({ legs }: { legs: CashLeg[] }) {
   const format = useFormat();
-  const cash = useCash(legs);
+  const futures = use(ShownFutures);
+  const isOnCard = sizesOf(legs) === sizesOf(futures.legs);
+  const own = useCash(isOnCard ? [] : legs);
+  const cash = isOnCard ? futures.cash : own;
   return cash ? `${format.decimal(cash.now.total, 0)} / ${format.decimal(cash.afterMove.total, 0)}` : NONE;
 }
 

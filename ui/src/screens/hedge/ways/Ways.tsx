@@ -1,12 +1,16 @@
+import { use } from 'react';
+import { useTranslation } from 'react-i18next';
 import { List, usePolled, useServerText } from '../../../kit';
 import { useVisitor } from '../../../sections/useVisitor';
 import { useExchange } from '../../../services/context';
+import { ShownFutures } from '../shownFutures';
 import { useHedgeFormat } from '../useHedgeFormat';
 import type { Plan } from '../usePlan';
 import {
   methodOf,
   needOf,
   PAUSE_MS,
+  withShownFutures,
   type CappedOffer,
   type Comparison,
   type Need,
@@ -41,12 +45,15 @@ function Compared({ need, mayTrade }: { need: Need; mayTrade: boolean }) {
   const format = useHedgeFormat();
   const { api } = useExchange();
   const { value, error } = usePolled<Comparison>('private/risk.compare_hedges', need, PAUSE_MS);
+  const { t } = useTranslation();
+  const futures = use(ShownFutures);
+  const percent = Math.round((value?.move ?? 0) * 100);
   const price = (amount = 0) => (value ? format.price(amount, value.currency) : '');
-  const money = (amount: number) => (value ? format.money(amount, value.currency) : '');
+  const money = (amount: number) => (value ? format.money(Math.ceil(amount), value.currency) : '');
   const say = useServerText();
   const note = ({ kind, obstacle, low, high, waits }: Way) =>
     ({
-      futures: obstacle ? texts.thin : texts.futures(Math.round((value?.move ?? 0) * 100)),
+      futures: obstacle ? texts.thin : texts.futures(percent),
       capped: obstacle
         ? say(obstacle)
         : [texts.band(price(low), price(high)), ...(waits ? [texts.waits] : [])].join(' '),
@@ -70,7 +77,7 @@ function Compared({ need, mayTrade }: { need: Need; mayTrade: boolean }) {
   return (
     <List
       title={texts.title}
-      answer={{ value: value?.ways, error }}
+      answer={{ value: value?.ways.map((way) => withShownFutures(way, need, futures)), error }}
       rowKey={(way) => way.kind}
       empty=""
       columns={[
@@ -81,8 +88,8 @@ function Compared({ need, mayTrade }: { need: Need; mayTrade: boolean }) {
           cell: (way) => <Named name={texts.kinds[way.kind]} note={note(way)} />,
         },
         { key: 'price', head: texts.price, cell: (way) => price(way.price) },
-        { key: 'now', head: texts.cashNow, cell: (way) => money(way.cash_now) },
-        { key: 'worst', head: texts.cashAtWorst, cell: (way) => money(way.cash_at_worst) },
+        { key: 'now', head: t('hedge.cash.now'), cell: (way) => money(way.cash_now) },
+        { key: 'worst', head: t('hedge.cash.afterMove', { percent }), cell: (way) => money(way.cash_at_worst) },
       ]}
       rowActions={(way) =>
         mayTrade &&

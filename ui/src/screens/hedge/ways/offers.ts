@@ -1,4 +1,5 @@
 import type { Side } from '../../../services/account/records';
+import type { Futures } from '../shownFutures';
 import type { Plan } from '../usePlan';
 
 export interface Need {
@@ -51,6 +52,18 @@ const MAX_MONTHS = 24;
 /** The method that takes an offer's trade. */
 export const methodOf = ({ waits }: CappedOffer) =>
   waits ? 'private/verify_block_trade' : 'private/execute_block_trade';
+
+/** Gives the futures the card's figures, unless the card covers only a part of the need. */
+export function withShownFutures(way: Way, need: Need, { legs, price, cash }: Futures): Way {
+  const lots = legs.reduce((sum, leg) => sum + leg.amount, 0);
+  if (way.kind !== 'futures' || !cash || lots !== need.amount * need.months) return way;
+  return {
+    ...way,
+    cash_now: cash.now.total,
+    cash_at_worst: cash.afterMove.total,
+    ...(price !== null && { price, obstacle: undefined }),
+  };
+}
 
 /** The plan as one size over consecutive months; null if it is not that. */
 export function needOf({ product, side, planned, months }: Plan): Need | null {
