@@ -25,7 +25,7 @@ export interface Opening {
  */
 export function useOpening(): Opening {
   const { t } = useTranslation();
-  const { venue } = useExchange();
+  const { api, venue } = useExchange();
   const isDemo = useIsDemo();
   const [isWaiting, setWaiting] = useState(false);
   const latest = useRef<AbortController>(null);
@@ -33,7 +33,12 @@ export function useOpening(): Opening {
   useEffect(() => cancel, [cancel]);
 
   const wait = async (target: OrderTarget, attempt: AbortController): Promise<boolean> => {
-    const text = t(venue.store.getState().pace?.paused ? 'ticket.opening.paused' : 'ticket.opening.waits');
+    const { pace, hasTour } = venue.store.getState();
+    if (hasTour && !pace?.paused) {
+      // On a slow clock the close would last minutes. If this call fails, the opening still comes by itself.
+      api.call('private/calx.start_demo_scene', { scene: 'opening' }).catch(() => {});
+    }
+    const text = t(pace?.paused ? 'ticket.opening.paused' : 'ticket.opening.waits');
     const noticeId = notifyPending(text, () => attempt.abort());
     setWaiting(true);
     const hasOpened = await untilOpening(venue.store, target, attempt.signal);

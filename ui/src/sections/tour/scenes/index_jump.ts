@@ -15,7 +15,7 @@ export default {
   zh: {
     sources_rise: '所有模拟云厂商把 {model} 的价格上调 30%。',
     sources_fall: '上次跳变后价格仍在高位，这次所有模拟云厂商把 {model} 的价格下调 30%。',
-    fixed: '指数从每 GPU 小时 {before:price} 美元变为 {after:price} 美元。',
+    fixed: '指数从每卡时 {before:price} 美元变为 {after:price} 美元。',
     marked: '期货 {instrument} 随之从 {before:price} 变为 {after:price}，清算所完成当日结算。',
     buyer:
       '一家 AI 实验室此前买入期货以锁定租金。其账户变动 {change:signed} 美元，保证金从 {margin_before:money} 变为 {margin_after:money}。',

@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent.DefaultClosed;
 import org.calx.lab.internal.tour.Progress;
 import org.calx.lab.internal.tour.Scene;
 import org.calx.model.InstrumentSpec;
-import org.calx.api.client.OrderRequest;
 import org.calx.model.OrderType;
+import org.calx.model.RejectReason;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 import org.calx.view.AccountView;
@@ -32,10 +33,10 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
     private static final long SPIKE_LEVEL_BPS = 17_000;
 
     // Shares of the position's value. The loss of 70 % uses them all up, and assessments cover the rest, so no visitor pays.
-    private static final int CASH_PERCENT = 40;
-    private static final int OWN_FUND_PERCENT = 4;
-    private static final int HOUSE_PERCENT = 6;
-    private static final int SURVIVOR_FUND_PERCENT = 7;
+    private static final int CASH_PERCENT = 44;
+    private static final int OWN_FUND_PERCENT = 3;
+    private static final int HOUSE_PERCENT = 5;
+    private static final int SURVIVOR_FUND_PERCENT = 6;
 
     private static final int MAX_ASSESSMENT_PERCENT = 200;
     /** Lots that the book has not taken after so many liquidation steps are torn up. */
@@ -105,7 +106,11 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
                 OrderRequest order = new OrderRequest(
                         MEMBER_ACCOUNT, month.instrumentId(), lots > 0 ? Side.BUY : Side.SELL, OrderType.MARKET,
                         TimeInForce.IMMEDIATE_OR_CANCEL, false, 0, Math.abs(lots), "", "");
-                market.link().trade(member -> member.submitOrder(order));
+                RejectReason reason = market.link().trade(member -> member.submitOrder(order));
+                // Other rejections pass: the makers quote again, and an auction ends.
+                if (reason == RejectReason.INSUFFICIENT_MARGIN) {
+                    throw new IllegalStateException(reason.text());
+                }
             }
             return lots == 0;
         });
