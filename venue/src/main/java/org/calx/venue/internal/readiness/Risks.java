@@ -194,7 +194,9 @@ final class Risks {
         if (!file.has("backups")) {
             add(
                     "backups",
-                    "No backups are scheduled. calx venue backup key create FILE prints a recipient. Restart after the edit.",
+                    "No backups are scheduled."
+                            + " Run calx venue backup key create FILE, and put the public key that it prints"
+                            + " in place of RECIPIENT. Restart after the edit.",
                     "backups { folder = /mnt/backups, every = 6h, keep = 28, recipients = [\"RECIPIENT\"] }",
                     command("up"));
         }

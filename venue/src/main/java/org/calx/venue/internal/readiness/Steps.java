@@ -105,7 +105,8 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
                                 .isPresent()
                         || file.has("sites")),
                 "Keep an archive elsewhere, or losing this machine loses all since the last backup."
-                        + " calx venue backup key create FILE prints a recipient. Restart after the edit.",
+                        + " Run calx venue backup key create FILE, and put the public key that it prints"
+                        + " in place of RECIPIENT. Restart after the edit.",
                 "archive { folder = /mnt/archive, recipients = [\"RECIPIENT\"] }",
                 "calx up " + VenueFolder.quoted(folder.path()));
     }
