@@ -5,7 +5,7 @@ package org.calx.model;
  * command, so that all replicas change what they do at the same place of the log, whatever build each of them runs.
  *
  * <p>A release that changes what a command does, or adds one, appends a constant here that says so, and asks for it where
- * the change is. {@code docs/adr/0016-protocol-versions.md} has the rules.
+ * the change is. {@code docs/design/log.md} has the rules.
  */
 public enum ProtocolVersion {
     /** What every venue opens with. */

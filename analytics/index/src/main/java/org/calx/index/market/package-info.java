@@ -3,6 +3,6 @@
  * state of the market.
  *
  * <p>Invariants: nothing here changes a fixing by another way than a row that anybody could have sent; a contract does not settle
- * on an index that its own trades make ({@code docs/adr/0025-own-trades.md}).
+ * on an index that its own trades make ({@code docs/design/prices.md}).
  */
 package org.calx.index.market;

@@ -6,7 +6,7 @@ package org.calx.core.book;
  * <p>Best prices are fields. Cancelling, reducing and filling look nothing up; resting finds its level by the page of its
  * price. No operation allocates memory but the growth of page arrays by doubling. The pages of all books over one pool
  * are shared, 1 kB each, and given back to the others when their last order leaves. The structures it was chosen over
- * are in ADR 0003.
+ * are in {@code docs/design/core.md}.
  */
 public final class LadderOrderBook implements OrderBook {
 

@@ -9,7 +9,7 @@ import org.calx.model.MarginPolicy;
 import org.calx.model.RejectReason;
 
 /**
- * Removes expired instruments from every table, so that their ids can be listed again (ADR 0047). A table that is indexed by instrument id
+ * Removes expired instruments from every table, so that their ids can be listed again ({@code docs/design/core.md}). A table that is indexed by instrument id
  * must be cleared here.
  */
 final class Delisting {

@@ -6,7 +6,7 @@ import org.calx.model.VenueLimits;
 
 /**
  * Raises a venue's limits. No table grows in place: when the command has ended, {@link Exchange} restores its own snapshot into larger
- * tables (ADR 0047).
+ * tables ({@code docs/design/core.md}).
  */
 final class Growth {
     /** A venue of this size replaces the old one for a moment, so that the heap never holds the old and the new tables together. */

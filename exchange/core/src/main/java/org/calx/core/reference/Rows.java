@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 
 /**
  * Tables whose rows are objects, all made beforehand. An order reads many columns of few rows: as fields they share a cache line and one
- * check of the index (ADR 0008).
+ * check of the index ({@code docs/design/core.md}).
  */
 public final class Rows {
     private Rows() {}
