@@ -8,7 +8,7 @@ const en = {
   noQuotes: 'No venue quotes this instrument. Send a limit order, or choose another.',
   noOrders: 'You have no orders. Send one under “New order”.',
   noPositions: 'You have no positions. They appear when an order fills.',
-  demo: 'This broker routes its simulated clients’ orders over this exchange (calx) and a simulated second venue. Press Buy to see an order split, or try another strategy.',
+  demo: 'This broker routes its simulated clients’ orders over this exchange (calx) and a simulated second venue. Press Buy to see an order split, or try another strategy. While the exchange is closed, the second venue fills everything.',
   starting: 'The demo’s broker is starting.',
   about: {
     children: 'The parts of the selected order that the broker sent to each venue.',
@@ -87,7 +87,7 @@ const zh: Texts = {
   noQuotes: '该合约暂无报价。可发送限价单，或选择其他合约。',
   noOrders: '暂无委托。请在“下单”中发送。',
   noPositions: '暂无持仓。委托成交后会显示在这里。',
-  demo: '该经纪商把模拟客户的委托路由到本交易所（calx）和另一家模拟交易所。点击“买入”查看委托如何拆分，也可以试试其他策略。',
+  demo: '该经纪商把模拟客户的委托路由到本交易所（calx）和另一家模拟交易所。点击“买入”查看委托如何拆分，也可以试试其他策略。本交易所休市时，全部由模拟交易所成交。',
   starting: '演示中的经纪商正在启动。',
   about: {
     children: '经纪商把所选委托拆分后发往各交易所的部分。',

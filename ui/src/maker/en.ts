@@ -32,7 +32,7 @@ export const en = {
     grid: 'What today’s positions would gain or lose in each scenario, without further hedging.',
     profit:
       'Each day’s result by its cause: market moves, passing time, the spread earned, and the costs of hedging and fees.',
-    parameters: 'How much and how widely the maker quotes, and when it hedges. A change takes effect at once.',
+    parameters: 'How much and how widely the maker quotes, and when it hedges.',
     log: 'Breaches, warnings and changed settings, newest first.',
   },
   flow: 'Orders that moved the surface',

@@ -14,7 +14,7 @@ export default {
     shown: '模拟交易者挂出 {lots} 手 {instrument} 卖单，却无意卖出。其他人的卖单合计 {others} 手。',
     traded: '它以 {price:price} 买入 {lots} 手，随即撤销 {orders} 笔卖单。',
     alert:
-      '监察系统对账户 {account} 发出警报，以 {orders} 笔委托为证据。请以合规人员身份打开案件 {case}。须两名合规人员同意，才会限制账户。',
+      '监察系统对账户 {account} 发出警报，以 {orders} 笔委托为证据。请以合规专员身份打开案件 {case}。须两名合规专员同意，才会限制账户。',
     stopped: '账户 {account} 已在案件 {case} 中受到处罚，交易所拒绝了它的委托。撤销该案件后它才能再次交易。',
   },
 };

@@ -41,6 +41,8 @@ public final class BrokerDemo implements DemoService {
             data = data
             http = "127.0.0.1:0"
             operator-secret = "%s"
+            # The exchange shares this machine, which may be slow.
+            policy { timeout = 10s, lost-after = 30s, stale-after = 15s }
             instruments.H100-PERPETUAL { units-per-lot = 1, tick = 0.001, margin = 0.50, volume-curve = [1], hedge-limit = 0 }
             venues.calx {
               type = calx, url = "%s", key = demo-broker, secret = "%s"

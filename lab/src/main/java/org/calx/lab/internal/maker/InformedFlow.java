@@ -14,6 +14,7 @@ import org.calx.lab.internal.tour.Progress;
 import org.calx.lab.internal.tour.Scene;
 import org.calx.model.Side;
 import org.calx.sdk.CalxClient;
+import org.calx.sdk.RejectedException;
 import org.calx.sdk.api.Instrument;
 import org.calx.sdk.api.Order;
 import org.calx.sdk.api.OrderResult;
@@ -60,8 +61,11 @@ final class InformedFlow implements Scene {
                 break;
             }
         }
+        if (fills == 0) {
+            throw new IllegalStateException("no order in " + option.instrumentName() + " has filled; try again");
+        }
         progress.step("requoted", quotes(option, now));
-        reportHedges(progress, side, hedges);
+        reportHedges(progress, option, side, hedges);
     }
 
     /** Waits for a desk that the maker has computed after it had time to react to all that happened so far. */
@@ -86,14 +90,19 @@ final class InformedFlow implements Scene {
         return option.baseCurrency() + "-" + LocalDate.ofInstant(expiry, ZoneOffset.UTC);
     }
 
-    /** Returns whether anything filled; the maker may have moved its quote meanwhile. */
+    /** Returns whether anything filled. The quote may have moved, or the option may be in a volatility auction. */
     private boolean take(Progress progress, Instrument option, Side side, JsonNode quote) {
         Map<String, Object> params = new HashMap<>();
         params.put("instrument_name", option.instrumentName());
         params.put("amount", quote.path("lots").asLong());
         params.put("price", price(option, quote));
         params.put("time_in_force", "immediate_or_cancel");
-        Order order = client.call(side == Side.BUY ? "private/buy" : "private/sell", params, OrderResult.class).order();
+        Order order;
+        try {
+            order = client.call(side == Side.BUY ? "private/buy" : "private/sell", params, OrderResult.class).order();
+        } catch (RejectedException _) {
+            return false;
+        }
         if (order.filledAmount() > 0) {
             progress.step(order.direction(), Map.of("lots", order.filledAmount(), "price", order.averagePrice()));
         }
@@ -113,7 +122,7 @@ final class InformedFlow implements Scene {
         return quote.path("price").decimalValue().setScale(option.tickSize().scale(), RoundingMode.HALF_EVEN);
     }
 
-    private static void reportHedges(Progress progress, Side side, List<JsonNode> hedges) {
+    private static void reportHedges(Progress progress, Instrument option, Side side, List<JsonNode> hedges) {
         if (hedges.isEmpty()) {
             progress.step("unhedged", Map.of());
             return;
@@ -121,6 +130,6 @@ final class InformedFlow implements Scene {
         long lots = hedges.stream().mapToLong(hedge -> Math.abs(hedge.path("lots").asLong())).sum();
         progress.step(
                 side == Side.BUY ? "hedge_bought" : "hedge_sold",
-                Map.of("lots", lots, "price", hedges.getFirst().path("price")));
+                Map.of("lots", lots, "price", price(option, hedges.getFirst())));
     }
 }

@@ -138,6 +138,23 @@ class DemoTourTest {
                 .isCloseTo((lostS - (usedS + lostS) / 1_000) * pricePerS, withinPercentage(1));
     }
 
+    @Test
+    void theBrokerSplitsALargeOrderAndTakesTheTicketsDefault() {
+        DemoDesks desks = new DemoDesks(url, api);
+        desks.checkSplit(play("split_order"));
+        desks.checkTicket();
+    }
+
+    @Test
+    void informedOrdersMoveTheMakerAndItHedges() {
+        new DemoDesks(url, api).checkInformedFlow(play("informed_flow"));
+    }
+
+    @Test
+    void theOfficerCanOpenASpoofersCase() {
+        new DemoDesks(url, api).checkSpoofing(play("spoofing"));
+    }
+
     /** Plays a scene to its end, and returns its run. The page must have a sentence for each of its steps. */
     private static JsonNode play(String scene) {
         Poll.slowlyUntil("the scene " + scene, () -> tour().findValuesAsString("scene").contains(scene));

@@ -36,6 +36,11 @@ final class RpcReconciliation {
     /** Deribit moves trades to its history after a day. */
     private static final long RECENT_MS = TimeUnit.HOURS.toMillis(23);
 
+    /** Ends a reconciliation that has overtaken an order. That is no fault: the next one finds the order. */
+    static final class OrderInFlightException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
+
     private final RpcQueries venue;
     private final Rates rates;
     private final RpcRows rows;
@@ -139,8 +144,7 @@ final class RpcReconciliation {
     /** A venue forgets closed orders sooner than trades, so an order that it does not know may still have traded. */
     private CompletableFuture<Void> addMissing(ChildOrder order) {
         if (nowNs - Math.max(order.sentNs(), connectedNs) < OrderNames.IN_FLIGHT_NS) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("order " + names.of(order.id()) + " may still arrive"));
+            return CompletableFuture.failedFuture(new OrderInFlightException());
         }
         long fromMs = TimeUnit.NANOSECONDS.toMillis(order.sentNs()) - CLOCK_SKEW_MS;
         boolean isOld = !isCalx && TimeUnit.NANOSECONDS.toMillis(nowNs) - fromMs > RECENT_MS;

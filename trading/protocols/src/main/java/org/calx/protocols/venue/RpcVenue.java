@@ -310,7 +310,7 @@ final class RpcVenue implements VenuePort, ClientAccounts, RpcAdapter.Listener, 
                             isReconciled = true;
                             reconciliation.marginCall().ifPresent(text -> listener.onBreak("margin call", text));
                             listener.onReconciled(requestId, state);
-                        } else {
+                        } else if (!(error.getCause() instanceof RpcReconciliation.OrderInFlightException)) {
                             notices.add(
                                     "reconcile",
                                     "cannot reconcile yet: "
