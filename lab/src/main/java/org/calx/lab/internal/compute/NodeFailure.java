@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.calx.grid.api.Billing.Bill;
 import org.calx.grid.api.Renting.Demand;
@@ -30,12 +31,14 @@ import tools.jackson.databind.JsonNode;
  * workload is hit.
  */
 public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) implements Scene {
+    private static final long MAX_CLOCK_STEP_S = 10;
     private static final Demand DEMAND = Demand.of(Site.H100, Site.GPUS_PER_NODE, new BigDecimal("0.25"), Tier.GUARANTEED);
 
     @Override
     public void play(Progress progress) throws InterruptedException {
         // On the fast clock the lease would be over before its job has started.
         progress.holdMarketOpen();
+        awaitSlowClock(progress);
         LeaseView lease = progress.awaitValue("renting", this::rent);
         long jobId = submit(lease);
         progress.await("starting", () -> runsAttempt(jobId, 1));
@@ -62,6 +65,20 @@ public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) 
         progress.await("repairing", () -> view(provider, node).state() == NodeState.HEALTHY);
         BigDecimal risk = BigDecimal.valueOf(view(provider, node).failureRiskPercent()).movePointLeft(2);
         progress.step("repaired", Map.of("node", node, "risk", risk));
+    }
+
+    /** The compute market learns of the clock's new pace later than the exchange does. */
+    private void awaitSlowClock(Progress progress) throws InterruptedException {
+        AtomicLong lastS = new AtomicLong();
+        progress.await("renting", () -> {
+            try {
+                long nowS = buyer.info().nowS();
+                long stepS = nowS - lastS.getAndSet(nowS);
+                return stepS > 0 && stepS <= MAX_CLOCK_STEP_S;
+            } catch (RpcException _) {
+                return false;
+            }
+        });
     }
 
     private Optional<LeaseView> rent() {
