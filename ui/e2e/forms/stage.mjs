@@ -18,6 +18,21 @@ export async function eventually(attempt) {
 
 export const unique = (prefix) => `${prefix}-${randomUUID().slice(0, 4)}`;
 
+/** Calls a venue's API once with a key, and throws if it is rejected. */
+export async function callAs(url, key, method, params = {}) {
+  const answer = await fetch(`${url}/api/v2/${method}`, {
+    method: 'POST',
+    headers: {
+      authorization: `Basic ${btoa(`${key.client_id}:${key.client_secret}`)}`,
+      'content-type': 'application/json',
+    },
+    body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
+  });
+  const { result, error } = await answer.json();
+  if (error) throw new Error(`${method}: ${JSON.stringify(error)}`);
+  return result;
+}
+
 /** What happens outside the browser: the operator's commands, other customers' calls, mail and machines. */
 export async function openStage(stageUrl) {
   const ask = async (...words) => {
@@ -32,19 +47,7 @@ export async function openStage(stageUrl) {
     id,
     ...JSON.parse(await operate(`key create --json --account ${id} --scopes ${scopes}`)),
   });
-  const callOnce = async (key, method, params = {}) => {
-    const answer = await fetch(`${url}/api/v2/${method}`, {
-      method: 'POST',
-      headers: {
-        authorization: `Basic ${btoa(`${key.client_id}:${key.client_secret}`)}`,
-        'content-type': 'application/json',
-      },
-      body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
-    });
-    const { result, error } = await answer.json();
-    if (error) throw new Error(`${method}: ${JSON.stringify(error)}`);
-    return result;
-  };
+  const callOnce = (key, method, params) => callAs(url, key, method, params);
   const call = (key, method, params) => eventually(() => callOnce(key, method, params));
   /** A funded account's key with every scope. */
   const customer = async (prefix) => {
