@@ -8,7 +8,7 @@ import { mkdirSync } from 'node:fs';
 import { openBrowser } from './browser.mjs';
 import { createUser } from './forms/user.mjs';
 import { recordCalls } from './tour/calls.mjs';
-import { holdMarketOpen } from './tour/clock.mjs';
+import { connectDemo } from './tour/demo.mjs';
 import { FORMS } from './tour/forms.mjs';
 import { cards, roles } from './tour/screens.mjs';
 
@@ -20,24 +20,40 @@ if (!link?.includes('/#key=')) {
 if (shots) mkdirSync(shots, { recursive: true });
 
 const [url, key] = link.split('/#key=');
+const demo = connectDemo(url, key);
+await demo.untilSettled();
+await demo.holdMarketOpen();
 const context = await openBrowser({ door: '' });
 const page = await context.newPage();
 const user = createUser(page, url, {});
 await recordCalls(page);
-const releaseClock = await holdMarketOpen(url, key);
-try {
+
+async function arrival() {
   await page.goto(link);
   await page.waitForURL(/#tour$/);
   await page.getByTestId('role').waitFor();
-  for (const story of [...FORMS, cards, roles]) {
-    await story(user, shots);
-    console.log(`played ${story.name}`);
+}
+
+/** Gives the pictures of the broker and of supervision something to show. */
+async function scenes() {
+  for (const scene of ['spoofing', 'split_order']) await demo.play(scene);
+  await demo.holdMarketOpen();
+}
+
+try {
+  for (const story of [...(shots ? [scenes] : []), arrival, ...FORMS, cards, roles]) {
+    const known = user.faults.length;
+    try {
+      await story(user, shots);
+      console.log(`played ${story.name}`);
+    } catch (error) {
+      const shown = await page.locator('main, [role=dialog]').allInnerTexts();
+      user.faults.push(`${story.name} at ${page.url()}: ${error.stack}\n${shown.join(' ').replaceAll(/\s+/g, ' ')}`);
+    }
+    user.faults.slice(known).forEach((fault) => console.error(`FAIL  ${fault}`));
   }
-} catch (error) {
-  user.faults.push(`at ${page.url()}: ${error.stack}\n${await page.locator('body').innerText()}`);
 } finally {
   await context.close();
-  await releaseClock();
+  await demo.releaseClock();
 }
-user.faults.forEach((fault) => console.error(`FAIL  ${fault}`));
 process.exit(user.faults.length === 0 ? 0 : 1);

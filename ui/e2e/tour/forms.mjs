@@ -31,6 +31,12 @@ async function hedge({ page, go }) {
   });
 }
 
+async function payoff(user) {
+  await user.go('payoffs');
+  await user.send(/^Buy at/);
+  await user.see('Lots filled');
+}
+
 async function fund(user) {
   await user.go('finance/funds');
   await user.ask('Invest');
@@ -60,4 +66,4 @@ async function brokerOrder(user) {
   await user.panel('Orders').locator('[data-word=buy]').first().waitFor();
 }
 
-export const FORMS = [hedge, future, option, fund, instance, lease, leaseBid, brokerOrder];
+export const FORMS = [hedge, future, option, payoff, fund, instance, lease, leaseBid, brokerOrder];

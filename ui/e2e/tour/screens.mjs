@@ -80,7 +80,7 @@ async function check({ page, faults }, name, screen, shots) {
 export async function cards(user, shots) {
   const { page } = user;
   await page.getByTestId('door-tour').click();
-  await check(user, 'tour', { section: 'tour', shows: '[data-part]' }, shots);
+  await check(user, 'tour', { section: 'tour', shows: '[data-scene]:enabled' }, shots);
   const listed = await page.locator('[data-part]').evaluateAll((all) => all.map(({ dataset }) => dataset.part));
   assert.deepEqual(listed.toSorted(), Object.keys(PARTS).toSorted());
   for (const [part, screen] of Object.entries(PARTS)) {

@@ -10,7 +10,7 @@ function show(pace: DemoPace | null, status = 'signedIn') {
   const setPace = vi.fn(() => Promise.resolve());
   const exchange = {
     venue: { store: createStore(() => ({ pace })), setPace },
-    session: { store: createStore(() => ({ status })) },
+    session: { store: createStore(() => ({ status, scopes: ['trade'] })) },
   } as unknown as Exchange;
   render(
     <ExchangeContext value={exchange}>

@@ -7,6 +7,7 @@ import { useOpening } from '../../src/screens/shared/useOpening';
 import { ExchangeContext } from '../../src/services/context';
 import type { Exchange } from '../../src/services/exchange';
 import { RpcError, TIMED_OUT } from '../../src/services/rpc/RpcError';
+import { untilQuoted } from '../../src/services/venue/opening';
 
 afterEach(() => notices.setState({ list: [] }));
 
@@ -75,4 +76,11 @@ it('an order that the close overtakes waits, but one with an unknown result is n
   form.send.mockRejectedValueOnce(lost);
   await form.click();
   expect(form.outcomes).toEqual(['placed', lost]);
+});
+
+it('a market order to buy waits for the first ask after the opening', async () => {
+  const call = vi.fn().mockResolvedValueOnce({ best_bid_price: 3.4 }).mockResolvedValue({ best_ask_price: 3.5 });
+  const target = { product: 'H100', takes: { name: 'H100-31DEC26', side: 'buy' } } as const;
+  expect(await untilQuoted({ call, subscribe: vi.fn() }, target, new AbortController().signal)).toBe(true);
+  expect(call).toHaveBeenCalledTimes(2);
 });

@@ -8,6 +8,7 @@ import button from '../shared/button.module.css';
 import { notify } from '../notices/noticesStore';
 import { useOpening } from '../shared/useOpening';
 import { ConfirmDialog } from '../ticket/ConfirmDialog';
+import { targetOf } from '../ticket/readTicket';
 import { useAct } from './useAct';
 
 /** Ends a position at the market, after it was asked about. */
@@ -54,7 +55,7 @@ export function ClosePosition({ position }: { position: Position }) {
           note={t('blotter.closeNote')}
           onAnswer={(yes) => {
             setAsking(null);
-            if (yes) act(whenOpen(asking.instrument, () => close(asking)));
+            if (yes) act(whenOpen(targetOf(asking), () => close(asking)));
           }}
         />
       )}

@@ -4,6 +4,7 @@ import { useFormat } from '../../format/useFormat';
 import { useQuantity } from '../../format/useQuantity';
 import type { Level } from '../../services/book/Book';
 import type { Instrument } from '../../services/instruments/Instrument';
+import { useAwaitsOpening } from '../shared/useOpening';
 import css from './book.module.css';
 import { DepthBars } from './DepthBars';
 import { LadderRow } from './LadderRow';
@@ -24,6 +25,7 @@ export function LadderSide({ side, levels, deepest, instrument, own }: LadderSid
   const { t } = useTranslation();
   const format = useFormat();
   const quantity = useQuantity(instrument);
+  const awaitsOpening = useAwaitsOpening(instrument);
   const words = useMemo(
     () => ({ side: t(side === 'bid' ? 'book.bid' : 'book.ask'), use: t('book.use'), own: t('book.ownOrder') }),
     [t, side],
@@ -50,7 +52,7 @@ export function LadderSide({ side, levels, deepest, instrument, own }: LadderSid
           words={words}
         />
       ))}
-      {levels.length === 0 && <p className={css.none}>{t('book.empty')}</p>}
+      {levels.length === 0 && <p className={css.none}>{t(awaitsOpening ? 'ticket.opening.waiting' : 'book.empty')}</p>}
     </div>
   );
 }

@@ -57,6 +57,7 @@ function buildArea(chart: IChartApi, instrument: Instrument) {
   const area = chart.addSeries(AreaSeries, {
     lineColor: accent,
     lineWidth: 2,
+    priceLineVisible: false,
     topColor: withAlpha(accent, 50),
     bottomColor: withAlpha(accent, 0),
     priceFormat: { type: 'price', precision: instrument.priceDecimals, minMove: instrument.tickSize },

@@ -16,8 +16,8 @@ export function DemoClock() {
   const act = useAct();
   const { venue, session } = useExchange();
   const pace = useStore(venue.store, (state) => state.pace);
-  const signedIn = useStore(session.store, ({ status }) => status === 'signedIn');
-  if (!pace || !signedIn) return null;
+  const maySteer = useStore(session.store, ({ status, scopes }) => status === 'signedIn' && scopes.includes('trade'));
+  if (!pace || !maySteer) return null;
   const { dayMs, paused, skipping } = pace;
   const choices = DAYS_MS.includes(dayMs) ? DAYS_MS : [...DAYS_MS, dayMs].sort((a, b) => a - b);
   return (

@@ -10,7 +10,7 @@ export interface DemoRoleChoice {
   role: DemoRole | null;
   /**
    * Signs in with a role's keys and opens a screen. A visitor who cannot get the keys only opens the screen. Rejects if the
-   * demo fails to list its roles.
+   * demo fails to list its roles. Other keys reload the page, and the promise then never settles.
    *
    * @param address such as `#risk/fund`; by default the role's own screen
    */
@@ -39,6 +39,7 @@ export function useDemoRole(): DemoRoleChoice {
     storeKey({ clientId: next.client_id, secret: next.client_secret });
     window.history.pushState(null, '', address);
     window.location.reload();
+    await new Promise(() => {});
   };
 
   return { role, switchTo };

@@ -1,9 +1,10 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import { useIsDemo } from '../../sections/useVisitor';
 import { useExchange } from '../../services/context';
 import { asRpcError } from '../../services/rpc/RpcError';
-import { isBeforeOpening, untilOpening, type OrderTarget } from '../../services/venue/opening';
+import { isBeforeOpening, untilOpening, untilQuoted, type OrderTarget } from '../../services/venue/opening';
 import { dismiss, notify, notifyPending } from '../notices/noticesStore';
 
 export interface Opening {
@@ -17,6 +18,12 @@ export interface Opening {
   whenOpen: <T>(target: OrderTarget, send: () => Promise<T>) => Promise<T | null>;
   isWaiting: boolean;
   cancel: () => void;
+}
+
+/** Whether `useOpening` would hold such an order back now. */
+export function useAwaitsOpening(target: OrderTarget): boolean {
+  const isDemo = useIsDemo();
+  return useStore(useExchange().venue.store, (state) => isDemo && isBeforeOpening(state, target));
 }
 
 /**
@@ -41,7 +48,8 @@ export function useOpening(): Opening {
     const text = t(pace?.paused ? 'ticket.opening.paused' : 'ticket.opening.waits');
     const noticeId = notifyPending(text, () => attempt.abort());
     setWaiting(true);
-    const hasOpened = await untilOpening(venue.store, target, attempt.signal);
+    const hasOpened =
+      (await untilOpening(venue.store, target, attempt.signal)) && (await untilQuoted(api, target, attempt.signal));
     dismiss(noticeId);
     if (latest.current === attempt) setWaiting(false);
     if (!hasOpened) notify(t('ticket.opening.notSent'), 'warn');

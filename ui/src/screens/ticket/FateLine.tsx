@@ -1,12 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useFormat } from '../../format/useFormat';
-import { useIsDemo } from '../../sections/useVisitor';
 import type { NewOrder } from '../../services/account/tradingService';
 import { useExchange } from '../../services/context';
 import { toTicks } from '../../services/instruments/ticks';
-import { isBeforeOpening } from '../../services/venue/opening';
 import { forMarket } from '../../services/venue/venueService';
+import { useAwaitsOpening } from '../shared/useOpening';
 import css from './fate.module.css';
 import { fateOf } from './fate';
 import { targetOf } from './readTicket';
@@ -24,8 +23,7 @@ export function FateLine({ order }: { order: NewOrder }) {
   const atLimit = useStore(tickers.store, ({ byName }) => byName[instrument.name]?.atLimit);
   const indicative = useStore(tickers.store, ({ byName }) => byName[instrument.name]?.indicative ?? null);
   const auctionTicks = indicative === null ? null : toTicks(indicative, instrument.tickSize);
-  const isDemo = useIsDemo();
-  const awaitsOpening = useStore(venue.store, (state) => isDemo && isBeforeOpening(state, targetOf(order)));
+  const awaitsOpening = useAwaitsOpening(targetOf(order));
   const fate = fateOf(order, useForecast(order), { phase, atLimit, auctionTicks, awaitsOpening });
   if (!fate) return null;
   const price = (ticks = 0) =>

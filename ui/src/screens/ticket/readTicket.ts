@@ -79,7 +79,8 @@ export const notionalOf = (lots: number, price: number, instrument: Instrument):
   lots * price * instrument.contractSize;
 
 /** Where an order goes, and whether an auction accepts it. */
-export const targetOf = (order: NewOrder): OrderTarget => ({
-  product: order.instrument.product,
-  joinsAuction: order.priceTicks !== null && mayRest(order),
-});
+export function targetOf(order: NewOrder): OrderTarget {
+  const { product, name } = order.instrument;
+  const canRest = order.priceTicks !== null && mayRest(order);
+  return canRest ? { product, joinsAuction: true } : { product, takes: { name, side: order.side } };
+}

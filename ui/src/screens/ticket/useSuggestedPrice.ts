@@ -4,7 +4,8 @@ import type { Side } from '../../services/account/records';
 import type { BookView } from '../../services/book/Book';
 import { useExchange } from '../../services/context';
 import type { Instrument } from '../../services/instruments/Instrument';
-import { priceText } from '../../services/instruments/ticks';
+import { priceText, toTicks } from '../../services/instruments/ticks';
+import { useAwaitsOpening } from '../shared/useOpening';
 import { ticket } from './ticketStore';
 
 /** The best price of the order's own side, where it waits; next to the other side where nobody waits there. */
@@ -15,10 +16,14 @@ export function suggestTicks(side: Side, { bids, asks }: Pick<BookView, 'bids' |
 
 /** Puts a price into the ticket that trades nothing by surprise, and keeps it there until a person gives another. */
 export function useSuggestedPrice(instrument: Instrument | null): void {
-  const { book } = useExchange();
+  const { book, tickers } = useExchange();
   const { side, priceIsSuggested } = useStore(ticket);
-  const ticks = useStore(book.store, ({ view }) => suggestTicks(side, view));
   const name = instrument?.name;
+  const bookTicks = useStore(book.store, ({ view }) => suggestTicks(side, view));
+  // A demo's books are empty during the close, when the ticket still takes orders.
+  const usesMark = useAwaitsOpening({ product: instrument?.product ?? '' });
+  const mark = useStore(tickers.store, ({ byName }) => (usesMark ? byName[name ?? '']?.mark : null));
+  const ticks = bookTicks ?? (instrument && mark ? toTicks(mark, instrument.tickSize) : null);
   useEffect(
     () =>
       ticket.setState({ price: '', priceIsSuggested: true, trigger: '', linkedOrderId: null, profit: '', loss: '' }),

@@ -1,5 +1,6 @@
 import { Empty, Loaded, Page, Tiles, usePolled } from '../../kit';
 import { useFormat } from '../../format/useFormat';
+import { compareProducts } from '../../services/instruments/Instrument';
 import { PagesBelow } from '../PagesBelow';
 import { useTranslated } from '../section';
 import { useRoute } from '../useRoute';
@@ -30,7 +31,7 @@ function Indices({ product }: { product?: string }) {
   const texts = useTranslated(TEXTS);
   const format = useFormat();
   const answer = usePolled<Index[]>('public/analytics.get_indices', {}, SLOW_MS);
-  const indices = answer.value ?? [];
+  const indices = answer.value?.toSorted(compareProducts) ?? [];
   const shown = indices.find((each) => each.product === product) ?? indices.find(({ last }) => last) ?? indices[0];
   if (!shown) return <Loaded answer={answer}>{() => <Empty>{texts.noIndices}</Empty>}</Loaded>;
   return (

@@ -1,8 +1,9 @@
 import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
 import { useFormat } from '../../format/useFormat';
 import { Facts, Form, Panel, Segmented, usePolled } from '../../kit';
 import { askForKey } from '../../screens/header/loginStore';
-import { useOpening } from '../../screens/shared/useOpening';
+import { useAwaitsOpening, useOpening } from '../../screens/shared/useOpening';
 import { useExchange } from '../../services/context';
 import { useTranslated } from '../section';
 import { useVisitor } from '../useVisitor';
@@ -17,10 +18,12 @@ export interface Ticker {
 
 /** Trades at the price on the button or better, and leaves no order resting. */
 export function PayoffTicket({ name, ticker }: { name: string; ticker?: Ticker }) {
+  const { t } = useTranslation();
   const { api } = useExchange();
   const texts = useTranslated(TEXTS);
   const format = useFormat();
   const { whenOpen } = useOpening();
+  const awaitsOpening = useAwaitsOpening({ product: name });
   const canTrade = useVisitor().roles.includes('trade');
   const position = usePolled<{ size: number }>('private/get_position', canTrade ? { instrument_name: name } : null);
   const [side, setSide] = useState<'buy' | 'sell'>('buy');
@@ -33,7 +36,7 @@ export function PayoffTicket({ name, ticker }: { name: string; ticker?: Ticker }
     else {
       const order = { instrument_name: name, amount: Number(lots), price, time_in_force: 'immediate_or_cancel' };
       const place = () => api.call<{ order: { filled_amount: number } }>(`private/${side}`, order);
-      const placed = await whenOpen({ product: name }, place);
+      const placed = await whenOpen({ product: name, takes: { name, side } }, place);
       setFilled(placed?.order.filled_amount);
     }
     return false;
@@ -59,6 +62,7 @@ export function PayoffTicket({ name, ticker }: { name: string; ticker?: Ticker }
             [texts.position, position.value?.size],
           ]}
         />
+        {awaitsOpening && !price && <output>{t('ticket.opening.waiting')}</output>}
         {filled !== undefined && <output>{`${texts.filled} ${filled}`}</output>}
       </Form>
     </Panel>

@@ -34,7 +34,7 @@ function Backtest({ report }: Props) {
     days: (row) => row.backtest_days,
     exceptions: (row) => row.exceptions,
     coverage: (row) => (row.backtest_days > 0 ? percent(row.coverage) : '–'),
-    zone: (row) => <Flag text={row.zone} isBad={row.zone !== 'green'} />,
+    zone: (row) => (row.backtest_days > 0 ? <Flag text={row.zone} isBad={row.zone !== 'green'} /> : '–'),
   };
   return <Products title="backtest" report={report} cells={cells} />;
 }

@@ -116,14 +116,17 @@ const rank = (product: string) => {
   return at < 0 ? PRODUCT_ORDER.length : at;
 };
 
+/** Known products first in a fixed order, then by name. */
+export const compareProducts = (a: { product: string }, b: { product: string }): number =>
+  rank(a.product) - rank(b.product) || a.product.localeCompare(b.product);
+
 /** Whether it is a quarter or a year, which ends before it begins and so is no point of the curve at its last day. */
 export const isStrip = ({ contract }: Instrument): boolean => /^[QY]\d/.test(contract);
 
 /** Known products first in a fixed order, then by name; within a product by expiry, quarters and years after the rest. */
 export function compareInstruments(a: Instrument, b: Instrument): number {
   return (
-    rank(a.product) - rank(b.product) ||
-    a.product.localeCompare(b.product) ||
+    compareProducts(a, b) ||
     Number(isStrip(a)) - Number(isStrip(b)) ||
     (a.expirationMs ?? 0) - (b.expirationMs ?? 0) ||
     a.name.localeCompare(b.name)
