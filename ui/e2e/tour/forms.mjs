@@ -56,14 +56,15 @@ async function lease(user) {
 
 async function leaseBid(user) {
   await user.go('machines/book');
-  await user.send(/^(Bid, and hold|Place bid)/);
-  await user.row('H100', user.panel('Your orders')).waitFor();
+  // A bid's price is the customer's own, and has no default.
+  await user.send(/^(Bid, and hold|Place bid)/, { 'Price each, per hour (USD)': '1.40' });
+  await user.row('1.40', user.panel('Your orders')).waitFor();
 }
 
 async function brokerOrder(user) {
   await user.go('broker');
   await user.button('Buy').click();
-  await user.panel('Orders').locator('[data-word=buy]').first().waitFor();
+  await user.panel('Orders').getByText(/web-/).first().waitFor();
 }
 
 export const FORMS = [hedge, future, option, payoff, fund, instance, lease, leaseBid, brokerOrder];

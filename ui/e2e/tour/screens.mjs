@@ -12,7 +12,7 @@ const PARTS = {
   index: { section: 'markets', shows: 'svg path' },
   futures: { section: 'trade', shows: '[data-testid=chart] canvas' },
   options: { section: 'options', shows: '[data-testid=chain] [data-quoted=true]' },
-  renting: { section: 'machines', shows: 'tbody tr', hasPicture: false },
+  renting: { section: 'machines', shows: 'a[href="#machines/now"]', hasPicture: false },
   finance: { section: 'finance', shows: 'svg path' },
   maker: { section: 'maker', shows: 'tbody tr' },
   broker: { section: 'broker', shows: 'tbody tr' },
@@ -70,6 +70,8 @@ async function check({ page, faults }, name, screen, shots) {
     faults.push(...found.map((fault) => `${name} in ${language} at ${size.width} px: ${fault}`));
     if (shots && size === desktop && screen.hasPicture !== false) {
       await untilShown(page, screen);
+      // A detail may load only once its list has.
+      await untilAnswered(page);
       await takePicture(page, join(shots, `${name}-${language}.webp`));
     }
   }

@@ -6,7 +6,7 @@ import { currentRole, demoRoles, loadDemoRoles, ROLE_SCREENS, type DemoRole } fr
 export type { DemoRole };
 
 export interface DemoRoleChoice {
-  /** Null for a visitor who is signed out, or whose key belongs to no role. */
+  /** Null for a visitor who is signed out, or whose key has no role and may not trade. */
   role: DemoRole | null;
   /**
    * Signs in with a role's keys and opens a screen. A visitor who cannot get the keys only opens the screen. Rejects if the
@@ -24,7 +24,8 @@ export function useDemoRole(): DemoRoleChoice {
   const exchange = useExchange();
   const { session } = exchange;
   const clientId = useStore(session.store, (state) => state.clientId);
-  const role = useStore(demoRoles, (roles) => currentRole(roles, clientId)?.role ?? null);
+  const mayTrade = useStore(session.store, ({ scopes }) => scopes.includes('trade'));
+  const role = useStore(demoRoles, (roles) => currentRole(roles, clientId)?.role ?? (mayTrade ? 'trader' : null));
 
   const switchTo = async (wanted: DemoRole, address: string = ROLE_SCREENS[wanted]) => {
     if (!keysOf(wanted)) await loadDemoRoles(exchange);

@@ -14,14 +14,18 @@ import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Running;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.calx.testkit.process.Poll;
 import tools.jackson.databind.JsonNode;
 
 /** A visitor's first minutes on the plain demo. All methods share one demo, as a visitor's clicks do. */
 @Tag("system")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DemoTourTest {
     private static final BigDecimal LOT_HOURS = BigDecimal.valueOf(730);
 
@@ -53,6 +57,13 @@ class DemoTourTest {
             assertThat(ending.exitCode()).as("%s", ending.errors()).isZero();
             assertThat(ending.errors()).allMatch(line -> line.contains("the reference prices start over"));
         }
+    }
+
+    /** Runs first, as a newcomer arrives, and with the second key, so that the other tests find an unused account. */
+    @Test
+    @Order(1)
+    void theBrowserReachesEveryPartAndRoleAndSendsTheForms() throws InterruptedException {
+        BrowserTour.play(url, demo.awaitLine("key "));
     }
 
     @Test
