@@ -14,7 +14,11 @@ export function InstancePage({ name, currency }: { name: string; currency: strin
   const { t, i, l } = useGrid();
   const answer = usePolled<Instance>('private/grid.get_instance', { name });
   return (
-    <Page title={name} lead={answer.value?.simulated ? i.aboutSimulated : undefined} back={{ href: '#machines', text: t.yourMachines }}>
+    <Page
+      title={name}
+      lead={answer.value?.simulated ? i.aboutSimulated : undefined}
+      back={{ href: '#machines', text: t.yourMachines }}
+    >
       {/* A failed query must not end the shell. */}
       <TerminalPanel leaseId={answer.value?.state === 'running' ? answer.value.lease_id : undefined} />
       <Loaded answer={answer}>

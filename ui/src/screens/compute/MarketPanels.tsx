@@ -31,7 +31,7 @@ export function OffersPanel({ offers, currency }: { offers: Answer<Offer[]>; cur
       columns={[
         { key: 'model', head: t.model, start: true, cell: ({ model }) => model },
         { key: 'provider', head: t.provider, start: true, cell: provider },
-        { key: 'region', head: t.region, start: true, cell: ({ region }) => regionCell(region) },
+        { key: 'region', head: t.region, start: true, spare: true, cell: ({ region }) => regionCell(region) },
         { key: 'grade', head: t.grade, start: true, spare: true, cell: ({ grade }) => grade.toUpperCase() },
         { key: 'platform', head: needs.platform, start: true, spare: true, cell: platform },
         { key: 'free', head: t.free, cell: ({ available }) => whole(available) },

@@ -44,15 +44,19 @@ const termsOf = (typed: Record<keyof typeof LOAN_FIELDS, string>) => ({
 export function Loans() {
   const { t, money, percent, ask, send } = useFinance();
   const me = useMe();
+  const hasTitles = !!usePolled<Title[]>('private/finance.get_titles').value?.length;
   return (
     <Listing
       title="allLoans"
       empty="noLoans"
       answer={usePolled<Loan[]>('private/finance.get_loans')}
       rowKey={byId}
-      actions={ask('borrow', LOAN_FIELDS, (typed) => send('request_loan', { terms: termsOf(typed) }), {
-        primary: true,
-      })}
+      actions={
+        hasTitles &&
+        ask('borrow', LOAN_FIELDS, (typed) => send('request_loan', { terms: termsOf(typed) }), {
+          primary: true,
+        })
+      }
       columns={{
         loan: ({ id }) => <a href={`#finance/loans/${id}`}>{`${t.loan} ${id}`}</a>,
         state: (loan) => <State of={loan.state} />,

@@ -169,8 +169,8 @@ final class DemoConf {
                   days.enabled = %b
 
                   gateway {
-                    notice = "Demo market with play money. Nothing here can be paid out. Fixings older than the price data are simulated."
-                    notice-zh = "演示市场，使用虚拟资金，不能提现。早于价格数据的定盘价为模拟值。"
+                    notice = "Demo market with play money. Nothing here can be paid out. The index's firm offers, and fixings older than its data, are simulated."
+                    notice-zh = "演示市场，使用虚拟资金，不能提现。指数的确定报价及早于价格数据的定盘价为模拟值。"
                     attributions = %s
                     history = %s
                 %s  }

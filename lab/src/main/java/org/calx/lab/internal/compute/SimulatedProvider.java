@@ -30,6 +30,9 @@ import org.calx.service.method.NoParams;
 public final class SimulatedProvider implements AutoCloseable {
     static final String NO_SHELL = "this machine is simulated, so it has no shell";
 
+    /** A price that changed with each of the demo's short days would void the quote that a visitor is reading. */
+    private static final BigDecimal MAX_DRIFT = new BigDecimal("0.02");
+
     private static final List<String> FEATURES = List.of(
             Drawing.FEATURE,
             Syncing.IMAGE,
@@ -81,11 +84,15 @@ public final class SimulatedProvider implements AutoCloseable {
         }
         for (String model : site.models()) {
             Price price = site.price(model, indexByModel.get(model));
-            if (!price.equals(prices.get(model))) {
+            if (!prices.containsKey(model) || hasMoved(prices.get(model).price(), price.price())) {
                 new AgentClient(rpc).setPrice(new SetPrice(secret, price));
                 prices.put(model, price);
             }
         }
+    }
+
+    private static boolean hasMoved(BigDecimal before, BigDecimal now) {
+        return now.subtract(before).abs().compareTo(now.multiply(MAX_DRIFT)) > 0;
     }
 
     private SimulatedCluster join(Map<String, BigDecimal> indexByModel) {

@@ -51,14 +51,14 @@ record DemoRenting(String url, String key, Api api) {
         }
     }
 
-    /** The manual gives the cheapest provider 97 % of the index, and prices are whole cents. */
+    /** The manual gives the cheapest provider 97 % of the index, which it follows within 2 %. Prices are whole cents. */
     void pricesFollowTheIndex() {
         awaitOffers();
         Poll.slowlyUntil("a price at 97 % of the index", () -> {
             JsonNode index = api.result("public/get_index_price?index_name=H100");
             double latest = index.path("indicative_index_price").asDouble(index.get("index_price").asDouble());
             double price = api.result("public/grid.get_quote?model=H100&gpus=1&hours=1").get("price").asDouble();
-            return Math.abs(price - 0.97 * latest) <= 0.01;
+            return Math.abs(price - 0.97 * latest) <= 0.02 * latest + 0.01;
         });
         Poll.slowlyUntil(
                 "an index of firm offers",
