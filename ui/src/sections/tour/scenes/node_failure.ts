@@ -4,6 +4,7 @@ export default {
     starting: 'Its job is starting…',
     running:
       'A simulated job runs on node {node} at {provider}: {gpus} guaranteed GPUs at {price:price} each per hour.',
+    working: 'The provider meters the job’s first seconds…',
     detecting: 'A GPU of the node fails…',
     detected: 'The provider’s agent reports node {node} as failed. The venue stops billing and selling it.',
     restarting: 'The venue looks for another node…',
@@ -18,6 +19,7 @@ export default {
     renting: '模拟买方正在租用节点…',
     starting: '作业正在启动…',
     running: '模拟作业在 {provider} 的节点 {node} 上运行：{gpus} 张保障型 GPU，每张每小时 {price:price}。',
+    working: '供应商正在计量作业最初几秒的用量…',
     detecting: '节点的一张 GPU 发生故障…',
     detected: '供应商的代理程序报告节点 {node} 故障。交易所停止对该节点计费，也不再出租。',
     restarting: '交易所正在寻找其他节点…',

@@ -32,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  */
 public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) implements Scene {
     private static final long MAX_CLOCK_STEP_S = 10;
+    private static final long WORK_BEFORE_FAILURE_S = 5;
     private static final Demand DEMAND = Demand.of(Site.H100, Site.GPUS_PER_NODE, new BigDecimal("0.25"), Tier.GUARANTEED);
 
     @Override
@@ -46,6 +47,7 @@ public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) 
         progress.step(
                 "running",
                 Map.of("gpus", lease.gpus(), "provider", lease.provider(), "node", node, "price", lease.price()));
+        progress.await("working", () -> buyer.lease(lease.leaseId()).usedS() >= lease.gpus() * WORK_BEFORE_FAILURE_S);
 
         SimulatedProvider provider = providers.stream()
                 .filter(each -> each.name().equals(lease.provider()))
