@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.calx.grid.api.Billing.Bill;
 import org.calx.grid.api.Renting.Demand;
@@ -31,15 +30,15 @@ import tools.jackson.databind.JsonNode;
  * workload is hit.
  */
 public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) implements Scene {
-    private static final long MAX_CLOCK_STEP_S = 10;
     private static final long WORK_BEFORE_FAILURE_S = 5;
-    private static final Demand DEMAND = Demand.of(Site.H100, Site.GPUS_PER_NODE, new BigDecimal("0.25"), Tier.GUARANTEED);
+
+    /** Far longer than the scene, because the clock runs fast through any auction that begins meanwhile. */
+    private static final Demand DEMAND = Demand.of(Site.H100, Site.GPUS_PER_NODE, BigDecimal.valueOf(72), Tier.GUARANTEED);
 
     @Override
     public void play(Progress progress) throws InterruptedException {
-        // On the fast clock the lease would be over before its job has started.
+        // On the fast clock the seconds of a restart would count as hours.
         progress.holdMarketOpen();
-        awaitSlowClock(progress);
         LeaseView lease = progress.awaitValue("renting", this::rent);
         long jobId = submit(lease);
         progress.await("starting", () -> runsAttempt(jobId, 1));
@@ -67,20 +66,6 @@ public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) 
         progress.await("repairing", () -> view(provider, node).state() == NodeState.HEALTHY);
         BigDecimal risk = BigDecimal.valueOf(view(provider, node).failureRiskPercent()).movePointLeft(2);
         progress.step("repaired", Map.of("node", node, "risk", risk));
-    }
-
-    /** The compute market learns of the clock's new pace later than the exchange does. */
-    private void awaitSlowClock(Progress progress) throws InterruptedException {
-        AtomicLong lastS = new AtomicLong();
-        progress.await("renting", () -> {
-            try {
-                long nowS = buyer.info().nowS();
-                long stepS = nowS - lastS.getAndSet(nowS);
-                return stepS > 0 && stepS <= MAX_CLOCK_STEP_S;
-            } catch (RpcException _) {
-                return false;
-            }
-        });
     }
 
     private Optional<LeaseView> rent() {
@@ -122,6 +107,7 @@ public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) 
         long lostGpuS = lease.gpus() * (lease.endS() - lease.startS()) - lease.usedS();
         progress.step("billed", Map.of("used", lease.usedS(), "lost", lostGpuS, "rent", sum(rows, "Usage")));
         progress.step("credited", Map.of("credit", sum(rows, "Credit").negate(), "price", lease.price()));
+        progress.step("released", Map.of("fee", sum(rows, "Adjustment")));
     }
 
     private static BigDecimal sum(List<Map<String, String>> rows, String category) {
