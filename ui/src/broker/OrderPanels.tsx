@@ -2,7 +2,7 @@ import { useState } from 'react';
 import buttons from '../screens/shared/button.module.css';
 import { Panel } from '../screens/shared/Panel';
 import { Table } from '../screens/shared/Table';
-import { messageOf, pathOf, type BrokerClient, type Child, type Detail, type Order } from './api';
+import { messageOf, pathOf, Unanswered, type BrokerClient, type Child, type Detail, type Order } from './api';
 import css from './broker.module.css';
 import { amount, price, word, type Texts } from './texts';
 
@@ -21,7 +21,7 @@ export function OrdersPanel({ broker, texts, orders, shown, onChoose }: OrdersPr
   const cancel = (order: Order) =>
     broker.call('DELETE', pathOf(order)).then(
       () => setError(''),
-      (problem) => setError(messageOf(problem)),
+      (problem) => setError(problem instanceof Unanswered ? texts.resultUnknown : messageOf(problem)),
     );
   const link = (order: Order) => (
     <button aria-current={order.order_id === shown?.order_id} onClick={() => onChoose(order)}>

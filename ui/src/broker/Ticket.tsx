@@ -1,9 +1,10 @@
 import { useId, useState, type MouseEvent } from 'react';
 import buttons from '../screens/shared/button.module.css';
 import { Panel } from '../screens/shared/Panel';
-import { messageOf, usePolled, type BrokerClient, type Desk, type Order, type Strategy } from './api';
+import { usePolled, type BrokerClient, type Desk, type Order, type Strategy } from './api';
 import css from './broker.module.css';
 import { word, type Texts } from './texts';
+import { useTicketCommands } from './useTicketCommands';
 
 const STRATEGIES_EVERY_MS = 60_000;
 
@@ -12,8 +13,6 @@ const FIRST_VALUES = { lots: '250', volatility: '0.01', temporary_impact: '0.000
 
 /** Clients see no routes, only the venues in the books. */
 const firstVenue = ({ routes, books }: Desk) => [...routes, ...books.flatMap((book) => book.asks)][0]?.venue ?? '';
-
-const newOrderId = () => `web-${Date.now().toString(36)}`;
 
 /** The second half of a double click would send a second order. */
 const once = (act: () => void) => (event: MouseEvent) => event.detail < 2 && act();
@@ -54,30 +53,21 @@ export function Ticket({ broker, texts, desk, instrument, onInstrument, onSent }
   const [strategy, setStrategy] = useState('sweep');
   const [fields, setFields] = useState<Record<string, string>>({ ...FIRST_VALUES, venue: firstVenue(desk) });
   const id = useId();
-  const [error, setError] = useState('');
+  const { post, rejection, isUnknown } = useTicketCommands(broker, onSent);
   const names = strategies.find((each) => each.name === strategy)?.parameters ?? [];
   const sent = [...names, 'trigger_price', 'position_effect'].filter((name) => fields[name]);
   const send = (side: Order['side']) => {
-    setError('');
-    broker
-      .call<Order>('POST', 'orders', {
-        client_order_id: newOrderId(),
-        client,
-        instrument,
-        side,
-        strategy,
-        lots: fields.lots,
-        limit_price: fields.limit || null,
-        parameters: Object.fromEntries(sent.map((name) => [name, fields[name]])),
-      })
-      .then(onSent, (problem) => setError(messageOf(problem)));
+    void post('orders', {
+      client,
+      instrument,
+      side,
+      strategy,
+      lots: fields.lots,
+      limit_price: fields.limit || null,
+      parameters: Object.fromEntries(sent.map((name) => [name, fields[name]])),
+    });
   };
-  const exercise = () => {
-    setError('');
-    broker
-      .call('POST', 'exercises', { reference: newOrderId(), client, instrument, lots: fields.lots })
-      .catch((problem) => setError(messageOf(problem)));
-  };
+  const exercise = () => void post('exercises', { client, instrument, lots: fields.lots });
   const field = (name: string, label: string, placeholder = '') => (
     <label key={name}>
       {label}
@@ -143,7 +133,8 @@ export function Ticket({ broker, texts, desk, instrument, onInstrument, onSent }
         )}
       </div>
       <p role="alert" className={css.failure}>
-        {error}
+        {rejection}
+        {isUnknown && ` ${texts.resultUnknown}`}
       </p>
     </Panel>
   );

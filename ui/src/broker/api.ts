@@ -101,6 +101,13 @@ export interface Strategy {
 
 const POLL_MS = 300;
 const OK = 200;
+/** The broker has failed, or a proxy got no answer from it. */
+const UNANSWERED_STATUSES = [500, 502, 504];
+
+/** No answer came, so a command may have been executed. */
+export class Unanswered extends Error {}
+
+const unanswered = (problem: unknown) => Promise.reject(new Unanswered(messageOf(problem)));
 
 /** A connection to the broker's HTTP API. */
 export interface BrokerClient {
@@ -112,8 +119,9 @@ export interface BrokerClient {
 
 /** Returns the body of the broker's answer, or throws the message of its rejection. */
 export function resultOf<T>(status: number, body: unknown): T {
-  if (status !== OK) throw new Error((body as { error: { message: string } }).error.message);
-  return body as T;
+  if (status === OK) return body as T;
+  const { message } = (body as { error: { message: string } }).error;
+  throw UNANSWERED_STATUSES.includes(status) ? new Unanswered(message) : new Error(message);
 }
 
 /** Connects to the broker that serves this page, with `name:secret`. */
@@ -124,14 +132,14 @@ export const directClient = (key: string): BrokerClient => ({
       method,
       headers: { Authorization: `Bearer ${key}` },
       body: body ? JSON.stringify(body) : null,
-    });
-    return resultOf(response.status, await response.json());
+    }).catch(unanswered);
+    return resultOf(response.status, await response.json().catch(unanswered));
   },
 });
 
 export const messageOf = (problem: unknown) => (problem instanceof Error ? problem.message : String(problem));
 
-export const pathOf = ({ client, client_order_id }: Order) =>
+export const pathOf = ({ client, client_order_id }: Pick<Order, 'client' | 'client_order_id'>) =>
   `orders/${encodeURIComponent(client_order_id)}?client=${encodeURIComponent(client)}`;
 
 /** The latest answer for a path, asked again after each one. It keeps the last value while there is an error. */

@@ -3,6 +3,7 @@ import { STRATEGY_TEXTS } from './strategyTexts';
 const en = {
   ...STRATEGY_TEXTS.en,
   title: 'Broker',
+  resultUnknown: 'Result unknown: no answer came, so it may have been done. Sending it again unchanged is safe.',
   signInLead: 'Use the name and secret that your broker gave you.',
   noInstruments: 'No venue lists an instrument yet. Wait a moment, or ask your broker.',
   noQuotes: 'No venue quotes this instrument. Send a limit order, or choose another.',
@@ -82,6 +83,7 @@ export type Texts = typeof en;
 const zh: Texts = {
   ...STRATEGY_TEXTS.zh,
   title: '经纪商',
+  resultUnknown: '结果未知：没有收到应答，操作可能已经生效。原样重发不会重复执行。',
   signInLead: '请使用经纪商提供的名称和密钥。',
   noInstruments: '尚无交易所挂牌合约。请稍候，或联系经纪商。',
   noQuotes: '该合约暂无报价。可发送限价单，或选择其他合约。',

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { fireEvent, render, screen, within } from '@testing-library/react';
+import { fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Desk, Detail, Order } from '../../src/broker/api';
 import { BrokerPage } from '../../src/broker/BrokerPage';
@@ -190,3 +190,22 @@ it("the demo's relay gives the broker's answer or rejection, and says while the 
     body: { lots: 2 },
   });
 });
+
+it('an order whose answer is lost is unknown, keeps its id, and is found by itself', async () => {
+  let isReachable = false;
+  vi.stubGlobal('fetch', (path: string, request: RequestInit) => {
+    const [status, body] = path.startsWith('/api/orders/') ? [200, detail] : answer(path, request);
+    return path.startsWith('/api/orders') && !isReachable
+      ? Promise.reject(new TypeError('Failed to fetch'))
+      : Promise.resolve(new Response(JSON.stringify(body), { status }));
+  });
+  location.hash = `key=${KEY}`;
+  render(<BrokerPage />);
+  fireEvent.click(await screen.findByRole('button', { name: 'Buy' }));
+  await screen.findByText(/Result unknown/);
+  fireEvent.click(screen.getByRole('button', { name: 'Buy' }));
+  expect(sent).toEqual([sent[0], sent[0]]);
+
+  isReachable = true;
+  await waitFor(() => expect(screen.queryByText(/Result unknown/)).toBeNull(), { timeout: 60_000 });
+}, 90_000);
