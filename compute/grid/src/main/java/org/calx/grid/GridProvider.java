@@ -48,6 +48,7 @@ import org.calx.service.internal.MoneyFacts;
 import org.calx.service.internal.PartyRegister;
 import org.calx.service.internal.SharedFacts;
 import org.calx.service.internal.shares.FairShares;
+import org.calx.service.internal.tax.AccountNames;
 import org.calx.service.internal.tax.Papers;
 import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.method.ServiceApi;
@@ -172,7 +173,7 @@ public final class GridProvider implements ServiceProvider {
         new SharingMethods(service, methods).declare();
         new AgentMethods(service, methods).declare();
         new BuyerMethods(service, methods).declare();
-        new PaperMethods(service, methods).declare(api);
+        new PaperMethods(service, methods, new AccountNames(runtime, config)).declare(api);
         new UsageProofMethods(service, methods, config.yes(UsageProofMethods.KEY, false)).declare();
         new TaskMethods(service, methods).declare();
         new StorageMethods(new StoredFiles(service.grid, files), methods).declare();

@@ -23,6 +23,7 @@ import org.calx.grid.state.Lease;
 import org.calx.service.Invoice;
 import org.calx.service.ServiceMethods;
 import org.calx.service.internal.TaxFacts;
+import org.calx.service.internal.tax.AccountNames;
 import org.calx.service.internal.tax.BillingRegister;
 import org.calx.service.internal.tax.PaperApi;
 import org.calx.service.internal.tax.PaperDesk;
@@ -36,7 +37,7 @@ import org.calx.service.method.NoParams;
 import org.calx.service.method.ServiceApi;
 
 /** The venue's commission, and the numbered papers of a month. */
-record PaperMethods(GridService service, ServiceMethods<Grid> methods) {
+record PaperMethods(GridService service, ServiceMethods<Grid> methods, AccountNames names) {
     record CommissionRate(
             @Field("The venue's share of what sellers are paid for usage. Every price includes it.")
             BigDecimal percent) {}
@@ -102,8 +103,8 @@ record PaperMethods(GridService service, ServiceMethods<Grid> methods) {
     }
 
     private void declarePapers(ServiceApi api) {
-        PaperApi.declareReading(methods, Grid::sql);
-        PaperApi.declareIssuing(service.grid.runtime, api, this::atDesk, true);
+        PaperApi.declareReading(methods, Grid::sql, names);
+        PaperApi.declareIssuing(service.grid.runtime, api, this::atDesk, names, true);
         TaxFacts.CLOSE_MONTH.serve(
                 api, closing -> new TaxFacts.Progress(atDesk(desk -> desk.close(YearMonth.parse(closing.month())))));
         TaxFacts.FEED.serveFromStore(

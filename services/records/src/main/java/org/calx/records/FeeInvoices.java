@@ -8,9 +8,7 @@ import java.util.function.LongSupplier;
 import org.calx.model.Currency;
 import org.calx.records.internal.books.TaxBooks;
 import org.calx.service.Invoice;
-import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
-import org.calx.service.internal.tax.PaperApi;
 import org.calx.service.internal.tax.PaperSeries;
 import org.calx.service.internal.tax.Papers;
 import org.calx.service.method.Access;
@@ -73,7 +71,6 @@ record FeeInvoices(
                                         Papers.Options.NONE),
                                 List.of(Papers.EXAMPLE)),
                 this::issue);
-        PaperApi.declareReading(new ServiceMethods<Transaction>(runtime, api, runtime::transact), sql -> sql);
         books.follow(this, api);
     }
 

@@ -41,7 +41,11 @@ public final class SharedFacts {
 
     /** The names behind customer ids. */
     public static final Fact<Ids, Texts> CUSTOMER_NAMES = new Fact<>(
-            "identity", "customer_names", Set.of("supervision", "records"), new Ids(List.of()), new Texts(List.of()));
+            "identity",
+            "customer_names",
+            Set.of("supervision", "records", "grid"),
+            new Ids(List.of()),
+            new Texts(List.of()));
 
     /** The bank accounts behind withdrawals' addresses, including removed ones. */
     public static final Fact<Ids, Texts> BANK_ACCOUNTS = new Fact<>(

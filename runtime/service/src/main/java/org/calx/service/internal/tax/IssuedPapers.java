@@ -55,7 +55,7 @@ public final class IssuedPapers {
     private IssuedPapers() {}
 
     /** Adds the methods to a service. */
-    public static <S> void declare(ServiceMethods<S> methods, Function<S, Transaction> sql) {
+    public static <S> void declare(ServiceMethods<S> methods, Function<S, Transaction> sql, AccountNames names) {
         Paper paper = Papers.EXAMPLE;
         methods.stored(
                 list(
@@ -89,7 +89,7 @@ public final class IssuedPapers {
                         "Returns an issued paper as a page to print.",
                         new PaperReprint(paper.number(), Optional.empty(), Optional.empty()),
                         paper),
-                (store, _, request) -> reprint(sql.apply(store), request));
+                (store, _, request) -> reprint(sql.apply(store), request, names));
     }
 
     private static List<StoredPaper> select(Transaction sql, PaperQuery query) {
@@ -116,9 +116,9 @@ public final class IssuedPapers {
                 .toList();
     }
 
-    private static Paper reprint(Transaction sql, PaperReprint request) {
+    private static Paper reprint(Transaction sql, PaperReprint request, AccountNames names) {
         StoredPaper paper = StoredPaper.byNumber(sql, request.number())
                 .orElseThrow(() -> ApiException.invalid("number", "is not that of an issued paper"));
-        return Printout.of(sql, paper, request.buyer(), request.language()).asPaper();
+        return Printout.of(sql, paper, request.buyer(), request.language()).named(names).asPaper();
     }
 }

@@ -90,8 +90,8 @@ public final class PaperApi {
     private PaperApi() {}
 
     /** Adds the methods that only read issued papers. */
-    public static <S> void declareReading(ServiceMethods<S> methods, Function<S, Transaction> sql) {
-        IssuedPapers.declare(methods, sql);
+    public static <S> void declareReading(ServiceMethods<S> methods, Function<S, Transaction> sql, AccountNames names) {
+        IssuedPapers.declare(methods, sql, names);
         methods.stored(
                 list(
                         "get_own_papers",
@@ -110,6 +110,7 @@ public final class PaperApi {
                 (store, caller, request) -> document(
                         sql.apply(store),
                         request,
+                        names,
                         paper -> paper.accountId() == caller.accountId()
                                 || paper.supplierId() != 0 && paper.supplierId() == caller.accountId()));
         methods.stored(
@@ -119,7 +120,7 @@ public final class PaperApi {
                         "Returns any issued paper, as a page and in UBL.",
                         QUERY,
                         DOCUMENT),
-                (store, _, request) -> document(sql.apply(store), request, _ -> true));
+                (store, _, request) -> document(sql.apply(store), request, names, _ -> true));
     }
 
     /**
@@ -128,7 +129,7 @@ public final class PaperApi {
      * @param ownsDetails false if the service has only a copy of the compute market's billing details
      */
     public static void declareIssuing(
-            ServiceRuntime runtime, ServiceApi api, ServiceMethods.Transactions<PaperDesk> desks, boolean ownsDetails) {
+            ServiceRuntime runtime, ServiceApi api, ServiceMethods.Transactions<PaperDesk> desks, AccountNames names, boolean ownsDetails) {
         ServiceMethods<PaperDesk> methods = new ServiceMethods<>(runtime, api, desks);
         methods.stored(
                 query(
@@ -160,14 +161,14 @@ public final class PaperApi {
                                 "Issues papers for all charges that are on none yet, and returns those issued in this month and the last."),
                         new OpenPapers(Optional.empty()),
                         DOCUMENT),
-                (desk, caller, request) -> desk.issueOpen(caller.accountId(), request.language()));
+                (desk, caller, request) -> desk.issueOpen(caller.accountId(), request.language(), names));
         api.allowWhileRestricted("issue_open_papers");
         TaxFacts.LAST_PAPERS.stream()
                 .filter(fact -> fact.owner().equals(api.name()))
                 .forEach(fact -> fact.serve(
                         api,
                         leaver -> new TaxFacts.Documents(desks.transact(
-                                desk -> desk.issueOpen(leaver.accountId(), Optional.of(leaver.language()))))));
+                                desk -> desk.issueOpen(leaver.accountId(), Optional.of(leaver.language()), names)))));
     }
 
     private static List<OwnPaper> page(Transaction sql, int accountId, OwnPaperQuery query) {
@@ -204,10 +205,10 @@ public final class PaperApi {
                 paper.ubl().isPresent());
     }
 
-    private static Document document(Transaction sql, DocumentQuery query, Predicate<StoredPaper> isVisible) {
+    private static Document document(Transaction sql, DocumentQuery query, AccountNames names, Predicate<StoredPaper> isVisible) {
         StoredPaper paper = StoredPaper.byNumber(sql, query.number())
                 .filter(isVisible)
                 .orElseThrow(() -> ApiException.invalid("number", "is not that of an issued paper"));
-        return Printout.of(sql, paper, Optional.empty(), query.language()).asDocument();
+        return Printout.of(sql, paper, Optional.empty(), query.language()).named(names).asDocument();
     }
 }

@@ -114,8 +114,8 @@ public record PaperDesk(Transaction sql, TaxRules rules, long nowS) {
      *
      * @return the papers that were issued in this month or the last
      */
-    public List<TaxFacts.Document> issueOpen(int accountId, Optional<String> language) {
-        issue(ledger().drafts("batch = 0 AND (account = ? OR supplier = ?)", accountId, accountId));
+    public List<TaxFacts.Document> issueOpen(int accountId, Optional<String> language, AccountNames names) {
+        issueOpenDrafts(accountId);
         LocalDate since = rules.date(nowS).minusMonths(1).withDayOfMonth(1);
         return StoredPaper.select(
                         sql,
@@ -125,13 +125,13 @@ public record PaperDesk(Transaction sql, TaxRules rules, long nowS) {
                         since.toString())
                 .stream()
                 .map(paper ->
-                        Printout.of(sql, paper, Optional.empty(), language).asDocument())
+                        Printout.of(sql, paper, Optional.empty(), language).named(names).asDocument())
                 .toList();
     }
 
     /** Deletes a closed account's billing details, once its last papers have them, and adds that to a service's report. */
     public Erasure erase(int accountId, Erasure others) {
-        issueOpen(accountId, Optional.empty());
+        issueOpenDrafts(accountId);
         return new BillingRegister(sql).erase(accountId)
                 ? new Erasure(
                         Stream.concat(others.erased().stream(), Stream.of("billing details"))
@@ -141,6 +141,10 @@ public record PaperDesk(Transaction sql, TaxRules rules, long nowS) {
                                         Stream.of("issued invoices with their addressee, which tax law requires"))
                                 .toList())
                 : others;
+    }
+
+    private void issueOpenDrafts(int accountId) {
+        issue(ledger().drafts("batch = 0 AND (account = ? OR supplier = ?)", accountId, accountId));
     }
 
     private void issue(List<Draft> drafts) {

@@ -102,7 +102,7 @@ public record Papers(Transaction sql, int accountId, LocalDate today, TaxRules r
         return new BillingRegister(sql).of(id).map(BillingDetails::party).orElse(unnamed(id));
     }
 
-    private static Invoice.Party unnamed(int id) {
+    static Invoice.Party unnamed(int id) {
         return StoredPaper.named("Account " + id);
     }
 

@@ -8,7 +8,7 @@ import org.calx.service.method.ApiException;
 import org.calx.service.store.Transaction;
 
 /**
- * A stored paper with its parties, for the page and for UBL. Nothing in it depends on today's settings or details.
+ * A stored paper with its parties, for the page and for UBL. Nothing in it depends on today's settings or billing details.
  *
  * @param addressee empty if it is neither stored nor given
  * @param earlier the number of the paper that it cancels or replaces
@@ -49,6 +49,15 @@ record Printout(StoredPaper paper, Optional<Invoice.Party> addressee, Optional<S
                         ? Optional.of(paper.subject())
                         : paper.predecessor(sql).map(StoredPaper::number),
                 new PaperPage(language.filter("zh"::equals).isPresent()));
+    }
+
+    /** The same with the account's name, if the paper was issued to the account's number. */
+    Printout named(AccountNames names) {
+        return addressee
+                .filter(Papers.unnamed(paper.accountId())::equals)
+                .flatMap(_ -> names.of(paper.accountId()))
+                .map(name -> new Printout(paper, Optional.of(StoredPaper.named(name)), earlier, page))
+                .orElse(this);
     }
 
     TaxTerms terms() {

@@ -13,9 +13,11 @@ import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
 import org.calx.records.internal.books.Journal.Leg;
 import org.calx.records.internal.books.Journal.Source;
+import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.TaxFacts;
+import org.calx.service.internal.tax.AccountNames;
 import org.calx.service.internal.tax.BillingRegister;
 import org.calx.service.internal.tax.PaperApi;
 import org.calx.service.internal.tax.PaperDesk;
@@ -34,6 +36,7 @@ public final class TaxBooks {
 
     private final ServiceRuntime runtime;
     private final TaxRules rules;
+    private final AccountNames names;
     private final Optional<FactClient<TaxFacts.FeedQuery, TaxFacts.Feed>> feed;
     private final Optional<FactClient<TaxFacts.Closing, TaxFacts.Progress>> closing;
     private Fees fees;
@@ -57,6 +60,7 @@ public final class TaxBooks {
     TaxBooks(ServiceRuntime runtime, ConfigFile config) {
         this.runtime = runtime;
         rules = TaxRules.read(config, config.text("venue-name", "Calx"));
+        names = new AccountNames(runtime, config);
         feed = FactClient.of(config, TaxFacts.FEED);
         closing = FactClient.of(config, TaxFacts.CLOSE_MONTH);
     }
@@ -66,10 +70,11 @@ public final class TaxBooks {
         return rules;
     }
 
-    /** Sets where fees come from, and declares the methods that issue their papers. */
+    /** Sets where fees come from, and declares the methods that read and issue their papers. */
     public void follow(Fees stored, ServiceApi api) {
         fees = stored;
-        PaperApi.declareIssuing(runtime, api, this::atDesk, feed.isEmpty());
+        PaperApi.declareReading(new ServiceMethods<Transaction>(runtime, api, runtime::transact), sql -> sql, names);
+        PaperApi.declareIssuing(runtime, api, this::atDesk, names, feed.isEmpty());
     }
 
     /**
