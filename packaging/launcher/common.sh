@@ -43,7 +43,7 @@ find_kind() {
     *) kind=$1 ;;
   esac
   case $kind in
-    login | logout | instance | job | lease | billing | offer | model | url | disk | volume | storage | orphan | carbon | tender | firm-contract)
+    login | logout | whoami | instance | job | lease | billing | offer | model | url | disk | volume | storage | orphan | carbon | tender | firm-contract)
       kind=compute
       ;;
   esac

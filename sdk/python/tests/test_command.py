@@ -8,8 +8,9 @@ import shlex
 import tempfile
 import unittest
 from pathlib import Path
+from unittest.mock import patch
 
-from calx import _arguments, _grammar, _output, _ssh_files
+from calx import _arguments, _command, _failures, _grammar, _output, _ssh_files, compute, login
 
 
 def _call(line: str) -> _grammar.Call:
@@ -77,6 +78,30 @@ class GrammarTest(unittest.TestCase):
         for line in ("venue account list", "operate status", "hedge limits --none", "maker --config f"):
             self.assertIsNone(_grammar.read(line.split()))
         self.assertFalse(_arguments.can_run(_call("lease rent --gpus H100:1 --hours 1 --flexible-hours 3")))
+
+
+class LastLayerTest(unittest.TestCase):
+    def test_a_table_counts_the_columns_of_a_terminal(self) -> None:
+        table = _output.table("NAME,N", [["训练任务", "1"], ["cafe\u0301", "2"]])
+        self.assertEqual(table, "NAME      N\n训练任务  1\ncafe\u0301      2")
+
+    def test_https_is_assumed(self) -> None:
+        self.assertEqual(login.venue_url(" venue.example:8443/#home"), "https://venue.example:8443")
+        self.assertEqual(login.venue_url("http://127.0.0.1:8080/"), "http://127.0.0.1:8080")
+
+    def test_both_programs_report_a_bad_address_in_one_line(self) -> None:
+        for main in (_command.main, compute.main):
+            for url in ("ftp://127.0.0.1", "127.0.0.1:port", "http://[", ""):
+                with patch("sys.argv", ["calx", "login", url]), contextlib.redirect_stderr(io.StringIO()) as errors:
+                    self.assertEqual(main(), 1)
+                self.assertRegex(errors.getvalue(), r"\Acalx: .+\n\Z")
+
+    def test_an_unexpected_failure_has_a_traceback_only_on_request(self) -> None:
+        self.assertTrue(_arguments.can_run(_call("whoami --debug")))
+        for words in (["whoami"], ["whoami", "--debug"]):
+            with contextlib.redirect_stderr(io.StringIO()) as errors:
+                self.assertEqual(_failures.report(lambda: 1 // 0, words), 1)
+            self.assertEqual("Traceback" in errors.getvalue(), "--debug" in words)
 
 
 class SshFilesTest(unittest.TestCase):

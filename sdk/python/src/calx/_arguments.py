@@ -110,8 +110,12 @@ def build(program: str) -> tuple[argparse.ArgumentParser, dict[str, argparse.Arg
     logout = commands.add_parser("logout", description="remove a login from this machine").add_argument
     logout("url", nargs="?")
     logout("--revoke", action="store_true", help="also revoke its key; what that has started then stops renewing")
+    add("whoami", "show the venue, account and key that your commands use")
     _add_commands(add)
     parser.epilog = _overview(commands.choices)
+    for each in commands.choices.values():
+        # `_failures.report` reads it, since parsing can fail too.
+        each.add_argument("--debug", action="store_true", help=argparse.SUPPRESS)
     return parser, dict(commands.choices)
 
 
@@ -149,7 +153,9 @@ def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     rent("--disk-size", dest="disk_gib", type=_at_least, help="at least so many GiB of disk in all")
     rent("--provider", dest="provider_id", type=int, help="only this provider, admitted or not")
     providers.add_options(add("providers", "list providers and their record as JSON, and name or exclude some"))
-    add("list", "list your latest leases and jobs, or show one lease, as JSON")("lease", type=int, nargs="?")
+    listing = add("list", "list your latest leases and jobs, or show one lease, as JSON")
+    listing("lease", type=int, nargs="?")
+    listing("--leases-only", action="store_true", help="print a table of the leases")
     add("release", "end a lease and its jobs", "lease")
     disputes.add_options(add("dispute", "dispute usage that is not yet paid, or the fee of a release", "lease"))
     add("autostop", "release a lease, or stop an instance, after so many idle minutes; 0 keeps it", "lease", "minutes")

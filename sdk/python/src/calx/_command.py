@@ -1,38 +1,31 @@
 """The command `calx` of the wheel that a venue serves. It passes commands that only Java has on to that program."""
 
 import sys
-import tarfile
 from importlib import metadata
 
-from calx import _arguments, _grammar, _java, compute
-from calx.errors import CalxError
+from calx import _arguments, _failures, _grammar, _java, compute
 
 
 def main() -> int:
     """Runs the command line, and returns its exit code."""
     words = sys.argv[1:]
-    try:
-        match words:
-            case []:
-                print(_grammar.read(["help"]), end="", file=sys.stderr)
-                return 2
-            case ["-V" | "--version"]:
-                print(f"calx {metadata.version('calx-exchange')}")
-                return 0
-            case ["compute", *rest]:
-                return _run_alias(rest)
-            case ["help", "compute", *rest]:
-                return _run_alias([*rest, "--help"])
-            case _:
-                return _run(words)
-    except _grammar.UsageError as error:
-        print(f"calx: {error}", file=sys.stderr)
-        return 2
-    except (CalxError, OSError, tarfile.TarError) as error:
-        print(f"calx: {error}", file=sys.stderr)
-        return 1
-    except KeyboardInterrupt:
-        return 130
+    return _failures.report(lambda: _dispatch(words), words)
+
+
+def _dispatch(words: list[str]) -> int:
+    match words:
+        case []:
+            print(_grammar.read(["help"]), end="", file=sys.stderr)
+            return 2
+        case ["-V" | "--version" | "version"]:
+            print(f"calx {metadata.version('calx-exchange')}")
+            return 0
+        case ["compute", *rest]:
+            return _run_alias(rest)
+        case ["help", "compute", *rest]:
+            return _run_alias([*rest, "--help"])
+        case _:
+            return _run(words)
 
 
 def _run(words: list[str]) -> int:

@@ -2,6 +2,7 @@
 
 import json
 import re
+import unicodedata
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timezone
 from typing import Any
@@ -11,9 +12,7 @@ _TIME_FIELD = r"(.*(?:start|end|time|until|expires|created|due))_s"
 # A list that is not named here shows all of its fields.
 _COLUMNS = {
     "prices": "model grade region provider simulated available price spot_price guaranteed_price",
-    "leases": "lease_id state model gpus provider simulated end_s price billed",
-    "jobs": "job_id name lease_id state exit_code",
-    "instances": "name state model gpus price cost",
+    "leases": "lease_id state model gpus provider simulated end_s price billed cost_so_far",
 }
 # Their links and nested lists would not fit into a row.
 _AS_BLOCKS = ("endpoints", "services", "tenders")
@@ -27,8 +26,18 @@ def show(result: object, as_json: bool) -> None:
 def table(header: str, rows: Sequence[Sequence[str]]) -> str:
     """Aligned columns, whose titles have commas between them."""
     cells = [header.split(","), *([re.sub(_CONTROL, " ", cell) for cell in row] for row in rows)]
-    widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
-    return "\n".join("  ".join(map(str.ljust, row, widths)).rstrip() for row in cells)
+    widths = [max(map(_width, column)) for column in zip(*cells, strict=True)]
+    return "\n".join("  ".join(map(_pad, row, widths)).rstrip() for row in cells)
+
+
+def _width(text: str) -> int:
+    """The columns in a terminal: two for a wide character, and none for a combining one."""
+    visible = (character for character in text if unicodedata.category(character) not in ("Mn", "Me", "Cf"))
+    return sum(2 if unicodedata.east_asian_width(character) in ("W", "F") else 1 for character in visible)
+
+
+def _pad(text: str, columns: int) -> str:
+    return text + " " * (columns - _width(text))
 
 
 def _lines(result: Any) -> Iterator[str]:

@@ -4,6 +4,7 @@ import time
 from collections.abc import Callable
 from decimal import Decimal
 
+from calx import _output
 from calx.api import grid
 from calx.jobs import FINAL_STATES, Jobs
 
@@ -32,9 +33,7 @@ def table(runs: list[grid.JobRun]) -> list[str]:
     """Jobs with their times and costs, in aligned columns."""
     if not runs:
         return ["No jobs."]
-    rows = [["JOB", "NAME", "STATE", "EXIT", "TIME", "COST", "VARIABLES"], *map(_row, runs)]
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    lines = ["  ".join(map(str.ljust, row, widths)).rstrip() for row in rows]
+    lines = _output.table("JOB,NAME,STATE,EXIT,TIME,COST,VARIABLES", [_row(run) for run in runs]).split("\n")
     return [*lines, f"Cost so far: {sum((run['cost'] for run in runs), Decimal(0))}"]
 
 

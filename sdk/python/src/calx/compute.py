@@ -7,14 +7,25 @@ import os
 import re
 import secrets
 import sys
-import tarfile
 from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
 
-from calx import _arguments, _tenders, arrays, colleagues, disks, disputes, instance_commands, login, providers, serving
+from calx import (
+    _arguments,
+    _failures,
+    _tenders,
+    arrays,
+    colleagues,
+    disks,
+    disputes,
+    instance_commands,
+    login,
+    providers,
+    serving,
+)
 from calx._output import show
-from calx.api import grid
+from calx.api import exchange, grid
 from calx.client import Client
 from calx.errors import ApiError, CalxError
 from calx.instances import Instances
@@ -25,6 +36,7 @@ from calx.ssh import Ssh, copy_between, remote_ends, run_openssh, target_of
 
 # How long a call waits for a venue that is restarting.
 _PATIENCE_S = 60
+_MAX_LEASES = 1000
 _CONTROL = r"[\x00-\x1f\x7f-\x9f]"
 _RENT_OPTIONS = ("cpus", "memory_gib", "disk_gib", "provider_id", "needs")
 _FORMULA = r"'*[=+\-@\t\r\n]"
@@ -34,6 +46,10 @@ _NUMBER = r"[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?"
 def main(arguments: list[str] | None = None, program: str = "calx-compute", name: str = "") -> int:
     """Runs a command with the stored login, or the key in `CLIENT_ID` and `CLIENT_SECRET`, and returns its exit code."""
     words = sys.argv[1:] if arguments is None else arguments
+    return _failures.report(lambda: _execute(words, program, name), words)
+
+
+def _execute(words: list[str], program: str, name: str) -> int:
     end = words.index("--") if words[:1] == ["ssh"] and "--" in words else len(words)
     options = _arguments.parse(words[:end], program, name)
     try:
@@ -43,7 +59,7 @@ def main(arguments: list[str] | None = None, program: str = "calx-compute", name
         if options.command == "logout":
             print(login.log_out(options.url, options.revoke))
             return 0
-        options.url = options.url or login.default_url()
+        options.url = login.venue_url(options.url or login.default_url())
         client_id, secret = login.key(options.url)
         if client_id is None and options.command not in ("prices", "templates", "ssh-config"):
             raise CalxError(f"run {program} login {options.url}, or set CLIENT_ID and CLIENT_SECRET to your API key")
@@ -66,14 +82,33 @@ def main(arguments: list[str] | None = None, program: str = "calx-compute", name
         if error.name == "invalid_credentials" and options.command not in ("login", "logout"):
             has_own_key = "CLIENT_ID" in os.environ
             _say("check CLIENT_ID and CLIENT_SECRET" if has_own_key else f"run {program} login {options.url} again")
-    except (CalxError, OSError, UnicodeError, tarfile.TarError) as error:
-        _say(str(error))
     return 1
 
 
 def _print_jobs(runs: list[grid.JobRun], as_json: bool) -> None:
     for line in [json.dumps({"jobs": runs}, default=str)] if as_json else arrays.table(runs):
         print(re.sub(_CONTROL, " ", line))
+
+
+def _whoami(client: Client, options: argparse.Namespace) -> None:
+    account_id = client.send(exchange.get_account_summaries())["id"]
+    client_id, _ = login.key(options.url)
+    if options.json:
+        show({"url": options.url, "account_id": account_id, "client_id": client_id}, True)
+    else:
+        show(f"Account {account_id} at {options.url}, with the key {client_id}", False)
+
+
+def _print_leases(client: Client) -> None:
+    leases = client.send(grid.get_leases(count=_MAX_LEASES))["leases"]
+    costs = _if_known(client, grid.get_costs())
+    running = costs["leases"] if costs else []
+    so_far = {cost["lease_id"]: cost["billed"] + cost["accrued"] for cost in running}
+    rows = [{**lease, "cost_so_far": so_far.get(lease["lease_id"], lease["billed"])} for lease in reversed(leases)]
+    show({"leases": rows} if rows else "No leases.", False)
+    for cost in running:
+        if "warning" in cost:
+            show(cost["warning"], False)
 
 
 def _call(client: Client, options: argparse.Namespace) -> int:
@@ -106,6 +141,10 @@ def _call(client: Client, options: argparse.Namespace) -> int:
             Ssh(options.url, options.lease, options.identity, options.job).connect(client)
         case "forward" | "urls" | "serve" | "services":
             return serving.call(client, options, _say, lambda what: _confirm(options, what))
+        case "whoami":
+            _whoami(client, options)
+        case "list" if options.leases_only and options.lease is None and not options.json:
+            _print_leases(client)
         case "bill":
             _bill(client, {"month": options.month} if options.month else {})
         case _:

@@ -28,13 +28,13 @@ def key(url: str) -> tuple[str | None, str | None]:
     """The client id and secret for a venue: those of the environment, or else the stored ones."""
     if "CLIENT_ID" in os.environ:
         return os.environ["CLIENT_ID"], os.environ.get("CLIENT_SECRET")
-    stored = _read()["keys"].get(_normal(url), {})
+    stored = _read()["keys"].get(venue_url(url), {})
     return stored.get("client_id"), stored.get("client_secret")
 
 
 def log_in(url: str, with_key: bool = False) -> str:
     """Gets a key from the environment, the browser or the keyboard, tries it and stores it. Returns a message."""
-    venue, logins = _normal(url), _read()
+    venue, logins = venue_url(url), _read()
     with Client(venue) as client:
         client.send(grid.get_info())
         if "CLIENT_ID" in os.environ and "CLIENT_SECRET" in os.environ:
@@ -55,7 +55,7 @@ def log_in(url: str, with_key: bool = False) -> str:
 def log_out(url: str | None, revoke: bool = False) -> str:
     """Removes the key of a venue, or of the latest login, and with `revoke` ends it too. Returns a message."""
     logins = _read()
-    venue = _normal(url or logins.get("url") or "")
+    venue = venue_url(url or logins.get("url") or "")
     if venue not in logins["keys"]:
         others = ", ".join(logins["keys"])
         raise CalxError(f"name one of your logins: {others}" if others else "you are not logged in")
@@ -91,8 +91,10 @@ def _ask(prompt: str, is_secret: bool) -> str:
     return line.strip()
 
 
-def _normal(url: str) -> str:
-    return re.sub(r"/*(#.*)?$", "", url.strip(), count=1)
+def venue_url(typed: str) -> str:
+    """A venue's address without the page's part after `#`. Without a scheme, `https://` is assumed."""
+    url = re.sub(r"/*(#.*)?$", "", typed.strip(), count=1)
+    return url if not url or ":/" in url else f"https://{url}"
 
 
 def folder() -> Path:

@@ -113,6 +113,7 @@ public final class Main implements Runnable {
             ParametersCommand.class,
             DoctorCommand.class,
             CompletionCommand.class,
+            VersionCommand.class,
             NodeCommand.class,
             GatewayCommand.class,
             MarketCommand.class,

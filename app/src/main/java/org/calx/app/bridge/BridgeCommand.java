@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.calx.app.DurationConverter;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.address.VenueUrl;
 import org.calx.bridge.api.ChainShapes.ChainChoice;
 import org.calx.bridge.api.Shapes.UnsignedOrder;
 import org.calx.bridge.chain.Abi;
@@ -50,7 +51,7 @@ public final class BridgeCommand {
         private String url;
 
         <T> T call(Function<Rpc, T> work) {
-            try (HttpRpc rpc = new HttpRpc(url)) {
+            try (HttpRpc rpc = new HttpRpc(VenueUrl.of(url))) {
                 return work.apply(rpc);
             } catch (RpcException e) {
                 throw new UserError(e.isTransient() ? ExitCode.UNAVAILABLE : ExitCode.FAILED, e.getMessage(), e);

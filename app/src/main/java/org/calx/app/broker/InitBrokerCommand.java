@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.address.VenueUrl;
 import org.calx.protocols.venue.RpcVenues;
 import org.calx.service.PrivateFiles;
 import org.calx.service.Secrets;
@@ -37,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
         description = "Create a broker that follows Calx venues: their instruments, margin, days and expiries.")
 final class InitBrokerCommand implements Runnable {
     private static final Pattern VENUE =
-            Pattern.compile("(?:([A-Za-z0-9][\\w-]{0,31})=)?(https?://[\\w.-]+(?::\\d{1,5})?)/?");
+            Pattern.compile("(?:([A-Za-z0-9][\\w-]{0,31})=)?((?:https?://)?[\\w.-]+(?::\\d{1,5})?)/?");
     private static final int SECRET_BYTES = 16;
     private static final int MAX_PORT = 65_535;
 
@@ -138,7 +139,7 @@ final class InitBrokerCommand implements Runnable {
             require(
                     id != null && secret != null,
                     "the venue's API key is missing; give --key, or set CLIENT_ID and CLIENT_SECRET");
-            return new Venue(name, parts.group(2), id, secret);
+            return new Venue(name, VenueUrl.of(parts.group(2)), id, secret);
         }
         try {
             JsonNode key = BrokerApi.parse(Files.readString(keys.get(index)));
@@ -148,7 +149,7 @@ final class InitBrokerCommand implements Runnable {
                     "--key: " + keys.get(index) + " must have client_id and client_secret");
             return new Venue(
                     name,
-                    parts.group(2),
+                    VenueUrl.of(parts.group(2)),
                     key.path("client_id").asString(),
                     key.path("client_secret").asString());
         } catch (IOException | JacksonException e) {

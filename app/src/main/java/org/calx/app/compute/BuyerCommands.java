@@ -151,9 +151,16 @@ final class BuyerCommands {
         @Parameters(paramLabel = "LEASE", arity = "0..1", description = "A lease's number.")
         private Long lease;
 
+        @Option(names = "--leases-only", description = "Leave out the tables of jobs and instances.")
+        private boolean leasesOnly;
+
         @Override
         void run() {
-            buyer().list(Optional.ofNullable(lease));
+            if (leasesOnly && lease == null) {
+                buyer().listLeases();
+            } else {
+                buyer().list(Optional.ofNullable(lease));
+            }
         }
     }
 

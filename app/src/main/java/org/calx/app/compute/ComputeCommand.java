@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             LoginCommands.LoginCommand.class,
             LoginCommands.LogoutCommand.class,
+            LoginCommands.WhoamiCommand.class,
             BuyerCommands.PricesCommand.class,
             ProvidersCommand.class,
             StartCommands.StartInstanceCommand.class,

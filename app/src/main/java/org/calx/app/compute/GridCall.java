@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.address.VenueUrl;
 import org.calx.app.internal.demo.DefaultDemo;
 import org.calx.grid.cli.BookCommands;
 import org.calx.grid.cli.Buyer;
@@ -70,12 +71,7 @@ abstract class GridCall implements Callable<Integer> {
     @Override
     public Integer call() {
         String venue = venue();
-        Logins.Key key = Optional.ofNullable(System.getenv("CLIENT_ID"))
-                .map(id -> new Logins.Key(id, System.getenv("CLIENT_SECRET")))
-                .or(() -> Logins.read().key(venue))
-                .or(() -> DefaultDemo.secret(DefaultDemo.folder(), venue)
-                        .map(secret -> new Logins.Key(DefaultDemo.trader(), secret)))
-                .orElse(new Logins.Key(null, null));
+        Logins.Key key = key();
         try (HttpRpc http = new HttpRpc(venue, key.clientId(), key.clientSecret())) {
             rpc = (method, params) -> {
                 if (key.clientId() == null && method.startsWith("private/")) {
@@ -106,11 +102,22 @@ abstract class GridCall implements Callable<Integer> {
         }
     }
 
+    /** The exported key, the one stored for the venue, or the demo's. Its parts are null if there is none. */
+    Logins.Key key() {
+        return Optional.ofNullable(System.getenv("CLIENT_ID"))
+                .map(id -> new Logins.Key(id, System.getenv("CLIENT_SECRET")))
+                .or(() -> Logins.read().key(venue()))
+                .or(() -> DefaultDemo.secret(DefaultDemo.folder(), venue())
+                        .map(secret -> new Logins.Key(DefaultDemo.trader(), secret)))
+                .orElse(new Logins.Key(null, null));
+    }
+
     String venue() {
         return Optional.ofNullable(url)
                 .or(() -> Optional.ofNullable(System.getenv("CALX_URL")))
                 // An exported key is not meant for the venue of a stored login.
                 .or(() -> System.getenv("CLIENT_ID") == null ? Logins.read().url() : Optional.empty())
+                .map(VenueUrl::of)
                 .orElse("http://127.0.0.1:8080");
     }
 

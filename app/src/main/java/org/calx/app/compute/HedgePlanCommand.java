@@ -23,6 +23,7 @@ import org.calx.analytics.internal.bill.Planner;
 import org.calx.analytics.internal.bill.Planner.Futures;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.address.VenueUrl;
 import org.calx.grid.cli.Terminal;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.RpcException;
@@ -131,10 +132,7 @@ final class HedgePlanCommand implements Runnable {
     }
 
     private List<IndexTracking> tracking(HedgePlan plan) {
-        if (!venueUrl.matches("https?://\\S+")) {
-            throw new UserError(ExitCode.USAGE, "--venue must be a URL such as https://venue.example, not " + venueUrl);
-        }
-        try (HttpRpc venue = new HttpRpc(venueUrl)) {
+        try (HttpRpc venue = new HttpRpc(VenueUrl.of(venueUrl))) {
             Set<String> listed =
                     Set.copyOf(venue.call("public/analytics.get_indices", ApiJson.MAPPER.createObjectNode())
                             .findValuesAsString("product"));

@@ -14,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.address.VenueUrl;
 import org.calx.grid.api.Renting.Info;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.RpcException;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** The commands that store and remove a buyer's API key. */
+/** The commands that store, show and remove a buyer's API key. */
 final class LoginCommands {
     private LoginCommands() {}
 
@@ -42,7 +43,7 @@ final class LoginCommands {
 
         @Override
         public Integer call() throws IOException, InterruptedException {
-            String venue = Logins.normal(url);
+            String venue = VenueUrl.of(url);
             Logins logins = Logins.read();
             try (HttpRpc open = new HttpRpc(venue)) {
                 open.call("public/grid.get_info", new NoParams(), Info.class);
@@ -122,6 +123,18 @@ final class LoginCommands {
         }
     }
 
+    @Command(name = "whoami", description = "Show the venue, account and key that your commands use.")
+    static final class WhoamiCommand extends GridCall {
+        record Identity(String url, int accountId, String clientId) {}
+
+        @Override
+        void run() {
+            JsonNode account = rpc().call("private/get_account_summaries", new NoParams(), JsonNode.class);
+            Identity own = new Identity(venue(), account.get("id").asInt(), key().clientId());
+            terminal().result(own, () -> "Account %d at %s, with the key %s".formatted(own.accountId, own.url, own.clientId));
+        }
+    }
+
     @Command(name = "logout", description = "Remove a stored API key from this machine.")
     static final class LogoutCommand implements Runnable {
         @Parameters(paramLabel = "URL", arity = "0..1", description = "The venue (default: that of the latest login).")
@@ -138,7 +151,7 @@ final class LoginCommands {
             Logins logins = Logins.read();
             String venue = Optional.ofNullable(url)
                     .or(logins::url)
-                    .map(Logins::normal)
+                    .map(VenueUrl::of)
                     .filter(given -> logins.key(given).isPresent())
                     .orElseThrow(() -> new UserError(
                             ExitCode.NOT_FOUND,

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.address.VenueUrl;
 import org.calx.service.PrivateFiles;
 import org.calx.service.method.ApiJson;
 import org.calx.support.AtomicFile;
@@ -58,24 +59,19 @@ record Logins(Path file, Optional<String> url, Map<String, Key> keys) {
         }
     }
 
-    /** A URL as the address bar shows it, without the page's part. */
-    static String normal(String url) {
-        return url.strip().replaceFirst("/*(#.*)?$", "");
-    }
-
     Optional<Key> key(String venue) {
-        return Optional.ofNullable(keys.get(normal(venue)));
+        return Optional.ofNullable(keys.get(VenueUrl.of(venue)));
     }
 
     void add(String venue, Key key) {
         Map<String, Key> next = new TreeMap<>(keys);
-        next.put(normal(venue), key);
-        new Logins(file, Optional.of(normal(venue)), next).write();
+        next.put(VenueUrl.of(venue), key);
+        new Logins(file, Optional.of(VenueUrl.of(venue)), next).write();
     }
 
     void remove(String venue) {
         Map<String, Key> next = new TreeMap<>(keys);
-        next.remove(normal(venue));
+        next.remove(VenueUrl.of(venue));
         new Logins(file, url.filter(next::containsKey), next).write();
     }
 

@@ -1,13 +1,10 @@
 package org.calx.app.operate;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -15,7 +12,6 @@ import org.calx.app.operate.OperatorOptions.Reply;
 import org.calx.model.AccessOrder;
 import org.calx.model.AccountRisk;
 import org.calx.model.AccountStatus;
-import org.calx.model.Currency;
 import org.calx.model.FeeTier;
 import org.calx.model.OperatorCommand;
 import org.calx.model.Privilege;
@@ -95,40 +91,13 @@ final class AccountCommand {
     }
 
     @Command(name = "list", description = "List accounts with their cash balances.")
-    int list(@Mixin OperatorOptions venue) {
+    int list(
+            @Mixin OperatorOptions venue,
+            @Option(names = "--all-money", description = "Also count card credit, holds, security and debts.")
+                    boolean showsAllMoney) {
         return venue.run(operator -> {
-            UnaryOperator<String> names = venue.where()
-                    .identity(operator)
-                    .resolve(operator.venue().accounts().all().stream().map(account -> account.name));
-            List<String> lines = new ArrayList<>();
-            List<Map<String, Object>> rows = new ArrayList<>();
-            for (AccountView account : operator.venue().accounts().all()) {
-                Map<Currency, String> balances = new LinkedHashMap<>();
-                StringBuilder line =
-                        new StringBuilder("%-6d %-24s".formatted(account.accountId, names.apply(account.name)));
-                for (Currency currency : Currency.values()) {
-                    if (account.has(currency)) {
-                        balances.put(currency, OptionNumbers.money(account.balanceMicros(currency)));
-                        line.append(' ')
-                                .append(balances.get(currency))
-                                .append(' ')
-                                .append(currency);
-                    }
-                }
-                String status = account.status().name().toLowerCase(Locale.ROOT);
-                lines.add(line.toString().stripTrailing()
-                        + (account.status() == AccountStatus.ACTIVE ? "" : "  " + status));
-                rows.add(Map.of(
-                        "account",
-                        account.accountId,
-                        "name",
-                        names.apply(account.name),
-                        "balances",
-                        balances,
-                        "status",
-                        status));
-            }
-            return new Reply(lines.isEmpty() ? "no accounts" : String.join("\n", lines), rows);
+            AccountList accounts = new AccountList(venue, operator);
+            return showsAllMoney ? accounts.withAllMoney() : accounts.withCash();
         });
     }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.calx.identity.Role;
+import org.calx.support.internal.statement.DisplayWidth;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,6 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code calx operate user}. */
 @Command(name = "user", description = "Invite people, and list and end their sessions.")
 final class UserCommand {
+    private static final int NAME_COLUMNS = 32;
+
     private static final String ROLES =
             "Any of admin, trader, member, renter, viewer and provider, or of operator, compliance and regulator.";
 
@@ -89,10 +92,10 @@ final class UserCommand {
             users.forEach(user -> ((ObjectNode) user)
                     .set("roles", roles.get(user.get("user_id").asInt())));
             return new OperatorOptions.Reply(
-                    lines(users, "no users", user -> "%-6d %-32s %-10s account %-6d %s"
+                    lines(users, "no users", user -> "%-6d %s %-10s account %-6d %s"
                             .formatted(
                                     user.get("user_id").asInt(),
-                                    user.get("username").asString(),
+                                    DisplayWidth.pad(user.get("username").asString(), NAME_COLUMNS),
                                     user.get("roles")
                                             .valueStream()
                                             .map(JsonNode::asString)

@@ -3,6 +3,7 @@ package org.calx.app.provider;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.address.VenueUrl;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.provider.agent.Provider;
 import org.calx.provider.engine.local.LocalEngine;
@@ -74,7 +75,7 @@ public final class JoinCommand implements Callable<Integer> {
         }
         Provider.Registration done = options.with(provider -> gradeImage
                 .applyTo(provider)
-                .join(url, token, site.site(), new Provider.Listing(name, region, interconnect, simulated)));
+                .join(VenueUrl.of(url), token, site.site(), new Provider.Listing(name, region, interconnect, simulated)));
         System.out.println("joined as cluster " + done.joined().clusterId() + " of account "
                 + done.joined().accountId());
         done.nodes()

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.address.VenueUrl;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.RpcException;
@@ -164,7 +165,7 @@ final class ChatsCommand {
                 throw new UserError(
                         ExitCode.USAGE, "set CLIENT_ID and CLIENT_SECRET to a key with the scope compliance");
             }
-            try (HttpRpc rpc = new HttpRpc(url, System.getenv("CLIENT_ID"), System.getenv("CLIENT_SECRET"))) {
+            try (HttpRpc rpc = new HttpRpc(VenueUrl.of(url), System.getenv("CLIENT_ID"), System.getenv("CLIENT_SECRET"))) {
                 return work.apply(rpc);
             } catch (RpcException e) {
                 throw new UserError(e.isTransient() ? ExitCode.UNAVAILABLE : ExitCode.FAILED, e.getMessage(), e);

@@ -28,6 +28,7 @@ class LoginsTest {
         assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(Logins.read(file).url()).contains("https://b.example");
         assertThat(Logins.read(file).key("https://a.example/")).contains(KEY);
+        assertThat(Logins.read(file).key("a.example")).contains(KEY);
         assertThat(Logins.read(file).key("http://a.example")).isEmpty();
 
         Logins.read(file).remove("https://b.example");

@@ -116,7 +116,7 @@ class CustomerLifeTest {
         officer = connect(0, "compliance");
         secondOfficer = connect(0, "compliance");
         assertThatPeersHaveTheirOwnTokens();
-        onboard(ALICE, NAME, OWN_IBAN);
+        HttpRpc admin = onboard(ALICE, NAME, OWN_IBAN);
         bob = onboard(BOB, "Bob Marchbanks", "FR1420041010050500013M02606");
         String invitation =
                 operate("user", "invite", "--json", "--name", "alice", "--role", "trader,provider", "--account", ALICE);
@@ -124,7 +124,11 @@ class CustomerLifeTest {
                 url, "alice", ApiJson.MAPPER.readTree(invitation).get("token").asString()));
         call(alice, "get_account_summary", "'currency': 'USD'");
         trade();
+        operate("clock", "--wait");
+        OneBill bill = new OneBill(folder(), admin, NAME);
+        bill.assertTotalAndFees("4989.70", "3.00");
         rentAndGetAReceipt();
+        bill.assertNamedInvoice("grid");
         long cluster = join(alice, "quillfeather-attic");
         borrowAndRepay();
         PaymentTrail.assertRentAndLoan(

@@ -23,11 +23,9 @@ import org.calx.grid.api.Billing.SetBudget;
 import org.calx.grid.api.Billing.Spending;
 import org.calx.grid.api.Green.MatchEnergy;
 import org.calx.grid.api.Green.Matched;
-import org.calx.grid.api.Instancing.InstanceView;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseId;
-import org.calx.grid.api.Renting.LeasePage;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Paging;
@@ -35,7 +33,6 @@ import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Replace;
 import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Running.JobId;
-import org.calx.grid.api.Running.JobPage;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Selling.AuctionView;
@@ -216,29 +213,14 @@ public final class Buyer {
             show(client.lease(leaseId.get()));
             return;
         }
-        List<LeaseView> leases =
-                client.call("get_leases", LATEST, LeasePage.class).leases().reversed();
-        List<JobView> jobs =
-                client.call("get_jobs", LATEST, JobPage.class).jobs().reversed();
-        CostsSoFar costs = CostsSoFar.of(client);
-        List<InstanceView> instances = costs.instances();
-        terminal.result(
-                Map.of("leases", leases, "jobs", jobs, "instances", instances, "costs", costs.costs()),
-                () -> (instances.isEmpty() ? "" : InstanceCommands.tabulate(instances) + "\n\n")
-                        + (leases.isEmpty() ? "No leases." : LeaseTable.of(leases, costs) + costs.warnings())
-                        + (jobs.isEmpty()
-                                ? ""
-                                : "\n\n"
-                                        + table(
-                                                "JOB,NAME,LEASE,STATE,ATTEMPT,EXIT",
-                                                jobs,
-                                                job -> List.of(
-                                                        job.jobId(),
-                                                        job.name(),
-                                                        job.leaseId(),
-                                                        job.state(),
-                                                        job.attempt(),
-                                                        job.exitCode()))));
+        RentalList all = RentalList.read(client, LATEST);
+        terminal.result(all.json(), all::text);
+    }
+
+    /** Prints the latest leases alone. As JSON, it prints the same as {@link #list}. */
+    public void listLeases() {
+        RentalList all = RentalList.read(client, LATEST);
+        terminal.result(all.json(), all::leaseText);
     }
 
     private void show(LeaseView lease) {

@@ -16,13 +16,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Texts;
 import org.calx.service.method.ApiJson;
+import org.calx.support.internal.statement.TextTable;
 
 /**
  * Where a command prints and asks. With {@code json}, results are printed as the API returns them and everything else goes to {@code err}.
@@ -62,18 +61,7 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
         rows.add(List.of(header.split(",")));
         items.forEach(
                 item -> rows.add(cells.apply(item).stream().map(Terminal::text).toList()));
-        int[] widths = IntStream.range(0, rows.getFirst().size())
-                .map(column -> rows.stream()
-                        .mapToInt(row -> row.get(column).length())
-                        .max()
-                        .orElse(1))
-                .toArray();
-        return rows.stream()
-                .map(row -> IntStream.range(0, widths.length)
-                        .mapToObj(column -> ("%-" + widths[column] + "s").formatted(row.get(column)))
-                        .collect(Collectors.joining("  "))
-                        .stripTrailing())
-                .collect(Collectors.joining("\n"));
+        return TextTable.format(rows);
     }
 
     static String text(Object value) {

@@ -35,7 +35,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class GrammarTest {
     private static final int MAX_LISTED = 15;
     private static final Set<String> SINGLE_WORDS =
-            Set.of("login", "logout", "demo", "init", "up", "status", "doctor", "completion");
+            Set.of("login", "logout", "whoami", "version", "demo", "init", "up", "status", "doctor", "completion");
 
     /** Besides verbs, it has status, logs, ssh and cp, which other tools have made verbs. */
     private static final Set<String> VERBS = Set.of("""
@@ -165,8 +165,8 @@ class GrammarTest {
             venue host remove 2 | host remove HERE 2
             venue host remove 2 --dir v | host remove v 2
             venue backup create --out f | backup HERE --out f
-            venue account list | operate account list --dir HERE
-            venue account list --config f | operate account list --config f
+            venue account list | operate account list --all-money --dir HERE
+            venue account list --config f | operate account list --all-money --config f
             venue apply --config f | operate apply --dir HERE --config f
             clearing parameters list | parameters list --dir HERE
             operate account list | operate account list

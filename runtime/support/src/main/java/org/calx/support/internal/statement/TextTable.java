@@ -1,5 +1,6 @@
 package org.calx.support.internal.statement;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -7,7 +8,6 @@ import java.util.function.Consumer;
 /** Rows in aligned columns, for a terminal. It keeps no rows, so it takes them twice: to measure them, and after {@link #print} to emit them. */
 public final class TextTable {
     private static final int GAP = 2;
-    private static final char FIRST_IDEOGRAPH = 0x3006;
 
     private final int texts;
     private final int[] widths;
@@ -43,6 +43,13 @@ public final class TextTable {
         rows.forEach(table::row);
     }
 
+    /** The rows as lines of one text, with every column aligned left. */
+    public static String format(List<List<String>> rows) {
+        List<String> lines = new ArrayList<>();
+        write(rows, rows.getFirst().size(), lines::add);
+        return String.join("\n", lines.subList(1, lines.size()));
+    }
+
     /** Emits an empty line, and from now on each row. */
     public void print(Consumer<String> lines) {
         out = lines;
@@ -72,27 +79,16 @@ public final class TextTable {
         rows++;
         if (out == null) {
             for (int i = 0; i < cells.length; i++) {
-                widths[i] = Math.max(widths[i], width(cells[i]));
+                widths[i] = Math.max(widths[i], DisplayWidth.of(cells[i]));
             }
             return;
         }
         line.setLength(0);
         for (int i = 0; i < cells.length; i++) {
-            int blanks = widths[i] - width(cells[i]);
+            int blanks = widths[i] - DisplayWidth.of(cells[i]);
             line.repeat(' ', i < texts ? 0 : blanks).append(cells[i]).repeat(' ', i < texts ? blanks + GAP : GAP);
         }
         line.setLength(line.length() - GAP);
         out.accept(line.toString().stripTrailing());
-    }
-
-    /** A Chinese character takes two columns of a terminal. */
-    private static int width(StringBuilder text) {
-        int width = text.length();
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) >= FIRST_IDEOGRAPH && Character.isIdeographic(text.codePointAt(i))) {
-                width++;
-            }
-        }
-        return width;
     }
 }

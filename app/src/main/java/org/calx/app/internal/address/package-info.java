@@ -1,0 +1,2 @@
+/** Reads the addresses that people type. */
+package org.calx.app.internal.address;
