@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.lang.reflect.Constructor;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -19,14 +18,12 @@ import org.calx.consortium.SignedEntry;
 import org.calx.consortium.internal.NodeFolder;
 import org.calx.consortium.internal.rules.Machine;
 import org.calx.consortium.internal.rules.Rows;
-import org.calx.provider.Disk;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Running;
 import org.calx.testkit.venue.Calx;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The fifth release's default venue, its incremental backup, its provider and a validator open whole and work on. */
 class FifthReleaseVenueTest extends KilledVenueBase {
@@ -43,12 +40,7 @@ class FifthReleaseVenueTest extends KilledVenueBase {
                 .formatted(release.unpack("backups.zip", temporary.resolve("backups"))));
         // Stripe is down, so card credit can come only from the store.
         configure("services.grid.cards.api-url = \"http://127.0.0.1:%d\"".formatted(firstPort + UNUSED_PORT));
-        Calx.output("go-live", folder);
-        try (Running upgrade = start("upgrade")) {
-            assertThat(upgrade.exitCode()).as("%s", upgrade.errors()).isZero();
-            assertThat(String.join("\n", upgrade.output()))
-                    .containsSubsequence("wrote the backup", "checked a copy", NEWEST_PROTOCOL);
-        }
+        upgradeAsLive();
         try (Running up = up()) {
             String url = up.awaitLine("listening ");
             try (AutoCloseableSoftAssertions softly = new AutoCloseableSoftAssertions()) {
@@ -68,22 +60,12 @@ class FifthReleaseVenueTest extends KilledVenueBase {
         String verified = release.text("backup.txt");
         Path index = backups.resolve(verified.replaceAll("(?s).*(calx-\\S+\\.index\\.age).*", "$1"));
 
-        assertThat(Calx.output("restore", index, folder, "--key", copy("backup.key")))
-                .contains(verified.replaceAll("(?s).*(event \\d+, digest \\w+).*", "$1"));
+        assertRestores(index);
     }
 
-    /** An agent needs root to resume its leases, so this only loads and saves the journal as an agent does. */
     @Test
     void theProvidersJournalLosesNothing() throws IOException, ClassNotFoundException {
-        Path file = release.unpack("provider.zip", folder).resolve("journal.json");
-        JsonNode released = JsonMapper.shared().readTree(file);
-
-        Disk.save(
-                file,
-                Disk.load(file, Class.forName("org.calx.provider.agent.Journal"))
-                        .orElseThrow());
-
-        ReleaseFiles.assertHolds("journal", JsonMapper.shared().readTree(file), released, Set.of());
+        assertProviderJournalLosesNothing();
     }
 
     /** A whole node needs CometBFT, so this opens its store and executes the next block by hand. */
@@ -127,11 +109,6 @@ class FifthReleaseVenueTest extends KilledVenueBase {
         }
     }
 
-    private void assertClosedMonth() {
-        String books = Calx.output("books", "trial-balance", "2026-07", "--json", "--dir", folder);
-        ReleaseFiles.assertHolds("books", JsonMapper.shared().readTree(books), release.json("books.json"), Set.of());
-    }
-
     private void assertOutputs(String url) {
         Path outputs = temporary.resolve("outputs");
         JsonNode key = release.json("keys.json").get("buyer");
@@ -168,12 +145,6 @@ class FifthReleaseVenueTest extends KilledVenueBase {
                     seller.result("private/finance.draw", "{\"request_id\":\"rest\",\"id\":1,\"amount\":4000}");
             assertThat(drawn.at("/loan/outstanding").decimalValue()).isEqualByComparingTo("10000");
         }
-        Path provider = relocate(release.unpack("provider.zip", temporary.resolve("provider")));
-        assertThat(Calx.output("provider", "price", "--dir", provider, "--model", "CPU", "--price", "0.07"))
-                .contains("0.07");
-    }
-
-    private Path copy(String name) throws IOException {
-        return Files.writeString(temporary.resolve(name), release.text(name));
+        assertProviderSetsPrice();
     }
 }

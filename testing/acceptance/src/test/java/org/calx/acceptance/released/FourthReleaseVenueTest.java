@@ -30,7 +30,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 class FourthReleaseVenueTest extends KilledVenueBase {
     private static final int FIX_PORT = 20;
-    private static final int BROKER_PORT = 70;
     private static final String FUTURE = "H100-30SEP26";
 
     FourthReleaseVenueTest() {
@@ -205,16 +204,6 @@ class FourthReleaseVenueTest extends KilledVenueBase {
         }
         assertThat(Calx.output("operate", "key", "list", "--dir", folder))
                 .containsPattern(key("buyer", 0) + ".*API version 1");
-    }
-
-    private void assertBrokerContinues() throws IOException, InterruptedException {
-        Path broker = relocate(release.unpack("broker.zip", temporary.resolve("broker")));
-        StoredBroker.assertReplays(release, broker);
-        ReleaseFiles.assertHolds(
-                "account",
-                StoredBroker.account(broker.resolve("broker.conf"), firstPort + BROKER_PORT, "ann:" + key("ann", 1)),
-                release.json("broker-answers.json").get("account"),
-                Set.of("floating", "margin", "available"));
     }
 
     private String key(String caller, int part) {

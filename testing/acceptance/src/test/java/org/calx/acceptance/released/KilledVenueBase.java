@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.model.ProtocolVersion;
+import org.calx.provider.Disk;
 import org.calx.report.Ports;
 import org.calx.service.method.ApiError;
 import org.calx.testkit.client.TestClient;
@@ -38,6 +39,7 @@ abstract class KilledVenueBase {
 
     private static final String RELEASED_FOLDER = "/tmp/calx-release/venue";
     private static final int PORTS = 81;
+    private static final int BROKER_PORT = 70;
 
     /** Prices decay, a running lease is metered, deadlines pass, and agents fall silent. */
     private static final Set<String> MOVING = Set.of(
@@ -166,10 +168,67 @@ abstract class KilledVenueBase {
         try (InputStream bytes = release.open("backup.zip")) {
             Files.copy(bytes, backup);
         }
-        String eventAndDigest = release.text("backup.txt").replaceAll("(?s).*(event \\d+, digest \\w+).*", "$1");
-        assertThat(Calx.output("restore", backup, folder)).contains(eventAndDigest);
+        assertThat(Calx.output("restore", backup, folder)).contains(eventAndDigest());
         relocate(folder);
         Calx.output("go-live", folder);
+    }
+
+    /** Checks that an encrypted backup or an archive restores to the digest that the release printed for it. */
+    void assertRestores(Path source) throws IOException {
+        assertThat(Calx.output("restore", source, folder, "--key", copy("backup.key")))
+                .contains(eventAndDigest());
+    }
+
+    private String eventAndDigest() {
+        return release.text("backup.txt").replaceAll("(?s).*(event \\d+, digest \\w+).*", "$1");
+    }
+
+    void upgradeAsLive() throws IOException {
+        Calx.output("go-live", folder);
+        try (Running upgrade = start("upgrade")) {
+            assertThat(upgrade.exitCode()).as("%s", upgrade.errors()).isZero();
+            assertThat(String.join("\n", upgrade.output()))
+                    .containsSubsequence("wrote the backup", "checked a copy", NEWEST_PROTOCOL);
+        }
+    }
+
+    void assertClosedMonth() {
+        String books = Calx.output("books", "trial-balance", "2026-07", "--json", "--dir", folder);
+        ReleaseFiles.assertHolds("books", JsonMapper.shared().readTree(books), release.json("books.json"), Set.of());
+    }
+
+    /** An agent needs root to resume its leases, so this only loads and saves the journal as an agent does. */
+    void assertProviderJournalLosesNothing() throws IOException, ClassNotFoundException {
+        Path file = release.unpack("provider.zip", folder).resolve("journal.json");
+        JsonNode released = JsonMapper.shared().readTree(file);
+        Class<?> journal = Class.forName("org.calx.provider.agent.Journal");
+
+        Disk.save(file, Disk.load(file, journal).orElseThrow());
+
+        ReleaseFiles.assertHolds("journal", JsonMapper.shared().readTree(file), released, Set.of());
+    }
+
+    /** The running venue must accept the provider's stored secret. */
+    void assertProviderSetsPrice() throws IOException {
+        Path provider = relocate(release.unpack("provider.zip", temporary.resolve("provider")));
+        assertThat(Calx.output("provider", "price", "--dir", provider, "--model", "CPU", "--price", "0.07"))
+                .contains("0.07");
+    }
+
+    /** The broker's journal replays, and the broker follows the running venue with its client's account intact. */
+    void assertBrokerContinues() throws IOException, InterruptedException {
+        Path broker = relocate(release.unpack("broker.zip", temporary.resolve("broker")));
+        StoredBroker.assertReplays(release, broker);
+        String token = "ann:" + release.json("keys.json").at("/ann/1").asString();
+        ReleaseFiles.assertHolds(
+                "account",
+                StoredBroker.account(broker.resolve("broker.conf"), firstPort + BROKER_PORT, token),
+                release.json("broker-answers.json").get("account"),
+                Set.of("floating", "margin", "available"));
+    }
+
+    Path copy(String name) throws IOException {
+        return Files.writeString(temporary.resolve(name), release.text(name));
     }
 
     static void stop(Running up) {
