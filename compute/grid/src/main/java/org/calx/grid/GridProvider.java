@@ -173,7 +173,7 @@ public final class GridProvider implements ServiceProvider {
         new SharingMethods(service, methods).declare();
         new AgentMethods(service, methods).declare();
         new BuyerMethods(service, methods).declare();
-        new PaperMethods(service, methods, new AccountNames(runtime, config)).declare(api);
+        new PaperMethods(service, methods, new AccountNames(runtime::venue, config)).declare(api);
         new UsageProofMethods(service, methods, config.yes(UsageProofMethods.KEY, false)).declare();
         new TaskMethods(service, methods).declare();
         new StorageMethods(new StoredFiles(service.grid, files), methods).declare();

@@ -2,13 +2,14 @@ package org.calx.service.internal.tax;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.calx.app.config.ConfigFile;
-import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.SharedFacts;
 import org.calx.service.internal.SharedFacts.Ids;
 import org.calx.service.internal.SharedFacts.Texts;
+import org.calx.view.VenueMirror;
 
 /**
  * Names the addressee of a paper whose account had no billing details. The name is looked up for each printout and never stored, so
@@ -18,18 +19,22 @@ public final class AccountNames {
     /** What the log holds in place of a name that the identity service keeps. */
     private static final Pattern CUSTOMER_ID = Pattern.compile("\\bc-[0-9a-f]{16}\\b");
 
-    private final ServiceRuntime runtime;
+    private final Supplier<VenueMirror> venue;
     private final Optional<FactClient<Ids, Texts>> identity;
 
-    /** Asks the identity service that the configuration names, if any. */
-    public AccountNames(ServiceRuntime runtime, ConfigFile config) {
-        this.runtime = runtime;
+    /**
+     * Asks the identity service that the configuration names, if any.
+     *
+     * @param venue a view that has the accounts
+     */
+    public AccountNames(Supplier<VenueMirror> venue, ConfigFile config) {
+        this.venue = venue;
         identity = FactClient.of(config, SharedFacts.CUSTOMER_NAMES);
     }
 
     /** Blocks for up to five seconds. Empty if the name is erased, or the identity service does not answer. */
     Optional<String> of(int accountId) {
-        return runtime.venue().accounts().find(accountId).flatMap(account -> resolve(account.name));
+        return venue.get().accounts().find(accountId).flatMap(account -> resolve(account.name));
     }
 
     private Optional<String> resolve(String loggedName) {

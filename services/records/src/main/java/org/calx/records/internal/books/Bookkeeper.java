@@ -15,6 +15,7 @@ import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.FactClient;
 import org.calx.service.internal.MoneyFacts;
+import org.calx.service.internal.tax.AccountNames;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
@@ -60,7 +61,7 @@ public final class Bookkeeper {
     /** Declares the books' methods. */
     public Bookkeeper(ServiceRuntime runtime, ServiceApi api, ConfigFile config) {
         this.runtime = runtime;
-        tax = new TaxBooks(runtime, config);
+        tax = new TaxBooks(runtime, config, new AccountNames(() -> venue, config));
         bank = bankFolder(config);
         cards = new CardBooks(FactClient.of(config, MoneyFacts.CARD_TOTALS));
         new BookMethods(this, new ServiceMethods<>(runtime, api, this::transact)).declare();

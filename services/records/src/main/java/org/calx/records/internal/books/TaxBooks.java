@@ -57,10 +57,10 @@ public final class TaxBooks {
         boolean advance(Transaction sql, long untilSequence);
     }
 
-    TaxBooks(ServiceRuntime runtime, ConfigFile config) {
+    TaxBooks(ServiceRuntime runtime, ConfigFile config, AccountNames names) {
         this.runtime = runtime;
         rules = TaxRules.read(config, config.text("venue-name", "Calx"));
-        names = new AccountNames(runtime, config);
+        this.names = names;
         feed = FactClient.of(config, TaxFacts.FEED);
         closing = FactClient.of(config, TaxFacts.CLOSE_MONTH);
     }
