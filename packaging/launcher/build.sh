@@ -99,11 +99,19 @@ backdate_if_older() {
   done
 }
 
+# Maven copies a new version of a library beside the old one, which would then be packaged or loaded too.
+remove_stale_libraries() {
+  for folder in "$root/app/target/lib" "$root/testing/bench/target/lib"; do
+    ! is_newer "$folder" pom.xml $(printf '%s/pom.xml ' $modules) || rm -rf "$folder"
+  done
+}
+
 # Runs Maven for the modules and shows one line per module; the whole output is kept for the case that it fails.
 package() {
   need_maven
   log=$state/build.log
   rm -f "$state/build.failed"
+  remove_stale_libraries
   backdate_stale_classes
   { run_maven -Dstyle.color=never $in_parallel -Pproduct package -pl "$1" -am 2>&1 || touch "$state/build.failed"; } \
     | tee "$log" | awk '/^\[INFO\] Building Calx [a-z]/ {

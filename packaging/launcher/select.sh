@@ -1,25 +1,28 @@
 # shellcheck shell=sh disable=SC2034,SC2046,SC2086,SC2154 # variables of the launcher; lists are split at spaces
-# Reads the arguments of `calx test`. Sets selected (folders of modules), everything, ui and coverage (yes or no), suite (short, system,
-# all or long), shard, seed, and options (for Maven).
+# Reads the arguments of `calx test`. Sets selected (folders of modules), everything, ui and coverage (yes or no), suite (quick, short,
+# system, all or long), shard, chosen (source files, if only these classes run), seed, and options (for Maven).
 
 test_usage() {
   cat <<'TEXT'
 Usage: calx test [OPTION]... [MODULE | TEST]...
 
-Runs the short tests: every module's logic, the compatibility checks and a few real stories.
+Without arguments, it makes the quick run: the cheap tests of every module and of the web page, golden logs, released data,
+and a real venue that trades, rents, is killed and restarts. That takes a few minutes, and needs no root.
 
-  MODULE       a module's name or folder, such as gateway or exchange/gateway; ui is the web page
-  TEST         a test class or one of its methods, such as ExchangeReplayTest or 'ExchangeReplayTest#someMethod'
-  --changed    the modules with files that differ from the upstream branch, or from main
-  --system     the tests that need many processes or outside programs, instead of the short ones
-  --all        short and system tests, format, lint and the manual's build: what CI runs
-  --long       all of those and the tests tagged "long" (chaos, many seeds, long drills)
-  --shard K/N  with --long: only the long tests, and only part K of N parts of equal cost
-  --no-ui      leave out the web page
-  --coverage   measure with JaCoCo which lines of Java the tests run
+  MODULE        the short tests of a module, such as gateway or exchange/gateway; ui is the web page
+  TEST          a test class or one of its methods, such as ExchangeReplayTest or 'ExchangeReplayTest#someMethod'
+  --changed     the modules with files that differ from the upstream branch, or from main
+  --short       all short tests: those that are not tagged "system" or "long"
+  --system      the tests that need many processes or outside programs, instead of the short ones
+  --all         short and system tests, format, lint and the manual's build: what CI runs
+  --long        all of those and the tests tagged "long" (chaos, many seeds, long drills)
+  --shard K/N   part K of N parts of equal cost: of --all, or with --long of the long tests alone
+  --no-ui       leave out the web page
+  --coverage    measure with JaCoCo which lines of Java the tests run
+  --save-costs  run nothing, but write the last run's CPU times into testing/test-costs.tsv
 
 The whole output is in .build/test.log.
-CALX_SEED=N sets the seed of random tests; without it, each run draws a new one.
+CALX_SEED=N sets the seed of random tests. Without it, the quick run takes 1, and any other run draws a new one.
 TEXT
 }
 
@@ -51,14 +54,25 @@ tagged() (
   [ $# -eq 0 ] || { cd "$root" && grep -rlsE "^ *@([a-z.]*)Tag\(\"$tag\"\)" $(printf '%s/src/test/java ' "$@"); }
 )
 
+# Filters the paths of test classes: `classes_of_shard COSTS`.
+classes_of_shard() { COSTS=$1 awk -v "shard=$shard" -f "$root/packaging/launcher/shard.awk"; }
+
+# The first shard also tests the page and runs the checks.
+is_first_shard() { [ -z "$shard" ] || [ "${shard%/*}" = 1 ]; }
+
 # Narrows the selected modules to the classes of one shard.
 select_shard() {
   echo "$shard" | grep -Eqx '[1-9][0-9]{0,2}/[1-9][0-9]{0,2}' && [ "${shard%/*}" -le "${shard#*/}" ] \
     || die 2 "--shard needs K/N with K from 1 to N and N below 1000, such as 2/4, not '$shard'"
-  [ $suite = long ] || die 2 "--shard splits the long tests; add --long"
+  [ $suite = long ] || [ $suite = all ] || die 2 "--shard splits a whole run; add --long or --all"
   [ -z "$classes" ] || die 2 "--shard chooses the test classes; name modules or nothing"
-  found=$(tagged long $selected | LC_ALL=C sort \
-    | COSTS=$root/testing/long-tests.tsv awk -v "shard=$shard" -f "$root/packaging/launcher/shard.awk")
+  if [ $suite = all ]; then
+    chosen=$(test_classes $selected | classes_of_shard "$test_costs")
+    [ -n "$chosen" ] || selected=
+    is_first_shard || page_selected=no
+    return
+  fi
+  found=$(tagged long $selected | LC_ALL=C sort | classes_of_shard "$root/testing/long-tests.tsv")
   selected= everything=no page_selected=no
   for file in $found; do
     select_module "${file%%/src/test/java/*}"
@@ -67,13 +81,14 @@ select_shard() {
 }
 
 select_suite() {
-  [ $suite = short ] || [ $suite = "$1" ] || die 2 "choose one of --system, --all and --long"
+  [ $suite = quick ] || [ $suite = "$1" ] || die 2 "choose one of --short, --system, --all and --long"
   suite=$1
 }
 
 # Maven's options for the tags that run. A class that is named runs with its system tests.
 tag_options() {
   case $suite in
+    quick) echo -DexcludedGroups=long,system -Dsurefire.forks=1 ;;
     short) [ -n "$classes" ] || echo -DexcludedGroups=long,system ;;
     system) echo -Dgroups=system ;;
     long) echo -DexcludedGroups= ${shard:+-Dgroups=long} ;;
@@ -108,13 +123,13 @@ FILES
 }
 
 select_tests() {
-  selected= classes= named=no whole_modules=no everything=no page_selected=no ui=yes suite=short shard= coverage=no
+  selected= classes= named=no whole_modules=no everything=no page_selected=no ui=yes suite=quick chosen= shard= coverage=no
   while [ $# -gt 0 ]; do
     argument=$1
     shift
     case $argument in
       --no-ui) ui=no ;;
-      --system | --all | --long) select_suite "${argument#--}" ;;
+      --short | --system | --all | --long) select_suite "${argument#--}" ;;
       --shard=?*) shard=${argument#*=} ;;
       --shard)
         [ -n "${1:-}" ] || die 2 "--shard needs K/N, such as 2/4"
@@ -122,6 +137,7 @@ select_tests() {
         shift
         ;;
       --coverage) coverage=yes ;;
+      --save-costs) die 2 "--save-costs takes no other argument; use it after a run" ;;
       --changed) named=yes whole_modules=yes && select_changed ;;
       -*) die 2 "test has no option '$argument'; see calx test --help" ;;
       ui | ui/) named=yes page_selected=yes ;;
@@ -132,6 +148,8 @@ select_tests() {
   [ -z "$classes" ] || [ $whole_modules = no ] || die 2 "name modules or test classes, not both"
   [ $named = yes ] || everything=yes
   [ $everything = no ] || selected=$all_modules page_selected=yes
+  [ $suite != quick ] || [ $named = no ] || suite=short
+  [ $suite != quick ] || choose_quick_run
   builds_page=$ui
   [ -z "$shard" ] || select_shard
   [ $page_selected = yes ] && [ -f "$root/ui/package.json" ] || ui=no
@@ -142,6 +160,7 @@ select_tests() {
 
   seed=${CALX_SEED:-}
   case ${seed#-} in *[!0-9]*) die 2 "CALX_SEED must be a whole number, not '$seed'" ;; esac
+  [ $suite != quick ] || seed=${seed:-1}
   [ -n "$seed" ] || seed=$(($(od -An -N4 -tu4 /dev/urandom) / 2))
   export CALX_SEED="$seed"
   options="-Dcalx.seed=$seed $(tag_options) ${classes:+-Dtest=$classes -Dsurefire.failIfNoSpecifiedTests=false}"

@@ -1,7 +1,7 @@
 # Summarises JUnit XML reports. Cases are counted one by one, since a suite's own sum leaves some out.
 # Environment: EXPECTED_SKIPS, one regular expression a line; CHECKS, the file of failed checks; CPU_REPORT, the file of
-# times by class; LEFT_OUT, lines about the tests that did not run.
-# Variables: ci; named, the test classes that were asked for; cpu_seconds and elapsed_seconds of the whole run.
+# times by class; LEFT_OUT, lines about the tests that did not run; SKIPS, the file to which it writes each skipped test.
+# Variables: ci; run, such as quick or all; named, the test classes that were asked for; cpu_seconds and elapsed_seconds of the whole run.
 
 function plain(text) {
   gsub(/&#10;/, " ", text); gsub(/&quot;/, "\"", text); gsub(/&apos;/, "\047", text)
@@ -44,9 +44,25 @@ function is_expected(reason,  patterns, i) {
 function skip(name, reason) {
   skipped++
   skip_lines = skip_lines "skipped: " name ": " reason "\n"
+  skips_by_cause[reason ~ /shared\// ? "the reference data in ../shared is not part of the repository" : reason]++
   if (ci != "true" || is_expected(reason)) return
   unexpected++
   failure_lines = failure_lines "failed: unexpected skip (see .ci/expected-skips): " name "\n"
+}
+
+function count_of_tests(count) { return count (count == 1 ? " test" : " tests") }
+
+function print_skips_by_cause(  shown, reason, commonest, rest) {
+  rest = skipped
+  for (shown = 0; shown < MAX_SKIP_CAUSES && rest; shown++) {
+    commonest = ""
+    for (reason in skips_by_cause) if (commonest == "" || skips_by_cause[reason] > skips_by_cause[commonest]) commonest = reason
+    print "skipped: " count_of_tests(skips_by_cause[commonest]) ": " substr(commonest, 1, MAX_REASON_CHARS)
+    rest -= skips_by_cause[commonest]
+    delete skips_by_cause[commonest]
+  }
+  if (rest) print "skipped: " count_of_tests(rest) " for other causes"
+  if (skipped) print "each skipped test is in .build/reports/skipped.txt"
 }
 
 function print_slowest(  shown, name, slowest) {
@@ -63,7 +79,7 @@ function print_slowest(  shown, name, slowest) {
 
 # Surefire gives no reason for a class whose set-up was skipped, and knows nothing of a skipped step of the launcher.
 BEGIN {
-  MAX_MESSAGE_CHARS = 2000; MAX_FRAMES = 4; MAX_CAUSES = 4
+  MAX_MESSAGE_CHARS = 2000; MAX_FRAMES = 4; MAX_CAUSES = 4; MAX_SKIP_CAUSES = 6; MAX_REASON_CHARS = 160
   while ((getline line < ENVIRON["CPU_REPORT"]) > 0) {
     split(line, field, "\t")
     own[field[4]] += field[1]; cpu[field[4]] += field[1] + field[2]; elapsed[field[4]] += field[3]
@@ -86,8 +102,11 @@ in_trace && /^Caused by: / && causes++ < MAX_CAUSES { add_trace_line(); frames =
 /^ *<\/testsuite>/ && cases == cases_before && !(suite in is_skipped) { cases++; skip(suite, "an assumption in its @BeforeAll failed") }
 
 END {
-  print_slowest()
-  printf "%s", skip_lines
+  if (run == "quick") printf "the quick run took %d s, and %d s of CPU time\n", elapsed_seconds, cpu_seconds
+  else print_slowest()
+  printf "%s", skip_lines > (ENVIRON["SKIPS"])
+  if (ci == "true" && run != "quick") printf "%s", skip_lines
+  else print_skips_by_cause()
   if (ENVIRON["LEFT_OUT"] != "") print ENVIRON["LEFT_OUT"]
   while ((getline line < ENVIRON["CHECKS"]) > 0) print line
   printf "%s", failure_lines

@@ -98,7 +98,7 @@ run_vitest() {
 
 # Java's stories in the browser need this too.
 prepare_page() {
-  has_chromium || { install_packages chromium fonts-dejavu-core && has_chromium; }
+  [ $suite = quick ] || has_chromium || { install_packages chromium fonts-dejavu-core && has_chromium; }
   measure page-build with_lock build_ui && return 0
   record_failure "the web page could not be built, so it is not tested" "$state/ui.log"
   return 1
@@ -107,11 +107,13 @@ prepare_page() {
 test_page() {
   prepare_page || return
   [ $suite = system ] || run_vitest unit
-  [ $suite != short ] || return 0
+  has_system_tests || return 0
   if has_chromium; then run_vitest e2e; else record_skip page-e2e "needs Chromium: install the package 'chromium'"; fi
 }
 
-has_checks() { [ $suite = all ] || [ $suite = long ]; }
+has_system_tests() { [ $suite != quick ] && [ $suite != short ]; }
+
+has_checks() { { [ $suite = all ] || [ $suite = long ]; } && is_first_shard; }
 
 # Runs a tool that reads the sources: `check NAME COMMAND...`. Exit code 5 means that it is missing, and its last line is the remedy.
 check() {
@@ -155,29 +157,36 @@ summary() {
   find "$root" \( -path '*/node_modules' -o -path '*/.git' \) -prune -o \
     \( -path '*/surefire-reports/TEST-*.xml' -o -path "$state/reports/*.xml" \) -newer "$state/tests.begun" -exec cat {} + \
     | LEFT_OUT=$(left_out) EXPECTED_SKIPS=$(expected_skips) CHECKS=$state/checks.failed CPU_REPORT=$cpu_report \
-      awk -v "ci=${CI:-}" -v "named=$classes" -v "cpu_seconds=$cpu_seconds" -v "elapsed_seconds=$(($(date +%s) - tests_begun))" \
-      -f "$root/packaging/launcher/summary.awk"
+      SKIPS=$state/reports/skipped.txt awk -v "ci=${CI:-}" -v "run=$suite" -v "named=$classes" -v "cpu_seconds=$cpu_seconds" \
+      -v "elapsed_seconds=$(($(date +%s) - tests_begun))" -f "$root/packaging/launcher/summary.awk"
 }
 
 # Says which tests of the selection did not run, and how to run them.
 left_out() {
   [ -z "$classes" ] || return 0
+  [ $suite != quick ] || left_out_of_quick_run
+  [ -z "$shard" ] || echo "left out: the shards other than $shard"
   case $suite in
-    short)
+    quick | short)
       left_out_classes system
       [ "$ui" = no ] || echo "left out: the page's own tests in Chromium; add --system"
       ;;
-    system) echo "left out: the short tests; omit --system" ;;
+    system) echo "left out: the short tests; use --short" ;;
   esac
   [ $suite = long ] || left_out_classes long
+  case $selected in
+    '' | *testing/acceptance*) ;;
+    *) echo "left out: the rules for sources; ./calx test TidyTest ArchitectureTest" ;;
+  esac
   has_checks || echo "left out: format, lint and the manual; ./calx test --all runs what CI runs"
 }
 
 left_out_classes() {
   count=$(tagged "$1" $selected | grep -c .) || return 0
-  if [ "$count" = 1 ]; then noun=class; else noun=classes; fi
-  echo "left out: the $1 tests of $count $noun; add --$1"
+  echo "left out: the $1 tests of $(count_of_classes "$count"); add --$1"
 }
+
+count_of_classes() { if [ "$1" = 1 ]; then echo "1 class"; else echo "$1 classes"; fi; }
 
 expected_skips() {
   grep -sv '^#' "$root/.ci/expected-skips"
@@ -215,6 +224,7 @@ test_modules() { run_surefire "$1" "$2" compile surefire:test $as_built; }
 
 build_selected() {
   say "building"
+  remove_stale_libraries
   backdate_stale_classes
   logged build measure build maven_for build "$selected" $in_parallel package -DskipTests \
     && mark_compiled $selected && return 0
@@ -243,7 +253,6 @@ needs_jars() {
 
 # One Maven compiles and tests, unless the tests start the packaged product.
 run_selected() {
-  [ -z "$shard" ] || [ $builds_page = no ] || prepare_page
   if needs_jars; then
     build_selected
     [ -z "$shard" ] || train_for_tests
@@ -262,7 +271,7 @@ run_selected() {
 
 # A hundred commands that start sooner repay the training. The short tests start only a few.
 train_for_tests() {
-  [ $suite = short ] || [ ! -f "$app_jar" ] || measure aot-cache build_cache
+  ! has_system_tests || [ ! -f "$app_jar" ] || measure aot-cache build_cache
 }
 
 # The page is tested while Java compiles. Then three lanes keep two cores busy: the modules that run venues as processes, the
@@ -301,11 +310,21 @@ run_everything() {
   wait "$computing_lane" "$waiting_lane"
 }
 
+go_on_without_node() {
+  remedy="the web page's tests need Node 20.19, or 22.12 or newer; install it, or pass --no-ui"
+  [ $suite = quick ] || die 5 "$remedy"
+  record_skip page-unit "$remedy"
+  ui=no
+}
+
 run_tests() {
+  if [ "$*" = --save-costs ]; then
+    save_costs
+    return
+  fi
   select_tests "$@"
   need_jdk
   need_maven
-  [ "$ui" = no ] || offer_node || die 5 "the web page's tests need Node 20.19, or 22.12 or newer; install it, or pass --no-ui"
   rm -rf "$scratch" "$step_logs" "$state/reports/jacoco.exec"
   mkdir -p "$step_logs" "$scratch"
   : >"$test_log"
@@ -314,6 +333,9 @@ run_tests() {
   : >"$state/checks.failed"
   : >"$cpu_report"
   failed=0
+  [ "$ui" = no ] || offer_node || go_on_without_node
+  [ -z "$chosen" ] || include_chosen
+  [ -z "$shard" ] || [ $builds_page = no ] || prepare_page
   if [ "$everything" = yes ]; then run_everything; else run_selected; fi
   rm -rf "$scratch"
   [ "$coverage" = no ] || [ -z "$selected" ] || report_coverage

@@ -97,7 +97,6 @@ class HedgeToMachineTest {
     }
 
     @Test
-    @Tag("system")
     void aKillWhileMoneyMovesChangesNothing() throws IOException, GeneralSecurityException {
         startProcess();
         play(() -> {}, this::killAndRestart);
