@@ -17,7 +17,7 @@ choose_quick_run() {
 
 # Gives Surefire a list for each module, since it would match each class against every name of one long list.
 include_chosen() {
-  for module in $all_modules; do
+  for module in . $all_modules; do
     mkdir -p "$root/$module/target"
     # An empty list would mean every class.
     { echo none.java && echo "$chosen" | sed -n "s:^$module/src/test/java/::p"; } >"$root/$module/target/chosen-tests.txt"

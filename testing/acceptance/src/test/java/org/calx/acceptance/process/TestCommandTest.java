@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code calx test} in a checkout of three small modules: one with a failed test, one above it, one that is no Java. */
 @Tag("system")
 class TestCommandTest {
+    private static final int SCREEN_LINES = 24;
     private static final String USES_BELOW = """
             <dependencies>
               <dependency><groupId>org.calx</groupId><artifactId>below</artifactId><version>${project.version}</version></dependency>
@@ -100,6 +101,33 @@ class TestCommandTest {
                             "calx: below: failures in org.calx.below.SmallTest",
                             "calx: below: Tests run: 1, Failures: 1, Errors: 0, Skipped: 0");
             assertThat(checkout.resolve(".build/test.log")).content().contains("Running org.calx.above.SmallTest");
+        }
+    }
+
+    /** Both classes named SmallTest are costly, and the one below would fail. */
+    @Test
+    void theQuickRunHasAFixedSeedAndGroupsWhatDidNotRun() throws IOException {
+        Files.delete(checkout.resolve("broken/src/test/java/org/calx/broken/SmallTest.java"));
+        write("testing/test-costs.tsv", "9\torg.calx.above.SmallTest\n9\torg.calx.below.SmallTest\n");
+        write("below/src/test/java/org/calx/below/NewTest.java", """
+                package org.calx.below;
+                import org.junit.jupiter.api.*;
+                class NewTest {
+                    @Test void needsPrices() { Assumptions.abort("needs ../shared/prices.csv"); }
+                    @Test void needsTrades() { Assumptions.abort("needs ../shared/trades.csv"); }
+                    @Nested class Inner { @Test void holds() {} }
+                }
+                """);
+
+        try (Running test = Launcher.startIn(checkout, Map.of("CALX_SEED", ""), "test")) {
+            assertThat(test.exitCode()).as("%s", test.output()).isZero();
+            assertThat(test.output())
+                    .hasSizeLessThan(SCREEN_LINES)
+                    .contains(
+                            "repeat with CALX_SEED=1",
+                            "skipped: 2 tests: the reference data in ../shared is not part of the repository",
+                            "left out: 1 class with a cost of a CPU-second or more; add --short")
+                    .endsWith("2 skipped", "2 passed, 0 failed");
         }
     }
 
