@@ -134,10 +134,7 @@ final class Inbound {
 
     private void takeFrame() throws CharacterCodingException {
         if (frames.kind() == WsOpCode.CLOSE) {
-            connection.closedWith(
-                    frames.payloadLength() < Short.BYTES
-                            ? WsCloseCodes.NORMAL_CLOSE
-                            : (int) Frames.unsigned(frames.bytes(), frames.payloadOffset(), Short.BYTES));
+            connection.closedWith(CloseFrame.codeOf(frames.copyOfPayload()));
             return;
         }
         if (!connection.isOpen()) {

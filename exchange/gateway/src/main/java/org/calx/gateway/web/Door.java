@@ -3,6 +3,7 @@ package org.calx.gateway.web;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.concurrency.limits.Limit;
 import io.helidon.common.task.InterruptableTask;
+import io.helidon.http.Headers;
 import io.helidon.http.HttpPrologue;
 import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.http1.Http1Config;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 import org.calx.gateway.internal.io.AcceptedSocket;
 import org.calx.gateway.internal.relay.RelayConnection;
 import org.calx.gateway.session.Shares;
+import org.calx.support.internal.http.WebSocketHandshake;
 
 /**
  * Where every connection comes in: each address has its share of them, and one that says nothing for
@@ -94,6 +96,14 @@ public final class Door implements ServerConnectionSelector {
 
     /** Requests that come without a pause let other connections go first: virtual threads are not interrupted by the clock. */
     private static final class Manners implements Http1ConnectionListener {
+        /** Called from here, because Helidon calls no listener at all when it is given several. */
+        private final WebSocketHandshake handshake = new WebSocketHandshake();
+
+        @Override
+        public void headers(ConnectionContext context, Headers headers) {
+            handshake.headers(context, headers);
+        }
+
         @Override
         public void prologue(ConnectionContext context, HttpPrologue prologue) {
             Thread.yield();

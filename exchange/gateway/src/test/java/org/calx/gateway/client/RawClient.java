@@ -16,6 +16,7 @@ final class RawClient implements AutoCloseable {
     private static final byte[] MASK = {1, 2, 3, 4};
     private static final int SHORT = 125;
     private static final int FINAL = 0x80;
+    private static final int CLOSE = 8;
     private static final int TEXT = 1;
 
     private final Socket socket;
@@ -69,6 +70,10 @@ final class RawClient implements AutoCloseable {
         socket.getOutputStream().write(frame(FINAL, second));
     }
 
+    void sendClose(byte[] payload) throws IOException {
+        socket.getOutputStream().write(frame(FINAL | CLOSE, payload));
+    }
+
     private static byte[] frame(int head, byte[] payload) {
         ByteArrayOutputStream frame = new ByteArrayOutputStream();
         frame.write(head);
@@ -88,7 +93,7 @@ final class RawClient implements AutoCloseable {
 
     /** The next message that is not longer than 64 KiB, as text; of a close its code. */
     String read() throws IOException {
-        boolean isClose = (in.readByte() & 0xF) == 8;
+        boolean isClose = (in.readByte() & 0xF) == CLOSE;
         int length = in.readByte();
         byte[] payload = in.readNBytes(length == SHORT + 1 ? in.readUnsignedShort() : length);
         return isClose

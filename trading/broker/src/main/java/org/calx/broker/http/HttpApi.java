@@ -9,6 +9,7 @@ import io.helidon.webserver.WebServerConfig;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.helidon.webserver.http1.Http1Config;
 import io.helidon.webserver.websocket.WsConfig;
 import io.helidon.webserver.websocket.WsRouting;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.CertificateFiles;
 import org.calx.broker.client.ClientPort;
+import org.calx.support.internal.http.WebSocketHandshake;
 import org.calx.support.internal.transport.HttpTransport;
 
 /** Serves {@code /api}, {@code /ws} and the page. Secrets travel in a header and never in a cookie, so other sites cannot use them. */
@@ -88,6 +90,9 @@ public final class HttpApi implements AutoCloseable {
                 .shutdownGracePeriod(Duration.ofMillis(200))
                 .connectionOptions(options -> options.tcpNoDelay(true))
                 .maxPayloadSize(MAX_REQUEST_BYTES)
+                .addProtocol(Http1Config.builder()
+                        .addReceiveListener(new WebSocketHandshake())
+                        .build())
                 .addProtocol(
                         WsConfig.builder().maxFrameLength(MAX_REQUEST_BYTES).build())
                 .routing(HttpRouting.builder()

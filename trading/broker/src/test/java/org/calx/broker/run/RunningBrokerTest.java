@@ -217,6 +217,7 @@ class RunningBrokerTest {
         fill();
         List<JsonNode> received = new CopyOnWriteArrayList<>();
         WebSocket socket = http.newWebSocketBuilder()
+                .header("Origin", "https://proxy.example")
                 .buildAsync(
                         URI.create("ws://127.0.0.1:"
                                 + broker.addresses().get("http").port() + "/ws"),

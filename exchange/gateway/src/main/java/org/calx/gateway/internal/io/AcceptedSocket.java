@@ -34,7 +34,7 @@ public final class AcceptedSocket implements ConnectionContext, AutoCloseable {
     private final Router router;
     private final Peer remote;
     private final Peer local;
-    private final DataReader reader = new DataReader(this::nextBytes);
+    private final DataReader reader = DataReader.create(this::nextBytes);
     private final DataWriter writer = new Writer();
 
     /** Null once it is taken over. */

@@ -1,2 +1,2 @@
-/** HTTP for bulk data. */
+/** HTTP for bulk data, and the handshake of WebSockets. */
 package org.calx.support.internal.http;

@@ -20,7 +20,7 @@ final class UpgradedExchange implements ConnectionContext, DataWriter {
     static final int SWITCHING_PROTOCOLS = 101;
 
     private final MemoryExchange exchange;
-    private final DataReader reader = new DataReader(this::nextBytes);
+    private final DataReader reader = DataReader.create(this::nextBytes);
 
     UpgradedExchange(MemoryExchange exchange) {
         this.exchange = exchange;
