@@ -27,7 +27,7 @@ export default {
     restarted: '作业已在 {provider} 的节点 {node} 上重新启动，买方无需任何操作。',
     billing: '买方结束租约，正在等待账单…',
     billed: '已交付 {used} GPU 秒，租金为 {rent:money}。未交付的 {lost} GPU 秒不收费。',
-    credited: '供应商另从履约保证金中赔付买方 {credit:money}，按每 卡时 {price:price} 补偿损失的时间。',
+    credited: '供应商另从履约保证金中赔付买方 {credit:money}，按每卡时 {price:price} 补偿损失的时间。',
     released: '提前退还剩余租期另需支付常规退租费 {fee:money}，与故障无关。',
     repairing: '供应商正在修复节点…',
     repaired: '节点 {node} 已修复并重新上架，一周内的故障风险现为 {risk:percent}。',
