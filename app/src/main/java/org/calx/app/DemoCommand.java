@@ -105,10 +105,7 @@ final class DemoCommand implements Callable<Integer> {
             description = "Also run a local EVM chain and the bridge to it. Installs anvil with npm. Needs one node.")
     private boolean chain;
 
-    @Option(
-            names = "--broker",
-            description =
-                    "Print the link to the broker's own page. Needs one node.")
+    @Option(names = "--broker", description = "Print the link to the broker's own page. Needs one node.")
     private boolean broker;
 
     @Option(

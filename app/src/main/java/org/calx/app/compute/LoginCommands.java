@@ -131,7 +131,8 @@ final class LoginCommands {
         void run() {
             JsonNode account = rpc().call("private/get_account_summaries", new NoParams(), JsonNode.class);
             Identity own = new Identity(venue(), account.get("id").asInt(), key().clientId());
-            terminal().result(own, () -> "Account %d at %s, with the key %s".formatted(own.accountId, own.url, own.clientId));
+            terminal().result(own, () -> "Account %d at %s, with the key %s"
+                    .formatted(own.accountId, own.url, own.clientId));
         }
     }
 

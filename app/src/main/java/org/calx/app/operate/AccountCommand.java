@@ -1,6 +1,5 @@
 package org.calx.app.operate;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

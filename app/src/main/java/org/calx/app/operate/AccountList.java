@@ -62,7 +62,8 @@ final class AccountList {
             List<Object> head = List.of(account.accountId, names.apply(account.name), account.status());
             view.map(AccountList::moneyCells)
                     .orElseGet(() -> cashCells(account))
-                    .forEach(cells -> rows.add(Stream.concat(head.stream(), cells.stream()).toList()));
+                    .forEach(cells -> rows.add(
+                            Stream.concat(head.stream(), cells.stream()).toList()));
         }
         String table = Terminal.table("ACCOUNT,NAME,STATUS,CURRENCY,TOTAL,PARTS", rows, row -> row);
         return new Reply(accounts.isEmpty() ? NO_ACCOUNTS : table, json);
@@ -108,7 +109,8 @@ final class AccountList {
     }
 
     private static String amount(JsonNode number) {
-        return OptionNumbers.money(number.decimalValue().movePointRight(MICRO_DIGITS).longValueExact());
+        return OptionNumbers.money(
+                number.decimalValue().movePointRight(MICRO_DIGITS).longValueExact());
     }
 
     private static List<List<Object>> cashCells(AccountView account) {
@@ -121,7 +123,8 @@ final class AccountList {
         String name = DisplayWidth.pad(names.apply(account.name), NAME_COLUMNS);
         StringBuilder line = new StringBuilder("%-6d %s".formatted(account.accountId, name));
         cash(account).forEach((currency, amount) -> line.append(" %s %s".formatted(amount, currency)));
-        return line.toString().stripTrailing() + (account.status() == AccountStatus.ACTIVE ? "" : "  " + status(account));
+        return line.toString().stripTrailing()
+                + (account.status() == AccountStatus.ACTIVE ? "" : "  " + status(account));
     }
 
     private Map<String, Object> fields(AccountView account) {

@@ -75,7 +75,11 @@ public final class JoinCommand implements Callable<Integer> {
         }
         Provider.Registration done = options.with(provider -> gradeImage
                 .applyTo(provider)
-                .join(VenueUrl.of(url), token, site.site(), new Provider.Listing(name, region, interconnect, simulated)));
+                .join(
+                        VenueUrl.of(url),
+                        token,
+                        site.site(),
+                        new Provider.Listing(name, region, interconnect, simulated)));
         System.out.println("joined as cluster " + done.joined().clusterId() + " of account "
                 + done.joined().accountId());
         done.nodes()

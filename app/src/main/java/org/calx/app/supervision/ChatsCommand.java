@@ -165,7 +165,8 @@ final class ChatsCommand {
                 throw new UserError(
                         ExitCode.USAGE, "set CLIENT_ID and CLIENT_SECRET to a key with the scope compliance");
             }
-            try (HttpRpc rpc = new HttpRpc(VenueUrl.of(url), System.getenv("CLIENT_ID"), System.getenv("CLIENT_SECRET"))) {
+            try (HttpRpc rpc =
+                    new HttpRpc(VenueUrl.of(url), System.getenv("CLIENT_ID"), System.getenv("CLIENT_SECRET"))) {
                 return work.apply(rpc);
             } catch (RpcException e) {
                 throw new UserError(e.isTransient() ? ExitCode.UNAVAILABLE : ExitCode.FAILED, e.getMessage(), e);

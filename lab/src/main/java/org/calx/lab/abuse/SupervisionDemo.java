@@ -55,7 +55,8 @@ public final class SupervisionDemo implements DemoService {
 
     @Override
     public List<DemoParticipant> participants() {
-        return List.of(new DemoParticipant(341, 0, TRADER, FUNDS_MICROS, 0, 0),
+        return List.of(
+                new DemoParticipant(341, 0, TRADER, FUNDS_MICROS, 0, 0),
                 new DemoParticipant(SCENE_ACCOUNT, 0, SCENE_TRADER, FUNDS_MICROS, 0, 0));
     }
 

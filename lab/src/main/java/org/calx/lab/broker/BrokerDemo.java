@@ -153,7 +153,8 @@ public final class BrokerDemo implements DemoService {
     private static void simulate(Context context, SecondVenue second, BrokerRelay relay) {
         SplitOrder firstOrder = new SplitOrder(relay, CLIENTS.getLast(), Side.SELL);
         boolean isSent = false;
-        try (CalxClient exchange = new CalxClient(context.url(), ACCOUNT, context.secrets().get(ACCOUNT))) {
+        try (CalxClient exchange =
+                new CalxClient(context.url(), ACCOUNT, context.secrets().get(ACCOUNT))) {
             while (true) {
                 try {
                     boolean isOpen = second.follow(exchange);

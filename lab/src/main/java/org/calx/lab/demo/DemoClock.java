@@ -16,7 +16,6 @@ import org.calx.model.MarketPhase;
 import org.calx.model.RejectReason;
 import org.calx.operations.day.DaySteps;
 import org.calx.operations.day.VenueTime;
-import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
 
@@ -205,7 +204,8 @@ final class DemoClock {
         boolean isOpen = markets().stream()
                 .allMatch(market -> market.phase() == MarketPhase.OPEN && market.businessDay() == date.toEpochDay());
         boolean hasAuction = venue.listings().live().stream()
-                .anyMatch(listed -> listed.isCall() && listed.product.spec.currency() == Currency.USD
+                .anyMatch(listed -> listed.isCall()
+                        && listed.product.spec.currency() == Currency.USD
                         && listed.product.spec.marketId() == DemoProduct.COMPUTE_MARKET);
         return !isOpen || hasAuction && leftNs > LAST_AUCTION_NS ? AUCTION_DAY_NS : VENUE_DAY_NS;
     }

@@ -75,7 +75,11 @@ public record DemoRoster(
 
     /** Returns the accounts that the tour's scenes show. */
     public static MarketScenes.Cast cast() {
-        return new MarketScenes.Cast(LAB.accountId(), CLOUD.accountId(), DemoGuests.FIRST_ACCOUNT, List.of(NORTH.accountId(), SOUTH.accountId()));
+        return new MarketScenes.Cast(
+                LAB.accountId(),
+                CLOUD.accountId(),
+                DemoGuests.FIRST_ACCOUNT,
+                List.of(NORTH.accountId(), SOUTH.accountId()));
     }
 
     public DemoRoster {

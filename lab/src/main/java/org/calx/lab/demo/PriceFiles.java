@@ -130,7 +130,8 @@ final class PriceFiles {
                                 day,
                                 offer.model(),
                                 offer.provider().replace("\"", "\"\""),
-                                Decimals.format(shocks.shockedMicros(offer.model(), day, offer.priceMicros()), MICRO_DIGITS)))
+                                Decimals.format(
+                                        shocks.shockedMicros(offer.model(), day, offer.priceMicros()), MICRO_DIGITS)))
                 .collect(Collectors.joining());
     }
 

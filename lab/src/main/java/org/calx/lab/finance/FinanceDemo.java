@@ -45,8 +45,7 @@ public record FinanceDemo() implements DemoService {
         return Stream.concat(
                         Stream.of(
                                 new DemoParticipant(LENDER_ACCOUNT, 0, LENDER, 10_000_000 * Currency.MICROS, 0, 0),
-                                new DemoParticipant(
-                                        BORROWER_ACCOUNT, 0, BORROWER, 1_000_000 * Currency.MICROS, 0, 0)),
+                                new DemoParticipant(BORROWER_ACCOUNT, 0, BORROWER, 1_000_000 * Currency.MICROS, 0, 0)),
                         IntStream.range(0, FUNDS.size())
                                 .mapToObj(i -> new DemoParticipant(
                                         FIRST_FUND_ACCOUNT + i,

@@ -251,7 +251,10 @@ final class SimulatedCredit implements AutoCloseable {
             BigDecimal price = senior.balance().divide(SENIOR_UNITS, PRICE_DIGITS, RoundingMode.DOWN);
             for (Holding held : holdings()) {
                 if (held.symbol().equals(senior.symbol()) && held.units() > 0 && price.signum() > 0) {
-                    call(lender, "finance.offer_units", new OfferUnits(requestId(), held.symbol(), held.units(), price));
+                    call(
+                            lender,
+                            "finance.offer_units",
+                            new OfferUnits(requestId(), held.symbol(), held.units(), price));
                 }
             }
         }

@@ -97,7 +97,8 @@ final class SimulatedMarket implements AutoCloseable {
         }
         try (HttpRpc rpc = connect(GridDemo.LOCAL)) {
             JoinToken token = rpc.call("private/grid.create_join_token", new NoParams(), JoinToken.class);
-            local = provider.start(context.url(), token.token(), context.folder().resolve("local"));
+            local = provider.start(
+                    context.url(), token.token(), context.folder().resolve("local"));
         } catch (UserError e) {
             System.err.println("calx: --provider local: " + e.getMessage());
             local = () -> {};

@@ -46,8 +46,7 @@ record DemoBanner(
             out.println();
             out.println("    " + serviceKey.toAbsolutePath());
             out.println();
-            makerLink.ifPresent(
-                    link -> out.printf("The market maker also has a page of its own:%n%n    %s%n%n", link));
+            makerLink.ifPresent(link -> out.printf("The market maker also has a page of its own:%n%n    %s%n%n", link));
         } else {
             out.println("The web page is not built: it needs Node 20.19, or 22.12 or newer. The API is there.");
         }
@@ -56,9 +55,9 @@ record DemoBanner(
         out.println("Next, in another terminal (curl repeats the order while the market is closed):");
         String instrument = symbol.orElse("H100-PERPETUAL");
         out.println("  curl '" + url + "/api/v2/public/get_order_book?instrument_name=" + instrument + "'");
-        out.println(
-                "  curl " + UNTIL_OPEN + " -u " + first + ":" + secrets.get(first) + " '" + url + "/api/v2/private/buy?instrument_name="
-                        + instrument + "&amount=1&type=market&time_in_force=immediate_or_cancel'");
+        out.println("  curl " + UNTIL_OPEN + " -u " + first + ":" + secrets.get(first) + " '" + url
+                + "/api/v2/private/buy?instrument_name=" + instrument
+                + "&amount=1&type=market&time_in_force=immediate_or_cancel'");
         out.println("  curl -u " + first + ":" + secrets.get(first) + " '" + url
                 + "/api/v2/private/get_positions?currency=USD'");
         settings.fixPort().ifPresent(port -> printFixClient(out, port, first));

@@ -95,7 +95,8 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
 
     private DemoRoster roster(VenueFolder folder, List<DemoServiceFolder> services) {
         List<DemoParticipant> participants = new ArrayList<>(DemoGuests.participants());
-        participants.add(new DemoParticipant(MarketScenes.MEMBER_ACCOUNT, MarketScenes.MEMBER_ACCOUNT, "thin-member", 0, 0, 0));
+        participants.add(
+                new DemoParticipant(MarketScenes.MEMBER_ACCOUNT, MarketScenes.MEMBER_ACCOUNT, "thin-member", 0, 0, 0));
         List<ApiKey> apiKeys = new ArrayList<>(DemoGuests.keys());
         for (DemoServiceFolder own : services) {
             apiKeys.addAll(own.service().staff());

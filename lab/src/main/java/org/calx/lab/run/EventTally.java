@@ -29,8 +29,7 @@ final class EventTally implements EventReader {
         lastSequence = sequence;
         switch (event) {
             case ExchangeEvent.InstrumentListed listed ->
-                tradable.put(
-                        listed.instrument().instrumentId(), listed.instrument());
+                tradable.put(listed.instrument().instrumentId(), listed.instrument());
             case ExchangeEvent.OrderAccepted accepted -> orders++;
             case ExchangeEvent.Trade trade -> trades++;
             case ExchangeEvent.FixingPublished fixing -> fixings.add(fixing.fixing());

@@ -82,7 +82,13 @@ record Tracking(ServiceRuntime runtime, MeteredUses uses) {
                     long gpuS = rows.stream().mapToLong(RentDay::gpuS).sum();
                     // All days weigh the same, so a few seconds of one rental must not stand for a day.
                     if (gpuS >= HOUR_S) {
-                        rents.put(day, HOUR_S * rows.stream().mapToLong(RentDay::micros).sum() / gpuS);
+                        rents.put(
+                                day,
+                                HOUR_S
+                                        * rows.stream()
+                                                .mapToLong(RentDay::micros)
+                                                .sum()
+                                        / gpuS);
                     }
                     product.fixings
                             .on(day)

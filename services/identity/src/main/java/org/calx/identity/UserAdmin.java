@@ -92,7 +92,13 @@ final class UserAdmin {
                         .returns(Invitation.class)
                         .errors(Errors.NOT_FOUND, Errors.CONFLICT)
                         .example(
-                                new Invite("trader@example.com", Role.TRADER, 1, false, Optional.empty(), Optional.empty()),
+                                new Invite(
+                                        "trader@example.com",
+                                        Role.TRADER,
+                                        1,
+                                        false,
+                                        Optional.empty(),
+                                        Optional.empty()),
                                 new Invitation(1, "5be0…", 1_798_761_600_000L)),
                 Context.forOperators((caller, invite) ->
                         context.runtime.transact(transaction -> inviteAndMail(transaction, caller, invite))));

@@ -46,7 +46,8 @@ public final class DefaultDemo {
             return Optional.empty();
         }
         try (Reader reader = Files.newBufferedReader(keys)) {
-            String address = ConfigFile.readWithAnyKeys(folder.resolve(VenueFolder.CONFIG)).text("http", "");
+            String address = ConfigFile.readWithAnyKeys(folder.resolve(VenueFolder.CONFIG))
+                    .text("http", "");
             if (!url.equals("http://" + address) || !isDemo(url)) {
                 return Optional.empty();
             }
@@ -62,7 +63,8 @@ public final class DefaultDemo {
     /** Another venue may have taken the port since the demo ran. */
     private static boolean isDemo(String url) {
         try (HttpRpc rpc = new HttpRpc(url)) {
-            return rpc.call("public/calx.get_venue", new NoParams(), JsonNode.class).hasNonNull("demo_clock");
+            return rpc.call("public/calx.get_venue", new NoParams(), JsonNode.class)
+                    .hasNonNull("demo_clock");
         }
     }
 }

@@ -38,7 +38,8 @@ record RentalList(List<LeaseView> leases, List<JobView> jobs, List<InstanceView>
             tables.add(Terminal.table(
                     "JOB,NAME,LEASE,STATE,ATTEMPT,EXIT",
                     jobs,
-                    job -> List.of(job.jobId(), job.name(), job.leaseId(), job.state(), job.attempt(), job.exitCode())));
+                    job -> List.of(
+                            job.jobId(), job.name(), job.leaseId(), job.state(), job.attempt(), job.exitCode())));
         }
         return String.join("\n\n", tables);
     }

@@ -39,7 +39,7 @@ final class DemoApi {
                             Access.TRADE,
                             "Starts a scene of the tour, unless it is running. Only the demo has this method.")
                     .params(DemoTour.SceneRequest.class)
-.returns(DemoTour.TourState.class),
+                    .returns(DemoTour.TourState.class),
             MethodSpec.query(
                             "private/calx.get_demo_roles",
                             Access.TRADE,
@@ -50,7 +50,7 @@ final class DemoApi {
                             Access.TRADE,
                             "Calls the HTTP API of the demo's broker as its operator. Only the demo has this method.")
                     .params(DemoTour.BrokerCall.class)
-.returns(DemoTour.BrokerAnswer.class));
+                    .returns(DemoTour.BrokerAnswer.class));
 
     private DemoApi() {}
 }

@@ -221,7 +221,8 @@ class ContractTest {
 
         @Override
         public TourState state() {
-            SceneRun run = new SceneRun("index_jump", SceneState.RUNNING, List.of(), Optional.of("fixing"), Optional.empty());
+            SceneRun run =
+                    new SceneRun("index_jump", SceneState.RUNNING, List.of(), Optional.of("fixing"), Optional.empty());
             return new TourState(Map.of("index", new BigDecimal("2.51")), List.of(run));
         }
 

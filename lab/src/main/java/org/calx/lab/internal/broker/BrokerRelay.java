@@ -75,7 +75,8 @@ public final class BrokerRelay implements AutoCloseable {
 
     private static BrokerAnswer answer(HttpResponse<String> response) {
         boolean isJson = response.headers().allValues("Content-Type").contains("application/json");
-        JsonNode body = isJson ? Json.parse(response.body()) : JsonMapper.shared().valueToTree(response.body());
+        JsonNode body =
+                isJson ? Json.parse(response.body()) : JsonMapper.shared().valueToTree(response.body());
         return new BrokerAnswer(response.statusCode(), body);
     }
 

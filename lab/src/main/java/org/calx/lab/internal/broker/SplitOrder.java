@@ -46,11 +46,13 @@ public final class SplitOrder implements Scene {
                 order.path("side").asString(),
                 Map.of("client", client, "lots", LOTS, "instrument", SecondVenue.INSTRUMENT));
         String path = "orders/" + order.path("client_order_id").asString() + "?client=" + client;
-        JsonNode detail = progress.awaitValue("fills", () -> Optional.of(broker.get(path)).filter(SplitOrder::hasEnded));
+        JsonNode detail =
+                progress.awaitValue("fills", () -> Optional.of(broker.get(path)).filter(SplitOrder::hasEnded));
         detail.path("children")
                 .valueStream()
                 .filter(child -> child.path("filled_lots").asLong() > 0)
-                .collect(Collectors.groupingBy(child -> child.path("venue").asString(), TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        child -> child.path("venue").asString(), TreeMap::new, Collectors.toList()))
                 .forEach((venue, children) -> reportFills(progress, venue, children));
         compare(progress, detail.at("/decisions/0/alternatives"));
     }
@@ -69,7 +71,9 @@ public final class SplitOrder implements Scene {
         JsonNode book = broker.get("book?instrument=" + SecondVenue.INSTRUMENT);
         Map<String, Long> lotsByVenue = new HashMap<>();
         for (JsonNode level : book.path(side == Side.BUY ? "asks" : "bids")) {
-            if (lotsByVenue.merge(level.path("venue").asString(), level.path("lots").asLong(), Long::sum) >= LOTS) {
+            if (lotsByVenue.merge(
+                            level.path("venue").asString(), level.path("lots").asLong(), Long::sum)
+                    >= LOTS) {
                 return lotsByVenue.size() == VENUES;
             }
         }
@@ -84,7 +88,8 @@ public final class SplitOrder implements Scene {
             if ("probing".equals(status)) {
                 send(side, 1, "directed", Map.of("venue", route.path("venue"), "time_in_force", "ioc"));
             }
-            areOpen &= "open".equals(status) && "ready".equals(route.path("status").asString());
+            areOpen &=
+                    "open".equals(status) && "ready".equals(route.path("status").asString());
         }
         return areOpen;
     }

@@ -33,7 +33,8 @@ public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) 
     private static final long WORK_BEFORE_FAILURE_S = 5;
 
     /** Far longer than the scene, because the clock runs fast through any auction that begins meanwhile. */
-    private static final Demand DEMAND = Demand.of(Site.H100, Site.GPUS_PER_NODE, BigDecimal.valueOf(72), Tier.GUARANTEED);
+    private static final Demand DEMAND =
+            Demand.of(Site.H100, Site.GPUS_PER_NODE, BigDecimal.valueOf(72), Tier.GUARANTEED);
 
     @Override
     public void play(Progress progress) throws InterruptedException {
@@ -64,7 +65,8 @@ public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) 
             provider.report(node, NodeState.HEALTHY);
         }
         progress.await("repairing", () -> view(provider, node).state() == NodeState.HEALTHY);
-        BigDecimal risk = BigDecimal.valueOf(view(provider, node).failureRiskPercent()).movePointLeft(2);
+        BigDecimal risk =
+                BigDecimal.valueOf(view(provider, node).failureRiskPercent()).movePointLeft(2);
         progress.step("repaired", Map.of("node", node, "risk", risk));
     }
 
@@ -80,10 +82,14 @@ public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) 
 
     private long submit(LeaseView lease) {
         Map<String, Object> job = Map.of(
-                "request_id", UUID.randomUUID().toString(),
-                "lease_id", lease.leaseId(),
-                "name", "training",
-                "command", SimulatedJobs.ENDLESS_COMMAND);
+                "request_id",
+                UUID.randomUUID().toString(),
+                "lease_id",
+                lease.leaseId(),
+                "name",
+                "training",
+                "command",
+                SimulatedJobs.ENDLESS_COMMAND);
         return buyer.call("submit_job", job, JobView.class).jobId();
     }
 
@@ -123,7 +129,10 @@ public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) 
 
     private static NodeView view(SimulatedProvider provider, String node) {
         BuyerClient account = Routine.client(provider.rpc());
-        long clusterId = account.call("get_fleet", new NoParams(), Fleet.class).clusters().getFirst().clusterId();
+        long clusterId = account.call("get_fleet", new NoParams(), Fleet.class)
+                .clusters()
+                .getFirst()
+                .clusterId();
         return Stream.of(account.call("get_nodes", new ClusterId(clusterId), NodeView[].class))
                 .filter(each -> each.name().equals(node))
                 .findFirst()

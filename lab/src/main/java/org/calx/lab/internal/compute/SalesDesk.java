@@ -38,7 +38,8 @@ public record SalesDesk(Rpc rpc) {
 
     /** Registers the titles to the provider's GPUs unless it has some, so that it can borrow against them. */
     public void registerTitles() {
-        if (rpc.list("private/finance.get_titles", new NoParams(), JsonNode.class).isEmpty()) {
+        if (rpc.list("private/finance.get_titles", new NoParams(), JsonNode.class)
+                .isEmpty()) {
             JsonNode statement = rpc.call("private/grid.get_title_statement", new NoParams(), JsonNode.class);
             rpc.call("private/finance.register_titles", statement);
         }
@@ -48,7 +49,8 @@ public record SalesDesk(Rpc rpc) {
     public void quoteBasis() {
         List<String> quoted = rpc.call("private/grid.get_own_basis_quotes", new NoParams(), JsonNode.class)
                 .findValuesAsString("instrument_name");
-        JsonNode futures = rpc.call("public/get_instruments", Map.of("currency", Site.H100, "kind", "future"), JsonNode.class);
+        JsonNode futures =
+                rpc.call("public/get_instruments", Map.of("currency", Site.H100, "kind", "future"), JsonNode.class);
         for (String month : futures.findValuesAsString("instrument_name")) {
             if (month.matches("H100-\\d+[A-Z]{3}\\d\\d") && !quoted.contains(month)) {
                 ObjectNode quote = ApiJson.MAPPER
@@ -65,7 +67,8 @@ public record SalesDesk(Rpc rpc) {
 
     /** Answers buyers' tenders at the index plus the basis. */
     public void answerTenders(Map<String, BigDecimal> indexByModel) {
-        for (TenderView tender : rpc.call("private/grid.get_tenders", new NoParams(), TenderList.class).tenders()) {
+        for (TenderView tender : rpc.call("private/grid.get_tenders", new NoParams(), TenderList.class)
+                .tenders()) {
             BigDecimal index = indexByModel.get(tender.terms().model());
             if (index != null && tender.answers().isEmpty() && !tender.sale().orElse(false)) {
                 BigDecimal price = tender.terms().pricing() == ContractPricing.FIXED

@@ -47,7 +47,8 @@ public final class SimulatedBuyer {
         long startS = midnightS + NIGHT_START_S;
         if (nowS > midnightS + PRINT_S && nowS < startS && startS != bookedStartS && isFixed(nowS / DAY_S)) {
             updatePrices.run();
-            rent(Demand.of(Site.H100, NIGHTLY_GPUS, BigDecimal.ONE, Tier.STANDARD).from(startS));
+            rent(Demand.of(Site.H100, NIGHTLY_GPUS, BigDecimal.ONE, Tier.STANDARD)
+                    .from(startS));
             bookedStartS = startS;
         }
     }
@@ -73,7 +74,8 @@ public final class SimulatedBuyer {
                 site.grade(),
                 Optional.of(site.region()),
                 0);
-        monthEndS = running().filter(lease -> lease.endS() - lease.startS() > DAY_S)
+        monthEndS = running()
+                .filter(lease -> lease.endS() - lease.startS() > DAY_S)
                 .findFirst()
                 .orElseGet(() -> rent(demand))
                 .endS();

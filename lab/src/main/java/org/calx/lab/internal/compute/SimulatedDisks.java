@@ -81,7 +81,8 @@ final class SimulatedDisks {
     private void meter(SimulatedCluster cluster, long nowS) {
         if (nowS > meteredS) {
             for (KeptDisk disk : kept) {
-                Interval used = new Interval(disk.leaseId(), disk.node(), meteredS, nowS, disk.sizeGb(), Optional.empty());
+                Interval used =
+                        new Interval(disk.leaseId(), disk.node(), meteredS, nowS, disk.sizeGb(), Optional.empty());
                 cluster.report(List.of(used), List.of(new Complete(disk.leaseId(), nowS)));
             }
         }
@@ -106,7 +107,8 @@ final class SimulatedDisks {
     }
 
     private String move(DiskSave save, Optional<String> archive) {
-        MoveDisk request = new MoveDisk(secret, save.diskId(), save.version(), archive, Optional.empty(), Optional.empty());
+        MoveDisk request =
+                new MoveDisk(secret, save.diskId(), save.version(), archive, Optional.empty(), Optional.empty());
         return rpc.call("public/grid.agent_move_disk", request, Ticket.class).ticket();
     }
 }

@@ -63,7 +63,8 @@ public final class SimulatedProvider implements AutoCloseable {
         this.site = site;
         rpc = new HttpRpc(url, clientId, clientSecret);
         secret = Digests.hex(clientSecret);
-        disks = new SimulatedDisks(rpc, secret, folder.resolve("simulated-disks").resolve(site.name()));
+        disks = new SimulatedDisks(
+                rpc, secret, folder.resolve("simulated-disks").resolve(site.name()));
         jobs = new SimulatedJobs(new AgentClient(rpc), secret);
         ports = new SimulatedPorts(url, rpc, secret, jobs::keepRunning);
     }
@@ -98,7 +99,8 @@ public final class SimulatedProvider implements AutoCloseable {
     private SimulatedCluster join(Map<String, BigDecimal> indexByModel) {
         Fleet fleet = rpc.call("private/grid.get_fleet", new NoParams(), Fleet.class);
         String token = fleet.clusters().isEmpty()
-                ? rpc.call("private/grid.create_join_token", new NoParams(), JoinToken.class).token()
+                ? rpc.call("private/grid.create_join_token", new NoParams(), JoinToken.class)
+                        .token()
                 : "";
         SimulatedCluster joined = new SimulatedCluster(new AgentClient(rpc), secret, FEATURES);
         joined.join(token, site.name(), site.region());

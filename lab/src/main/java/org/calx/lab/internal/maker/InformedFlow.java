@@ -43,7 +43,12 @@ final class InformedFlow implements Scene {
         MakerView.Option before = first.bestCall().orElseThrow();
         Instrument option = instrument(before);
         // The shift has a limit, so the news points to where there is more room.
-        Side side = first.json().at("/desk/flow/shifts").path(option.baseCurrency()).path("level").asDouble(0) > 0
+        Side side = first.json()
+                                .at("/desk/flow/shifts")
+                                .path(option.baseCurrency())
+                                .path("level")
+                                .asDouble(0)
+                        > 0
                 ? Side.SELL
                 : Side.BUY;
         progress.step(side == Side.BUY ? "expects_more" : "expects_less", quotes(option, before));
@@ -53,7 +58,9 @@ final class InformedFlow implements Scene {
         int fills = 0;
         for (int sent = 0; sent < MAX_ORDERS; sent++) {
             fills += take(progress, option, side, now.quoteFor(side)) ? 1 : 0;
-            MakerView view = awaitView(progress, next -> next.find(before).filter(MakerView.Option::isTwoSided).isPresent());
+            MakerView view = awaitView(progress, next -> next.find(before)
+                    .filter(MakerView.Option::isTwoSided)
+                    .isPresent());
             now = view.find(before).orElseThrow();
             hedges = view.hedges(before.month(), side, first.lastTradeNumber());
             BigDecimal move = now.volatility().subtract(before.volatility()).multiply(BigDecimal.valueOf(side.sign()));
@@ -73,14 +80,17 @@ final class InformedFlow implements Scene {
         long startNs = System.nanoTime();
         return progress.awaitValue("quotes", () -> {
             long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-            return MakerView.read(client).filter(view -> waitedMs - view.ageMs() >= REACTION_MS).filter(isReady);
+            return MakerView.read(client)
+                    .filter(view -> waitedMs - view.ageMs() >= REACTION_MS)
+                    .filter(isReady);
         });
     }
 
     private Instrument instrument(MakerView.Option call) {
         return client.callList("public/get_instruments", Map.of("kind", "option"), Instrument.class).stream()
                 .filter(option -> "call".equals(option.optionType()) && option.exercisedInto() == null)
-                .filter(option -> option.strike().compareTo(call.strike()) == 0 && month(option).equals(call.month()))
+                .filter(option -> option.strike().compareTo(call.strike()) == 0
+                        && month(option).equals(call.month()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the maker's option is no longer listed"));
     }
@@ -99,7 +109,8 @@ final class InformedFlow implements Scene {
         params.put("time_in_force", "immediate_or_cancel");
         Order order;
         try {
-            order = client.call(side == Side.BUY ? "private/buy" : "private/sell", params, OrderResult.class).order();
+            order = client.call(side == Side.BUY ? "private/buy" : "private/sell", params, OrderResult.class)
+                    .order();
         } catch (RejectedException _) {
             return false;
         }
@@ -127,7 +138,9 @@ final class InformedFlow implements Scene {
             progress.step("unhedged", Map.of());
             return;
         }
-        long lots = hedges.stream().mapToLong(hedge -> Math.abs(hedge.path("lots").asLong())).sum();
+        long lots = hedges.stream()
+                .mapToLong(hedge -> Math.abs(hedge.path("lots").asLong()))
+                .sum();
         progress.step(
                 side == Side.BUY ? "hedge_bought" : "hedge_sold",
                 Map.of("lots", lots, "price", price(option, hedges.getFirst())));

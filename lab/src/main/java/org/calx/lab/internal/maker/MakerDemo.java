@@ -34,8 +34,11 @@ public final class MakerDemo implements DemoService {
 
     @Override
     public AutoCloseable startParticipants(Context context, Tour tour) {
-        CalxClient client = new CalxClient(context.url(), TRADER, context.secrets().get(TRADER));
-        tour.addFigure("maker", () -> BigDecimal.valueOf(MakerView.read(client).orElseThrow().quotedOptions()));
+        CalxClient client =
+                new CalxClient(context.url(), TRADER, context.secrets().get(TRADER));
+        tour.addFigure(
+                "maker",
+                () -> BigDecimal.valueOf(MakerView.read(client).orElseThrow().quotedOptions()));
         tour.addScene("informed_flow", new InformedFlow(client));
         return client;
     }

@@ -36,13 +36,16 @@ record MakerView(JsonNode json) {
         }
 
         private BigDecimal callTimeValue() {
-            return series.path("value").decimalValue().subtract(forward.subtract(strike()).max(BigDecimal.ZERO));
+            return series.path("value")
+                    .decimalValue()
+                    .subtract(forward.subtract(strike()).max(BigDecimal.ZERO));
         }
     }
 
     /** The maker computes its desk only after a request, so the first reading after a pause is empty. */
     static Optional<MakerView> read(CalxClient client) {
-        return Optional.of(new MakerView(client.call("public/calx.get_demo_maker", Map.of()).path(0)))
+        return Optional.of(new MakerView(
+                        client.call("public/calx.get_demo_maker", Map.of()).path(0)))
                 .filter(view -> view.json.hasNonNull("desk") && view.ageMs() <= MAX_AGE_MS);
     }
 
@@ -66,7 +69,8 @@ record MakerView(JsonNode json) {
 
     /** Returns a call of an earlier reading as it is now. */
     Optional<Option> find(Option earlier) {
-        return calls().filter(call -> call.month.equals(earlier.month) && call.strike().equals(earlier.strike()))
+        return calls().filter(call ->
+                        call.month.equals(earlier.month) && call.strike().equals(earlier.strike()))
                 .findFirst();
     }
 
@@ -87,7 +91,8 @@ record MakerView(JsonNode json) {
 
     /** Leaves out options that expire before their future, whose months have a second date after a slash. */
     private Stream<Option> calls() {
-        return options(month -> month.path("open").asBoolean() && !month.path("name").asString().contains("/"))
+        return options(month -> month.path("open").asBoolean()
+                        && !month.path("name").asString().contains("/"))
                 .filter(option -> option.series.path("call").asBoolean());
     }
 

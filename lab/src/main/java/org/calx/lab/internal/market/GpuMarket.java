@@ -46,7 +46,8 @@ record GpuMarket(String model, MarketLink link, PriceShocks shocks) {
         progress.fastForward("fixing", () -> lastFixing().day() >= day);
         progress.fastForward(
                 "settlement",
-                () -> link.read(venue -> venue.listings().instrument(month.instrumentId()).settledDay() >= day));
+                () -> link.read(venue ->
+                        venue.listings().instrument(month.instrumentId()).settledDay() >= day));
         progress.holdMarketOpen();
     }
 

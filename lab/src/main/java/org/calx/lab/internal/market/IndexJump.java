@@ -32,10 +32,20 @@ record IndexJump(GpuMarket market, MarketScenes.Cast cast) implements Scene {
 
         progress.step(
                 "fixed",
-                Map.of("before", micros(fixingMicros), "after", micros(market.lastFixing().priceMicros())));
+                Map.of(
+                        "before",
+                        micros(fixingMicros),
+                        "after",
+                        micros(market.lastFixing().priceMicros())));
         progress.step(
                 "marked",
-                Map.of("instrument", month.symbol(), "before", micros(markMicros), "after", micros(market.markMicros(month))));
+                Map.of(
+                        "instrument",
+                        month.symbol(),
+                        "before",
+                        micros(markMicros),
+                        "after",
+                        micros(market.markMicros(month))));
         progress.step("buyer", change(buyer, funds(cast.buyerAccount())));
         progress.step("seller", change(seller, funds(cast.sellerAccount())));
         progress.step("visitor", change(visitor, funds(cast.visitorAccount())));

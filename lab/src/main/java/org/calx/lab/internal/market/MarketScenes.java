@@ -69,7 +69,9 @@ public final class MarketScenes {
     }
 
     private static long listedOptions(VenueMirror venue) {
-        return venue.listings().live().stream().filter(listed -> listed.spec.isOption()).count();
+        return venue.listings().live().stream()
+                .filter(listed -> listed.spec.isOption())
+                .count();
     }
 
     private static long marginMicros(VenueMirror venue) {

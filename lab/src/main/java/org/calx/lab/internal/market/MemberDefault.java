@@ -32,7 +32,8 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
     private static final long LOTS = 20;
     private static final long SPIKE_LEVEL_BPS = 17_000;
 
-    // Shares of the position's value. The loss of 70 % uses them all up, and assessments cover the rest, so no visitor pays.
+    // Shares of the position's value. The loss of 70 % uses them all up, and assessments cover the rest, so no visitor
+    // pays.
     private static final int CASH_PERCENT = 44;
     private static final int OWN_FUND_PERCENT = 3;
     private static final int HOUSE_PERCENT = 5;
@@ -80,7 +81,8 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
         }
         link.operate(operator -> operator.setFundContribution(MEMBER_ACCOUNT, USD, OWN_FUND_PERCENT * percentMicros));
         for (int survivor : cast.contributorAccounts()) {
-            link.operate(operator -> operator.setFundContribution(survivor, USD, SURVIVOR_FUND_PERCENT * percentMicros));
+            link.operate(
+                    operator -> operator.setFundContribution(survivor, USD, SURVIVOR_FUND_PERCENT * percentMicros));
         }
         if (link.read(venue -> venue.accounts().houseCapitalMicros(USD)) < HOUSE_PERCENT * percentMicros) {
             link.operate(operator -> operator.setHouseCapital(USD, HOUSE_PERCENT * percentMicros));
@@ -104,8 +106,16 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
             long lots = targetLots - lots();
             if (lots != 0) {
                 OrderRequest order = new OrderRequest(
-                        MEMBER_ACCOUNT, month.instrumentId(), lots > 0 ? Side.BUY : Side.SELL, OrderType.MARKET,
-                        TimeInForce.IMMEDIATE_OR_CANCEL, false, 0, Math.abs(lots), "", "");
+                        MEMBER_ACCOUNT,
+                        month.instrumentId(),
+                        lots > 0 ? Side.BUY : Side.SELL,
+                        OrderType.MARKET,
+                        TimeInForce.IMMEDIATE_OR_CANCEL,
+                        false,
+                        0,
+                        Math.abs(lots),
+                        "",
+                        "");
                 RejectReason reason = market.link().trade(member -> member.submitOrder(order));
                 // Other rejections pass: the makers quote again, and an auction ends.
                 if (reason == RejectReason.INSUFFICIENT_MARGIN) {
@@ -120,14 +130,23 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
         market.move(SPIKE_LEVEL_BPS, month, progress);
         progress.step(
                 "spiked",
-                Map.of("model", market.model(), "mark", micros(market.markMicros(month)), "equity", micros(equityMicros())));
+                Map.of(
+                        "model",
+                        market.model(),
+                        "mark",
+                        micros(market.markMicros(month)),
+                        "equity",
+                        micros(equityMicros())));
     }
 
     private void callMargin(Progress progress) throws InterruptedException {
         market.link().operate(operator -> operator.callMargin(MEMBER_ACCOUNT));
         MarginCallView call = member(account -> account.call(USD)).orElseThrow();
         progress.step("called", Map.of("amount", micros(call.amountMicros())));
-        progress.fastForward("deadline", () -> member(account -> account.call(USD).filter(open -> !open.missed()).isEmpty()));
+        progress.fastForward(
+                "deadline",
+                () -> member(account ->
+                        account.call(USD).filter(open -> !open.missed()).isEmpty()));
         progress.holdMarketOpen();
     }
 

@@ -28,14 +28,19 @@ public final class Alerts {
     Optional<Raised> about(int accountId, String orderId) {
         return cases(accountId)
                 .flatMap(this::alerts)
-                .filter(raised -> raised.alert().path("order_ids").valueStream().map(JsonNode::asString).anyMatch(orderId::equals))
+                .filter(raised -> raised.alert()
+                        .path("order_ids")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .anyMatch(orderId::equals))
                 .findFirst();
     }
 
     /** Finds the case in which officers have restricted or suspended an account. */
     Optional<Long> sanctioningCase(int accountId) {
         return cases(accountId)
-                .filter(summary -> Set.of("restrict", "suspend").contains(summary.path("action").asString("")))
+                .filter(summary -> Set.of("restrict", "suspend")
+                        .contains(summary.path("action").asString("")))
                 .map(summary -> summary.path("case_id").asLong())
                 .findFirst();
     }
@@ -45,7 +50,9 @@ public final class Alerts {
     }
 
     private Stream<JsonNode> cases() {
-        return officer.call("private/supervision.get_cases", Map.of()).path("cases").valueStream();
+        return officer.call("private/supervision.get_cases", Map.of())
+                .path("cases")
+                .valueStream();
     }
 
     private Stream<Raised> alerts(JsonNode summary) {

@@ -84,7 +84,8 @@ public final class LayeringTrader {
         if (levels.isEmpty() || !"open".equals(book.path("state").asString())) {
             return Optional.empty();
         }
-        long othersLots = levels.valueStream().mapToLong(level -> level.get(1).asLong()).sum();
+        long othersLots =
+                levels.valueStream().mapToLong(level -> level.get(1).asLong()).sum();
         long lots = Math.clamp(othersLots / 2, MIN_LAYER_LOTS, MAX_LAYER_LOTS);
         BigDecimal price = levels.get(0).get(0).decimalValue();
         Order genuine;
@@ -108,6 +109,7 @@ public final class LayeringTrader {
         Map<String, Object> params = new HashMap<>(terms);
         params.put("instrument_name", instrument);
         params.put("algorithm", 1);
-        return client.call(side == Side.BUY ? "private/buy" : "private/sell", params, OrderResult.class).order();
+        return client.call(side == Side.BUY ? "private/buy" : "private/sell", params, OrderResult.class)
+                .order();
     }
 }

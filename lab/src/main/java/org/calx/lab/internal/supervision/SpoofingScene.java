@@ -82,12 +82,30 @@ public final class SpoofingScene implements Scene {
         Order genuine = cycle.genuine();
         progress.step(
                 "shown",
-                Map.of("instrument", genuine.instrumentName(), "lots", cycle.shownLots(), "others", cycle.othersLots()));
+                Map.of(
+                        "instrument",
+                        genuine.instrumentName(),
+                        "lots",
+                        cycle.shownLots(),
+                        "others",
+                        cycle.othersLots()));
         progress.step(
                 "traded",
-                Map.of("lots", genuine.filledAmount(), "price", genuine.averagePrice(), "orders", cycle.cancelledOrders()));
+                Map.of(
+                        "lots",
+                        genuine.filledAmount(),
+                        "price",
+                        genuine.averagePrice(),
+                        "orders",
+                        cycle.cancelledOrders()));
         progress.step(
                 "alert",
-                Map.of("account", accountId, "case", raised.caseId(), "orders", raised.alert().path("order_ids").size()));
+                Map.of(
+                        "account",
+                        accountId,
+                        "case",
+                        raised.caseId(),
+                        "orders",
+                        raised.alert().path("order_ids").size()));
     }
 }

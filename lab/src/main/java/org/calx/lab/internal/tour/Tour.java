@@ -72,7 +72,8 @@ public final class Tour implements DemoTour, AutoCloseable {
             reading = threads.submit(() -> sources.forEach(this::readFigure));
         }
         return new TourState(
-                new TreeMap<>(figures), runs.values().stream().map(Progress::view).toList());
+                new TreeMap<>(figures),
+                runs.values().stream().map(Progress::view).toList());
     }
 
     private void readFigure(String part, Supplier<BigDecimal> source) {

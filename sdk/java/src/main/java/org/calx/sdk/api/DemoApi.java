@@ -22,7 +22,8 @@ public final class DemoApi {
 
     /** Changes parameters of the demo's market maker, all or none. */
     public static Request<List<JsonNode>> setDemoMaker(Map<String, JsonNode> parameters) {
-        return Request.of("private/calx.set_demo_maker", new TypeReference<List<JsonNode>>() {}).with("parameters", parameters);
+        return Request.of("private/calx.set_demo_maker", new TypeReference<List<JsonNode>>() {})
+                .with("parameters", parameters);
     }
 
     /** Returns the live figures and scenes of the demo's tour. */
@@ -42,6 +43,8 @@ public final class DemoApi {
 
     /** Calls the HTTP API of the demo's broker as its operator. Optional: body. */
     public static Request<BrokerAnswer> callDemoBroker(String method, String path) {
-        return Request.of("private/calx.call_demo_broker", BrokerAnswer.class).with("method", method).with("path", path);
+        return Request.of("private/calx.call_demo_broker", BrokerAnswer.class)
+                .with("method", method)
+                .with("path", path);
     }
 }

@@ -142,8 +142,10 @@ final class RiskMethods {
                                 "get_hedge_cash",
                                 Access.READ,
                                 "Returns all the cash that a hedge needs now, and could need after a move of 30 % either way.",
-                                new Shapes.HedgeCashRequest(List.of(new Shapes.HedgeCashOrder(
-                                        "H100-30SEP26", Side.BUY, 10, Optional.of(new BigDecimal("2.50")))), false),
+                                new Shapes.HedgeCashRequest(
+                                        List.of(new Shapes.HedgeCashOrder(
+                                                "H100-30SEP26", Side.BUY, 10, Optional.of(new BigDecimal("2.50")))),
+                                        false),
                                 HedgeCash.EXAMPLE)
                         .errors(ServiceErrors.NOT_FOUND, ServiceErrors.WRONG_STATE),
                 (caller, request) -> daily.hedgeCash.of(caller.accountId(), request));

@@ -208,7 +208,8 @@ interface Shapes {
             @Field("1 to 100 orders in one currency.") List<HedgeCashOrder> orders,
 
             @Field(
-                    value = "Reduce both totals by what your guarantees, lines and offsets save, as `compare_hedges` does.",
+                    value =
+                            "Reduce both totals by what your guarantees, lines and offsets save, as `compare_hedges` does.",
                     byDefault = "false")
             boolean net) {}
 

@@ -69,18 +69,20 @@ class HedgeCashTest {
     void theComparisonStatesTheNetCashOfThePagesOrder(String side, String limit) throws IOException {
         open("members", 3_500);
         venue.done(venue.operator.setGuarantee(HEDGER, 1, Currency.USD, 50_000 * Currency.MICROS));
-        String order =
-                "{'instrument_name': 'H100-30JUN27', 'direction': '%s', 'amount': 100, 'price': %s}".formatted(side, limit);
+        String order = "{'instrument_name': 'H100-30JUN27', 'direction': '%s', 'amount': 100, 'price': %s}"
+                .formatted(side, limit);
         String need = "{'product': 'H100', 'direction': '%s', 'amount': 100, 'first_month': '2027-06', 'months': 1}";
         JsonNode alone = ask(order);
         Caller hedger = Caller.account(HEDGER, "key");
 
         JsonNode net = venue.call(hedger, "get_hedge_cash", "{'net': true, 'orders': [" + order + "]}");
-        JsonNode compared = venue.call(hedger, "compare_hedges", need.formatted(side)).at("/ways/0");
+        JsonNode compared =
+                venue.call(hedger, "compare_hedges", need.formatted(side)).at("/ways/0");
 
         assertThat(net.get("cash_now")).isEqualTo(compared.get("cash_now"));
         assertThat(net.get("cash_after_move")).isEqualTo(compared.get("cash_at_worst"));
-        assertThat(net.get("cash_now").decimalValue()).isLessThan(alone.get("cash_now").decimalValue());
+        assertThat(net.get("cash_now").decimalValue())
+                .isLessThan(alone.get("cash_now").decimalValue());
     }
 
     /** The swings grow, which lets the daily run raise margin step by step, and end with jumps between both extremes. */

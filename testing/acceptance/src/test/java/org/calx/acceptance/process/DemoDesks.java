@@ -21,43 +21,60 @@ record DemoDesks(String url, Api visitor) {
         JsonNode detail = broker("orders/" + orderId + client);
 
         assertThat(detail.get("children").findValuesAsString("venue")).contains("calx", "simulated");
-        assertThat(steps(run, "filled").mapToLong(fill -> fill.get("lots").asLong()).sum())
+        assertThat(steps(run, "filled")
+                        .mapToLong(fill -> fill.get("lots").asLong())
+                        .sum())
                 .isEqualTo(sent.get("lots").asLong())
                 .isEqualTo(detail.at("/order/filled_lots").asLong());
-        assertThat(steps(run, "compared", "too_thin").map(alone -> alone.get("venue").asString()))
+        assertThat(steps(run, "compared", "too_thin")
+                        .map(alone -> alone.get("venue").asString()))
                 .containsExactly("calx", "simulated");
         boolean isBuy = "buy".equals(detail.at("/order/side").asString());
         steps(run, "compared").forEach(alone -> {
-            BigDecimal more = alone.get("single").decimalValue().subtract(alone.get("split").decimalValue());
+            BigDecimal more = alone.get("single")
+                    .decimalValue()
+                    .subtract(alone.get("split").decimalValue());
             assertThat(alone.get("saving").decimalValue()).isEqualByComparingTo(isBuy ? more : more.negate());
         });
     }
 
     /** Sends what the ticket sends by default, whether the market is open or not. */
     void checkTicket() {
-        Poll.slowlyUntil("the broker has offers", () -> !relay("GET", "desk", "{}").at("/result/body/books/0/asks").isEmpty());
+        Poll.slowlyUntil("the broker has offers", () -> !relay("GET", "desk", "{}")
+                .at("/result/body/books/0/asks")
+                .isEmpty());
         JsonNode answer = relay("POST", "orders", """
                 {"client": "ai-lab", "client_order_id": "web-1", "instrument": "H100-PERPETUAL", "side": "buy",
                  "strategy": "sweep", "lots": "250", "limit_price": null, "parameters": {}}""");
 
         assertThat(answer.at("/result/status").asInt(0)).as("%s", answer).isEqualTo(200);
         String path = "orders/web-1?client=ai-lab";
-        Poll.slowlyUntil("the order has ended", () -> broker(path).at("/order/status").asString().matches("filled|cancelled"));
+        Poll.slowlyUntil(
+                "the order has ended",
+                () -> broker(path).at("/order/status").asString().matches("filled|cancelled"));
         assertThat(broker(path).at("/order/filled_lots").asLong()).isPositive();
         for (String outside : List.of("../ws", "/desk", "orders/..", "orders/a/../../..")) {
-            assertThat(relay("GET", outside, "{}").at("/error/data/param").asString("")).as(outside).isEqualTo("path");
+            assertThat(relay("GET", outside, "{}").at("/error/data/param").asString(""))
+                    .as(outside)
+                    .isEqualTo("path");
         }
     }
 
     void checkInformedFlow(JsonNode run) {
         boolean isBuy = "expects_more".equals(run.at("/steps/0/step").asString());
         BigDecimal before = run.at("/steps/0/values/volatility").decimalValue();
-        BigDecimal after = steps(run, "requoted").findFirst().orElseThrow().get("volatility").decimalValue();
+        BigDecimal after = steps(run, "requoted")
+                .findFirst()
+                .orElseThrow()
+                .get("volatility")
+                .decimalValue();
 
         assertThat(steps(run, isBuy ? "buy" : "sell")).isNotEmpty();
         assertThat(after.compareTo(before)).as("%s", run).isEqualTo(isBuy ? 1 : -1);
         // Whoever has sold calls hedges by buying the future.
-        assertThat(steps(run, isBuy ? "hedge_bought" : "hedge_sold")).as("%s", run).hasSize(1);
+        assertThat(steps(run, isBuy ? "hedge_bought" : "hedge_sold"))
+                .as("%s", run)
+                .hasSize(1);
         JsonNode flow = visitor.result("public/calx.get_demo_maker").at("/0/desk/flow");
         assertThat(flow.get("armed").asBoolean()).isTrue();
         assertThat(flow.get("orders")).isNotEmpty();
@@ -84,7 +101,13 @@ record DemoDesks(String url, Api visitor) {
                 .filter(each -> name.equals(each.get("role").asString()))
                 .findFirst()
                 .orElseThrow();
-        return new Api(url, String.join(" ", name, role.get("client_id").asString(), role.get("client_secret").asString()));
+        return new Api(
+                url,
+                String.join(
+                        " ",
+                        name,
+                        role.get("client_id").asString(),
+                        role.get("client_secret").asString()));
     }
 
     private JsonNode broker(String path) {
@@ -92,7 +115,8 @@ record DemoDesks(String url, Api visitor) {
     }
 
     private JsonNode relay(String method, String path, String body) {
-        return visitor.call("private/calx.call_demo_broker?method=%s&path=%s&body=%s".formatted(method, encode(path), encode(body)));
+        return visitor.call("private/calx.call_demo_broker?method=%s&path=%s&body=%s"
+                .formatted(method, encode(path), encode(body)));
     }
 
     private static String encode(String text) {

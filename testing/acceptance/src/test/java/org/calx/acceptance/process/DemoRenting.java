@@ -29,12 +29,14 @@ record DemoRenting(String url, String key, Api api) {
 
     void usesAnInstanceOfEachTemplate() throws IOException {
         awaitOffers();
-        long dayMs = api.result("public/calx.get_venue").at("/demo_clock/day_ms").asLong();
+        long dayMs =
+                api.result("public/calx.get_venue").at("/demo_clock/day_ms").asLong();
         // A slow test machine must meet neither a new day's price nor the end of a lease.
         api.result("private/calx.set_demo_clock?day_ms=86400000");
         try {
             pricesFollowTheIndex();
-            assertThat(calx("instance start box --template pytorch --gpus H100:1 --yes")).contains("running", "(simulated)");
+            assertThat(calx("instance start box --template pytorch --gpus H100:1 --yes"))
+                    .contains("running", "(simulated)");
             saysThatItIsSimulated(instance("box"));
             api.result("private/calx.set_allowance?agent_id=72&currency=USD&amount=100000");
             api.result("private/grid.stop_instance?name=box");
@@ -54,22 +56,31 @@ record DemoRenting(String url, String key, Api api) {
     /** The manual gives the cheapest provider 97 % of the index, which it follows within 2 %. Prices are whole cents. */
     void pricesFollowTheIndex() {
         awaitOffers();
-        Poll.slowlyUntil("a price at 97 % of the index", () -> {
-            JsonNode index = api.result("public/get_index_price?index_name=H100");
-            double latest = index.path("indicative_index_price").asDouble(index.get("index_price").asDouble());
-            double price = api.result("public/grid.get_quote?model=H100&gpus=1&hours=1").get("price").asDouble();
-            return Math.abs(price - 0.97 * latest) <= 0.02 * latest + 0.01;
-        });
+        Poll.slowlyUntil(
+                "a price at 97 % of the index",
+                () -> {
+                    JsonNode index = api.result("public/get_index_price?index_name=H100");
+                    double latest = index.path("indicative_index_price")
+                            .asDouble(index.get("index_price").asDouble());
+                    double price = api.result("public/grid.get_quote?model=H100&gpus=1&hours=1")
+                            .get("price")
+                            .asDouble();
+                    return Math.abs(price - 0.97 * latest) <= 0.02 * latest + 0.01;
+                });
         Poll.slowlyUntil(
                 "an index of firm offers",
-                () -> api.result("public/analytics.get_tracking?product=H100").path("trade_weight").asDouble(0) == 1);
+                () -> api.result("public/analytics.get_tracking?product=H100")
+                                .path("trade_weight")
+                                .asDouble(0)
+                        == 1);
     }
 
     void findsLoansAndUnitsOnOffer() {
         Poll.slowlyUntil("a request for a loan", () -> api.call("private/finance.get_loans")
                 .findValuesAsString("state")
                 .contains("requested"));
-        Poll.slowlyUntil("a pool's units", () -> !api.result("private/finance.get_offers").isEmpty());
+        Poll.slowlyUntil("a pool's units", () -> !api.result("private/finance.get_offers")
+                .isEmpty());
     }
 
     private void awaitOffers() {
@@ -80,8 +91,10 @@ record DemoRenting(String url, String key, Api api) {
 
     private void saysThatItIsSimulated(JsonNode instance) {
         JsonNode log = api.result("private/grid.get_logs?offset=0&job_id=" + instance.get("job_id"));
-        assertThat(new String(Base64.getDecoder().decode(log.get("data").asString()), UTF_8)).contains("simulated");
-        JsonNode terminal = api.result("private/grid.open_terminal?columns=80&rows=24&lease_id=" + instance.get("lease_id"));
+        assertThat(new String(Base64.getDecoder().decode(log.get("data").asString()), UTF_8))
+                .contains("simulated");
+        JsonNode terminal =
+                api.result("private/grid.open_terminal?columns=80&rows=24&lease_id=" + instance.get("lease_id"));
         try (HttpRpc data = new HttpRpc(url)) {
             Tunnel screen = new Tunnel(data, terminal.get("ticket").asString());
             assertThat(screen.receive(OutputStream.nullOutputStream())).contains("simulated");
@@ -106,7 +119,8 @@ record DemoRenting(String url, String key, Api api) {
                 .filter(each -> each.get("name").asString().equals(name))
                 .findFirst()
                 .orElseThrow();
-        URLConnection request = URI.create(endpoint.get("api_url").asString() + path).toURL().openConnection();
+        URLConnection request =
+                URI.create(endpoint.get("api_url").asString() + path).toURL().openConnection();
         request.setRequestProperty("Calx-Token", endpoint.get("token").asString());
         try (InputStream body = request.getInputStream()) {
             return new String(body.readAllBytes(), UTF_8);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Launcher;
+import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.Running;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.calx.testkit.process.Poll;
 import tools.jackson.databind.JsonNode;
 
 /** A visitor's first minutes on the plain demo. All methods share one demo, as a visitor's clicks do. */
@@ -40,7 +40,8 @@ class DemoTourTest {
     @BeforeAll
     static void startTheDemo() {
         Launcher.assumePackaged();
-        demo = Launcher.start("demo", "--http", "0", "--dir", folder.resolve("demo").toString());
+        demo = Launcher.start(
+                "demo", "--http", "0", "--dir", folder.resolve("demo").toString());
         url = demo.awaitLine("listening ");
         key = demo.awaitLine("key ");
         api = new Api(url, key);
@@ -68,22 +69,29 @@ class DemoTourTest {
 
     @Test
     void everyPartHasAFigure() {
-        for (String part : List.of("index", "futures", "options", "maker", "broker", "clearing", "renting", "finance")) {
-            Poll.slowlyUntil("a figure for " + part, () -> tour().at("/figures/" + part).asDouble(0) > 0);
+        for (String part :
+                List.of("index", "futures", "options", "maker", "broker", "clearing", "renting", "finance")) {
+            Poll.slowlyUntil(
+                    "a figure for " + part, () -> tour().at("/figures/" + part).asDouble(0) > 0);
         }
         Poll.slowlyUntil("a count of alerts", () -> tour().get("figures").has("supervision"));
     }
 
     @Test
     void aMistypedSceneIsRejectedWithTheRightNames() {
-        assertThat(api.call("private/calx.start_demo_scene?scene=jump").get("error").toString()).contains("index_jump");
+        assertThat(api.call("private/calx.start_demo_scene?scene=jump")
+                        .get("error")
+                        .toString())
+                .contains("index_jump");
     }
 
     @Test
     void thePrintedCommandsWork() {
         demo.awaitLine("Next, in another terminal");
         // The index has a value before the makers have quoted.
-        Poll.slowlyUntil("quotes", () -> !api.result("public/get_order_book?instrument_name=H100-PERPETUAL").get("asks").isEmpty());
+        Poll.slowlyUntil("quotes", () -> !api.result("public/get_order_book?instrument_name=H100-PERPETUAL")
+                .get("asks")
+                .isEmpty());
         for (String field : List.of("\"asks\"", "\"order_id\"", "\"result\"")) {
             try (Running curl = Launcher.shell(Map.of(), "curl " + demo.awaitLine("  curl "))) {
                 assertThat(curl.exitCode()).as("%s", curl.errors()).isZero();
@@ -103,7 +111,8 @@ class DemoTourTest {
             assertThat(amount(move, "after"))
                     .isCloseTo(amount(move, "before").multiply(new BigDecimal("1.3")), withinPercentage(8));
         }
-        assertThat(api.result("public/calx.get_index_history?index_name=H100&count=5").findValues("price"))
+        assertThat(api.result("public/calx.get_index_history?index_name=H100&count=5")
+                        .findValues("price"))
                 .anyMatch(price -> price.decimalValue().compareTo(amount(step(run, "fixed"), "after")) == 0);
     }
 
@@ -123,7 +132,8 @@ class DemoTourTest {
                 .map(layer -> amount(waterfall, layer))
                 .toList();
         assertThat(paid.subList(0, 3)).allMatch(amount -> amount.signum() > 0);
-        assertThat(paid.stream().reduce(BigDecimal.ZERO, BigDecimal::add)).isEqualByComparingTo(amount(waterfall, "debt"));
+        assertThat(paid.stream().reduce(BigDecimal.ZERO, BigDecimal::add))
+                .isEqualByComparingTo(amount(waterfall, "debt"));
     }
 
     @Test
@@ -137,7 +147,8 @@ class DemoTourTest {
     void aNodeFailsAndItsBuyerPaysOnlyForWhatWasDelivered() {
         JsonNode run = play("node_failure");
 
-        assertThat(step(run, "restarted").get("node")).isNotEqualTo(step(run, "running").get("node"));
+        assertThat(step(run, "restarted").get("node"))
+                .isNotEqualTo(step(run, "running").get("node"));
         double pricePerS = amount(step(run, "running"), "price").doubleValue() / 3_600;
         JsonNode bill = step(run, "billed");
         long usedS = bill.get("used").asLong();
@@ -168,7 +179,8 @@ class DemoTourTest {
 
     /** Plays a scene to its end, and returns its run. The page must have a sentence for each of its steps. */
     private static JsonNode play(String scene) {
-        Poll.slowlyUntil("the scene " + scene, () -> tour().findValuesAsString("scene").contains(scene));
+        Poll.slowlyUntil(
+                "the scene " + scene, () -> tour().findValuesAsString("scene").contains(scene));
         api.result("private/calx.start_demo_scene?scene=" + scene);
         JsonNode run = runOf(scene);
         while ("running".equals(run.get("state").asString())) {
@@ -179,7 +191,9 @@ class DemoTourTest {
         assertThat(run.get("state").asString()).as("%s", run).isEqualTo("done");
         assertThat(Launcher.root().resolve("ui/src/sections/tour/scenes/" + scene + ".ts"))
                 .content()
-                .contains(run.findValuesAsString("step").stream().map(step -> step + ":").toList());
+                .contains(run.findValuesAsString("step").stream()
+                        .map(step -> step + ":")
+                        .toList());
         return run;
     }
 

@@ -93,7 +93,10 @@ class SixthReleaseVenueTest extends KilledVenueBase {
                 TestClient seller = client(url, "seller")) {
             String order = "{\"instrument_name\":\"H100-30SEP26\",\"amount\":3,\"price\":2.5}";
             seller.result("private/sell", order);
-            assertThat(buyer.result("private/buy", order).at("/order/filled_amount").asInt()).isEqualTo(3);
+            assertThat(buyer.result("private/buy", order)
+                            .at("/order/filled_amount")
+                            .asInt())
+                    .isEqualTo(3);
             JsonNode loan =
                     buyer.result("private/finance.return_units", "{\"request_id\":\"some\",\"id\":2,\"units\":40}");
             assertThat(loan.get("units").asInt()).isEqualTo(60);

@@ -57,7 +57,9 @@ public interface DemoTour {
     /** Something that a scene has done or observed. */
     record SceneStep(
             @Field("The kind of step.") String step,
-            @Field("Its amounts and names, as the venue reported them.") Map<String, JsonNode> values) {}
+
+            @Field("Its amounts and names, as the venue reported them.")
+            Map<String, JsonNode> values) {}
 
     /** Names the scene to start. */
     record SceneRequest(@Field("The scene's name.") String scene) {}
@@ -67,7 +69,9 @@ public interface DemoTour {
             @Field("The role's name.") String role,
             @Field("The id of its API key.") String clientId,
             @Field("The secret of its API key.") String clientSecret,
-            @Field("The operator's key in PEM, if the role signs commands.") Optional<String> signingKey) {}
+
+            @Field("The operator's key in PEM, if the role signs commands.")
+            Optional<String> signingKey) {}
 
     /** A request to the broker's HTTP API. */
     record BrokerCall(
@@ -76,5 +80,7 @@ public interface DemoTour {
             @Field("The request's body.") Optional<Map<String, JsonNode>> body) {}
 
     /** The broker's answer. */
-    record BrokerAnswer(@Field("The HTTP status.") int status, @Field("The answer's body.") JsonNode body) {}
+    record BrokerAnswer(
+            @Field("The HTTP status.") int status,
+            @Field("The answer's body.") JsonNode body) {}
 }

@@ -119,6 +119,8 @@ public final class IssuedPapers {
     private static Paper reprint(Transaction sql, PaperReprint request, AccountNames names) {
         StoredPaper paper = StoredPaper.byNumber(sql, request.number())
                 .orElseThrow(() -> ApiException.invalid("number", "is not that of an issued paper"));
-        return Printout.of(sql, paper, request.buyer(), request.language()).named(names).asPaper();
+        return Printout.of(sql, paper, request.buyer(), request.language())
+                .named(names)
+                .asPaper();
     }
 }

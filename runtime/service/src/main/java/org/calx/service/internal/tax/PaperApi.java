@@ -129,7 +129,11 @@ public final class PaperApi {
      * @param ownsDetails false if the service has only a copy of the compute market's billing details
      */
     public static void declareIssuing(
-            ServiceRuntime runtime, ServiceApi api, ServiceMethods.Transactions<PaperDesk> desks, AccountNames names, boolean ownsDetails) {
+            ServiceRuntime runtime,
+            ServiceApi api,
+            ServiceMethods.Transactions<PaperDesk> desks,
+            AccountNames names,
+            boolean ownsDetails) {
         ServiceMethods<PaperDesk> methods = new ServiceMethods<>(runtime, api, desks);
         methods.stored(
                 query(
@@ -205,10 +209,13 @@ public final class PaperApi {
                 paper.ubl().isPresent());
     }
 
-    private static Document document(Transaction sql, DocumentQuery query, AccountNames names, Predicate<StoredPaper> isVisible) {
+    private static Document document(
+            Transaction sql, DocumentQuery query, AccountNames names, Predicate<StoredPaper> isVisible) {
         StoredPaper paper = StoredPaper.byNumber(sql, query.number())
                 .filter(isVisible)
                 .orElseThrow(() -> ApiException.invalid("number", "is not that of an issued paper"));
-        return Printout.of(sql, paper, Optional.empty(), query.language()).named(names).asDocument();
+        return Printout.of(sql, paper, Optional.empty(), query.language())
+                .named(names)
+                .asDocument();
     }
 }

@@ -124,8 +124,9 @@ public record PaperDesk(Transaction sql, TaxRules rules, long nowS) {
                         accountId,
                         since.toString())
                 .stream()
-                .map(paper ->
-                        Printout.of(sql, paper, Optional.empty(), language).named(names).asDocument())
+                .map(paper -> Printout.of(sql, paper, Optional.empty(), language)
+                        .named(names)
+                        .asDocument())
                 .toList();
     }
 

@@ -20,12 +20,18 @@ public final class IdentityApi {
 
     /** Sets the password, enrols the second factor and starts a session. */
     public static Request<Credentials> acceptInvitation(String token, String password, String code) {
-        return Request.of("public/identity.accept_invitation", Credentials.class).with("token", token).with("password", password).with("code", code);
+        return Request.of("public/identity.accept_invitation", Credentials.class)
+                .with("token", token)
+                .with("password", password)
+                .with("code", code);
     }
 
     /** Starts a session with a password and a one-time code. Optional: new_password. */
     public static Request<Credentials> signIn(String username, String password, String code) {
-        return Request.of("public/identity.sign_in", Credentials.class).with("username", username).with("password", password).with("code", code);
+        return Request.of("public/identity.sign_in", Credentials.class)
+                .with("username", username)
+                .with("password", password)
+                .with("code", code);
     }
 
     /** Starts a sign-in at the OpenID Connect provider. */
@@ -35,7 +41,10 @@ public final class IdentityApi {
 
     /** Starts a session from the provider's redirect. Optional: token, totp_code. */
     public static Request<Credentials> finishOidc(String flow, String state, String code) {
-        return Request.of("public/identity.finish_oidc", Credentials.class).with("flow", flow).with("state", state).with("code", code);
+        return Request.of("public/identity.finish_oidc", Credentials.class)
+                .with("flow", flow)
+                .with("state", state)
+                .with("code", code);
     }
 
     /** Returns where a browser ends its session at the OpenID Connect provider; empty unless the venue asks for that. */
@@ -50,12 +59,15 @@ public final class IdentityApi {
 
     /** Returns what a browser needs to create an invited user's passkey. */
     public static Request<PasskeyCreation> startInvitedPasskey(String token) {
-        return Request.of("public/identity.start_invited_passkey", PasskeyCreation.class).with("token", token);
+        return Request.of("public/identity.start_invited_passkey", PasskeyCreation.class)
+                .with("token", token);
     }
 
     /** Accepts an invitation with a passkey and no password, and starts a session. */
     public static Request<Enrolled> acceptWithPasskey(String token, String passkey) {
-        return Request.of("public/identity.accept_with_passkey", Enrolled.class).with("token", token).with("passkey", passkey);
+        return Request.of("public/identity.accept_with_passkey", Enrolled.class)
+                .with("token", token)
+                .with("passkey", passkey);
     }
 
     /** Returns the challenge with which any passkey signs in. */
@@ -65,17 +77,22 @@ public final class IdentityApi {
 
     /** Starts a session with a passkey. */
     public static Request<Credentials> signInWithPasskey(String passkey) {
-        return Request.of("public/identity.sign_in_with_passkey", Credentials.class).with("passkey", passkey);
+        return Request.of("public/identity.sign_in_with_passkey", Credentials.class)
+                .with("passkey", passkey);
     }
 
     /** Returns the challenge with which a passkey confirms one call. Optional: params. */
     public static Request<PasskeyRequest> startConfirmation(String method) {
-        return Request.of("private/identity.start_confirmation", PasskeyRequest.class).with("method", method);
+        return Request.of("private/identity.start_confirmation", PasskeyRequest.class)
+                .with("method", method);
     }
 
     /** Lets this session make that call once within five minutes, after {@code confirmation_needed}. */
     public static Request<String> confirmCall(String method, String params, String passkey) {
-        return Request.of("private/identity.confirm_call", String.class).with("method", method).with("params", params).with("passkey", passkey);
+        return Request.of("private/identity.confirm_call", String.class)
+                .with("method", method)
+                .with("params", params)
+                .with("passkey", passkey);
     }
 
     /** Shows how the caller can sign in. */
@@ -85,7 +102,9 @@ public final class IdentityApi {
 
     /** Sets the caller's password, and ends their other sessions. */
     public static Request<String> changePassword(String password, Proof proof) {
-        return Request.of("private/identity.change_password", String.class).with("password", password).with("proof", proof);
+        return Request.of("private/identity.change_password", String.class)
+                .with("password", password)
+                .with("proof", proof);
     }
 
     /** Returns a secret for a new authenticator app. */
@@ -95,12 +114,16 @@ public final class IdentityApi {
 
     /** Replaces the caller's authenticator app, and ends their other sessions. */
     public static Request<String> setAuthenticator(String totpSecret, String totpCode, Proof proof) {
-        return Request.of("private/identity.set_authenticator", String.class).with("totp_secret", totpSecret).with("totp_code", totpCode).with("proof", proof);
+        return Request.of("private/identity.set_authenticator", String.class)
+                .with("totp_secret", totpSecret)
+                .with("totp_code", totpCode)
+                .with("proof", proof);
     }
 
     /** Replaces the caller's backup codes with ten new ones, which are shown only now. */
     public static Request<NewCodes> createBackupCodes(Proof proof) {
-        return Request.of("private/identity.create_backup_codes", NewCodes.class).with("proof", proof);
+        return Request.of("private/identity.create_backup_codes", NewCodes.class)
+                .with("proof", proof);
     }
 
     /** Returns what a browser needs to create a passkey. */
@@ -110,12 +133,17 @@ public final class IdentityApi {
 
     /** Adds a passkey. */
     public static Request<String> addPasskey(String name, String passkey, Proof proof) {
-        return Request.of("private/identity.add_passkey", String.class).with("name", name).with("passkey", passkey).with("proof", proof);
+        return Request.of("private/identity.add_passkey", String.class)
+                .with("name", name)
+                .with("passkey", passkey)
+                .with("proof", proof);
     }
 
     /** Removes one of the caller's passkeys, and ends their other sessions. */
     public static Request<String> removePasskey(String id, Proof proof) {
-        return Request.of("private/identity.remove_passkey", String.class).with("id", id).with("proof", proof);
+        return Request.of("private/identity.remove_passkey", String.class)
+                .with("id", id)
+                .with("proof", proof);
     }
 
     /** Returns a token with which {@code accept_with_passkey} adds a passkey at the venue's present address. */
@@ -125,7 +153,9 @@ public final class IdentityApi {
 
     /** Mails a link to the caller's new address. */
     public static Request<String> changeEmail(String email, Proof proof) {
-        return Request.of("private/identity.change_email", String.class).with("email", email).with("proof", proof);
+        return Request.of("private/identity.change_email", String.class)
+                .with("email", email)
+                .with("proof", proof);
     }
 
     /** Makes the address that got this link the user's name. */
@@ -145,7 +175,8 @@ public final class IdentityApi {
 
     /** Returns what a browser needs to create the passkey for {@code recover}. */
     public static Request<PasskeyCreation> startRecoveredPasskey(String token) {
-        return Request.of("public/identity.start_recovered_passkey", PasskeyCreation.class).with("token", token);
+        return Request.of("public/identity.start_recovered_passkey", PasskeyCreation.class)
+                .with("token", token);
     }
 
     /** Replaces the user's passkeys and password, ends their sessions, starts a new one, and delays withdrawals. Optional: code, passkey, password, totp_secret, totp_code. */
@@ -155,7 +186,8 @@ public final class IdentityApi {
 
     /** Starts the wait after which a mailed link recovers without a second factor. */
     public static Request<Recoverable> waitForRecovery(String token) {
-        return Request.of("public/identity.wait_for_recovery", Recoverable.class).with("token", token);
+        return Request.of("public/identity.wait_for_recovery", Recoverable.class)
+                .with("token", token);
     }
 
     /** Stops a recovery that waits, or undoes one while it delays withdrawals. */
@@ -180,7 +212,8 @@ public final class IdentityApi {
 
     /** Lists a user's sessions, newest first. */
     public static Request<List<Session>> getUserSessions(long userId) {
-        return Request.of("private/identity.get_user_sessions", new TypeReference<List<Session>>() {}).with("user_id", userId);
+        return Request.of("private/identity.get_user_sessions", new TypeReference<List<Session>>() {})
+                .with("user_id", userId);
     }
 
     /** Ends one of the caller's sessions at every gateway. */
@@ -210,7 +243,9 @@ public final class IdentityApi {
 
     /** Lets an admin keep or end what a removed person or an ended key has left behind. Optional: id. */
     public static Request<OrphansDecided> decideOrphans(String kind, boolean keep) {
-        return Request.of("private/identity.decide_orphans", OrphansDecided.class).with("kind", kind).with("keep", keep);
+        return Request.of("private/identity.decide_orphans", OrphansDecided.class)
+                .with("kind", kind)
+                .with("keep", keep);
     }
 
     /** Lists the account's bank accounts, removed ones included. */
@@ -220,22 +255,29 @@ public final class IdentityApi {
 
     /** Registers a bank account, which can be used after the waiting period. */
     public static Request<BankAccount> addBankAccount(String address, String code) {
-        return Request.of("private/identity.add_bank_account", BankAccount.class).with("address", address).with("code", code);
+        return Request.of("private/identity.add_bank_account", BankAccount.class)
+                .with("address", address)
+                .with("code", code);
     }
 
     /** Removes a bank account. */
     public static Request<BankAccount> removeBankAccount(String address) {
-        return Request.of("private/identity.remove_bank_account", BankAccount.class).with("address", address);
+        return Request.of("private/identity.remove_bank_account", BankAccount.class)
+                .with("address", address);
     }
 
     /** Checks where a withdrawal may go. */
     public static Request<BankAccount> checkDestination(String address) {
-        return Request.of("private/identity.check_destination", BankAccount.class).with("address", address);
+        return Request.of("private/identity.check_destination", BankAccount.class)
+                .with("address", address);
     }
 
     /** Registers or removes a customer's bank account, which the operator has verified. */
     public static Request<BankAccount> setBankAccount(long accountId, String address, String action) {
-        return Request.of("private/identity.set_bank_account", BankAccount.class).with("account_id", accountId).with("address", address).with("action", action);
+        return Request.of("private/identity.set_bank_account", BankAccount.class)
+                .with("account_id", accountId)
+                .with("address", address)
+                .with("action", action);
     }
 
     /** Lists the account's payout schedules. */
@@ -245,7 +287,10 @@ public final class IdentityApi {
 
     /** Has the free cash of one currency withdrawn regularly, in place of an earlier schedule. Optional: keep. */
     public static Request<PayoutSchedule> setPayoutSchedule(String currency, String every, String address) {
-        return Request.of("private/identity.set_payout_schedule", PayoutSchedule.class).with("currency", currency).with("every", every).with("address", address);
+        return Request.of("private/identity.set_payout_schedule", PayoutSchedule.class)
+                .with("currency", currency)
+                .with("every", every)
+                .with("address", address);
     }
 
     /** Ends a payout schedule. */
@@ -280,7 +325,8 @@ public final class IdentityApi {
 
     /** Lists which terms an account's users have accepted. */
     public static Request<List<Consent>> getConsents(long accountId) {
-        return Request.of("private/identity.get_consents", new TypeReference<List<Consent>>() {}).with("account_id", accountId);
+        return Request.of("private/identity.get_consents", new TypeReference<List<Consent>>() {})
+                .with("account_id", accountId);
     }
 
     /** Lists the accounts that the caller is in or is invited to. */
@@ -310,7 +356,9 @@ public final class IdentityApi {
 
     /** Mails a link that joins the account. Optional: language, budget. */
     public static Request<String> inviteColleague(String email, List<String> roles) {
-        return Request.of("private/identity.invite_colleague", String.class).with("email", email).with("roles", roles);
+        return Request.of("private/identity.invite_colleague", String.class)
+                .with("email", email)
+                .with("roles", roles);
     }
 
     /** Ends an invitation that has not been followed. */
@@ -320,7 +368,9 @@ public final class IdentityApi {
 
     /** Replaces a user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */
     public static Request<String> setColleagueRoles(long userId, List<String> roles) {
-        return Request.of("private/identity.set_colleague_roles", String.class).with("user_id", userId).with("roles", roles);
+        return Request.of("private/identity.set_colleague_roles", String.class)
+                .with("user_id", userId)
+                .with("roles", roles);
     }
 
     /** Erases another user, ends their sessions and revokes the keys that they created. */
@@ -365,7 +415,9 @@ public final class IdentityApi {
 
     /** Corrects a customer's name. */
     public static Request<String> renameCustomer(long accountId, String name) {
-        return Request.of("private/identity.rename_customer", String.class).with("account_id", accountId).with("name", name);
+        return Request.of("private/identity.rename_customer", String.class)
+                .with("account_id", accountId)
+                .with("name", name);
     }
 
     /** Permanently erases a closed account's name, bank accounts and users. */
@@ -375,7 +427,9 @@ public final class IdentityApi {
 
     /** Creates a user and a one-time invitation. Optional: account_id, reset, other_roles, mail_language. */
     public static Request<Invitation> invite(String username, String role) {
-        return Request.of("private/identity.invite", Invitation.class).with("username", username).with("role", role);
+        return Request.of("private/identity.invite", Invitation.class)
+                .with("username", username)
+                .with("role", role);
     }
 
     /** Lists all users. */
@@ -390,7 +444,9 @@ public final class IdentityApi {
 
     /** Replaces a user's roles, ends their sessions, and revokes those of their keys that exceed the roles. */
     public static Request<String> setRoles(long userId, List<String> roles) {
-        return Request.of("private/identity.set_roles", String.class).with("user_id", userId).with("roles", roles);
+        return Request.of("private/identity.set_roles", String.class)
+                .with("user_id", userId)
+                .with("roles", roles);
     }
 
     /** Erases a user, ends their sessions and invitations, and revokes their keys. */
@@ -400,7 +456,9 @@ public final class IdentityApi {
 
     /** Invites a new venue's first operator, with the link that {@code calx up} has printed. */
     public static Request<Claimed> claimVenue(String token, String username) {
-        return Request.of("public/identity.claim_venue", Claimed.class).with("token", token).with("username", username);
+        return Request.of("public/identity.claim_venue", Claimed.class)
+                .with("token", token)
+                .with("username", username);
     }
 
     /** Lists up to 200 differences that a loss of data has left, oldest first. Optional: after_id, closed. */
@@ -410,6 +468,8 @@ public final class IdentityApi {
 
     /** Books, reverses or dismisses an open item. Optional: account_id, reason. */
     public static Request<OpenItemView> decideOpenItem(long itemId, String decision) {
-        return Request.of("private/identity.decide_open_item", OpenItemView.class).with("item_id", itemId).with("decision", decision);
+        return Request.of("private/identity.decide_open_item", OpenItemView.class)
+                .with("item_id", itemId)
+                .with("decision", decision);
     }
 }

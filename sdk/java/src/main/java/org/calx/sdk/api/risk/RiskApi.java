@@ -36,7 +36,9 @@ public final class RiskApi {
 
     /** Approves or rejects a proposed scan range or rating. */
     public static Request<RiskChange> decide(long changeId, boolean approve) {
-        return Request.of("private/risk.decide", RiskChange.class).with("change_id", changeId).with("approve", approve);
+        return Request.of("private/risk.decide", RiskChange.class)
+                .with("change_id", changeId)
+                .with("approve", approve);
     }
 
     /** Marks an alert on another operator as reviewed. */
@@ -46,17 +48,27 @@ public final class RiskApi {
 
     /** Stores a company's financial statement for its daily rating. */
     public static Request<RiskRating> setStatement(long accountId, Map<String, BigDecimal> statement) {
-        return Request.of("private/risk.set_statement", RiskRating.class).with("account_id", accountId).with("statement", statement);
+        return Request.of("private/risk.set_statement", RiskRating.class)
+                .with("account_id", accountId)
+                .with("statement", statement);
     }
 
     /** Compares futures, a capped hedge and a firm contract by price, cash now and cash at worst. Optional: first_month. */
     public static Request<HedgeComparison> compareHedges(String product, String direction, long amount, long months) {
-        return Request.of("private/risk.compare_hedges", HedgeComparison.class).with("product", product).with("direction", direction).with("amount", amount).with("months", months);
+        return Request.of("private/risk.compare_hedges", HedgeComparison.class)
+                .with("product", product)
+                .with("direction", direction)
+                .with("amount", amount)
+                .with("months", months);
     }
 
     /** Lists the months of a capped hedge, and returns the trade that opens it. Optional: first_month. */
     public static Request<CappedOffer> prepareCappedHedge(String product, String direction, long amount, long months) {
-        return Request.of("private/risk.prepare_capped_hedge", CappedOffer.class).with("product", product).with("direction", direction).with("amount", amount).with("months", months);
+        return Request.of("private/risk.prepare_capped_hedge", CappedOffer.class)
+                .with("product", product)
+                .with("direction", direction)
+                .with("amount", amount)
+                .with("months", months);
     }
 
     /** Returns the trades that close the account's capped hedges at the house maker's prices. */
