@@ -25,6 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A visitor's first minutes on the plain demo. All methods share one demo, as a visitor's clicks do. */
 @Tag("system")
+@Tag("alone")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DemoTourTest {
     private static final BigDecimal LOT_HOURS = BigDecimal.valueOf(730);
