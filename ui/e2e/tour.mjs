@@ -10,7 +10,7 @@ import { createUser } from './forms/user.mjs';
 import { recordCalls } from './tour/calls.mjs';
 import { connectDemo } from './tour/demo.mjs';
 import { FORMS } from './tour/forms.mjs';
-import { cards, roles } from './tour/screens.mjs';
+import { button, cards, roles } from './tour/screens.mjs';
 
 const [link, shots] = process.argv.slice(2);
 if (!link?.includes('/#key=')) {
@@ -41,7 +41,7 @@ async function scenes() {
 }
 
 try {
-  for (const story of [...(shots ? [scenes] : []), arrival, ...FORMS, cards, roles]) {
+  for (const story of [...(shots ? [scenes] : []), arrival, ...FORMS, cards, button, roles]) {
     const known = user.faults.length;
     try {
       await story(user, shots);

@@ -5,6 +5,7 @@ import { speak } from '../look.mjs';
 import { untilAnswered } from './calls.mjs';
 
 const PHONE = { width: 390, height: 844 };
+const SCENE_TIMEOUT_MS = 300_000;
 const PICTURE = { format: 'webp', quality: 80 };
 
 /** The section that each card leads to, and what shows that it has its data. Those of one key stand together. */
@@ -82,6 +83,7 @@ async function check({ page, faults }, name, screen, shots) {
 export async function cards(user, shots) {
   const { page } = user;
   await page.getByTestId('door-tour').click();
+  await page.locator('[data-part=maker] b', { hasText: /\d/ }).waitFor();
   await check(user, 'tour', { section: 'tour', shows: '[data-scene]:enabled' }, shots);
   const listed = await page.locator('[data-part]').evaluateAll((all) => all.map(({ dataset }) => dataset.part));
   assert.deepEqual(listed.toSorted(), Object.keys(PARTS).toSorted());
@@ -90,6 +92,15 @@ export async function cards(user, shots) {
     await page.locator(`[data-part=${part}] [data-open]`).click();
     await check(user, part, screen, shots);
   }
+}
+
+/** Presses one of the tour's buttons in the last card's role, and checks the steps. The pictures show the default. */
+export async function button(user, shots) {
+  const { page } = user;
+  await page.getByTestId('door-tour').click();
+  await page.locator(`[data-scene=${shots ? 'member_default' : 'spoofing'}]`).click();
+  await page.locator('main [data-state=done], main [data-state=failed]').waitFor({ timeout: SCENE_TIMEOUT_MS });
+  await check(user, 'default', { section: 'tour', shows: 'ol li' }, shots);
 }
 
 /** Takes each role from the menu, and checks the screens that no card leads to. */

@@ -18,6 +18,7 @@ const TEXTS = {
     broker: { name: 'Broker', about: 'Works clients’ orders over several venues.' },
     risk: { name: 'Risk officer', about: 'Watches margin, stress and the default fund.' },
     compliance: { name: 'Compliance officer', about: 'Investigates market abuse.' },
+    approver: { name: 'Second officer', about: 'Approves the first officer’s sanctions.' },
     operator: { name: 'Operator', about: 'Runs the venue.' },
   },
   zh: {
@@ -29,6 +30,7 @@ const TEXTS = {
     broker: { name: '经纪商', about: '在多个交易所执行客户的委托。' },
     risk: { name: '风控专员', about: '监控保证金、压力测试和违约基金。' },
     compliance: { name: '合规专员', about: '调查市场操纵。' },
+    approver: { name: '复核专员', about: '批准合规专员提出的处理。' },
     operator: { name: '运营方', about: '运营交易所。' },
   },
 };

@@ -3,6 +3,7 @@ import { useFormat } from '../../format/useFormat';
 import { Badge, Button, Failure, Page, Row, useAction, usePolled, type Tone } from '../../kit';
 import { useDemoRole } from '../../screens/shared/useDemoRole';
 import { useExchange } from '../../services/context';
+import { startScene } from '../../services/demo/roles';
 import { useTranslated } from '../section';
 import { PARTS, type Part } from './parts';
 import { SceneSteps, type SceneRun } from './SceneSteps';
@@ -61,20 +62,14 @@ function PartCard({ part, figure }: { part: Part; figure?: number }) {
 
 function Scenes({ runs }: { runs: SceneRun[] }) {
   const texts = useTourTexts();
-  const { api } = useExchange();
-  const { role, switchTo } = useDemoRole();
+  const exchange = useExchange();
   const { run, fault } = useAction();
   const [chosen, setChosen] = useState<SceneName>();
   const runOf = (name?: SceneName) => runs.find(({ scene }) => scene === name);
   const shown = runOf(chosen);
   const part = chosen && PARTS.find(({ name }) => name === SCENES[chosen]);
 
-  const start = (scene: string) =>
-    run(async () => {
-      // An officer's key may not trade, and so cannot start a scene.
-      if (role === 'compliance') await switchTo('trader', '#tour');
-      await api.call('private/calx.start_demo_scene', { scene });
-    });
+  const start = (scene: string) => run(() => startScene(exchange, scene));
   const choose = (scene: SceneName) => {
     setChosen(scene);
     if (runOf(scene)?.state === 'ready') void start(scene);

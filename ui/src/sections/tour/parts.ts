@@ -153,8 +153,8 @@ export const PARTS: Part[] = [
       zh: {
         title: '市场监察',
         about: '监察系统检查每笔委托，识别虚假申报等操纵行为。合规人员审阅证据并作出决定。',
-        figure: '条预警',
-        open: '审阅预警',
+        figure: '条警报',
+        open: '审阅警报',
       },
     },
   },

@@ -9,6 +9,7 @@ export const ROLE_SCREENS = {
   broker: '#broker',
   risk: '#risk',
   compliance: '#compliance',
+  approver: '#compliance',
   operator: '#operate',
 } as const;
 
@@ -62,6 +63,18 @@ export async function loadDemoRoles({ api, session }: Exchange): Promise<void> {
   }
   if (!session.store.getState().scopes.includes('trade')) return;
   demoRoles.setState({ list: await api.call<RoleKeys[]>('private/calx.get_demo_roles', {}) });
+}
+
+/** Starts a scene of the tour in any role. An officer's key may not, so the trader's key then signs the one request. */
+export async function startScene({ api, session }: Exchange, scene: string): Promise<void> {
+  const method = 'private/calx.start_demo_scene';
+  const trader = demoRoles.getState().list.find(({ role }) => role === 'trader');
+  if (!trader || session.store.getState().scopes.includes('trade')) return api.call(method, { scene });
+  const response = await fetch(`/api/v2/${method}?scene=${encodeURIComponent(scene)}`, {
+    headers: { Authorization: `Basic ${btoa(`${trader.client_id}:${trader.client_secret}`)}` },
+  });
+  const { error } = (await response.json()) as { error?: { message: string } };
+  if (error) throw new Error(error.message);
 }
 
 /** Keeps the roles and the chosen role's signing key in step with the session. */

@@ -10,7 +10,7 @@ export default {
       'The venue rejects the orders of account {account}, because officers sanctioned it in case {case}. Dismiss that case to let it trade again.',
   },
   zh: {
-    surveillance: '模拟交易者正在幌骗，等待监察系统发现。',
+    surveillance: '模拟交易者正在虚假申报，等待监察系统发现。',
     shown: '模拟交易者挂出 {lots} 手 {instrument} 卖单，却无意卖出。其他人的卖单合计 {others} 手。',
     traded: '它以 {price:price} 买入 {lots} 手，随即撤销 {orders} 笔卖单。',
     alert:

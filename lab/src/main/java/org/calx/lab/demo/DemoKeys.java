@@ -14,6 +14,9 @@ import org.calx.api.client.SigningKey;
  */
 public record DemoKeys(SigningKey operator, SigningKey emergency, SigningKey service) {
 
+    /** File of the operator's key. */
+    public static final String OPERATOR_FILE = "operator.pem";
+
     /** File of the service's key. */
     public static final String SERVICE_FILE = "service.pem";
 
@@ -29,7 +32,7 @@ public record DemoKeys(SigningKey operator, SigningKey emergency, SigningKey ser
     public static DemoKeys open(Path folder) {
         try {
             return new DemoKeys(
-                    SigningKey.open(folder.resolve("operator.pem")),
+                    SigningKey.open(folder.resolve(OPERATOR_FILE)),
                     SigningKey.open(folder.resolve("emergency.pem")),
                     SigningKey.open(folder.resolve(SERVICE_FILE)));
         } catch (IOException e) {

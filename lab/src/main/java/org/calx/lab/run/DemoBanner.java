@@ -42,7 +42,7 @@ record DemoBanner(
             out.println();
             out.println("    " + url + "/#key=" + first + ":" + secrets.get(first));
             out.println();
-            out.println("Its tour and its menu of roles lead to everything. The operator's key file is");
+            out.println("Where the page's console asks for a key file, choose");
             out.println();
             out.println("    " + serviceKey.toAbsolutePath());
             out.println();

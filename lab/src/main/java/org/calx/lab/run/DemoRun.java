@@ -98,7 +98,8 @@ public final class DemoRun {
                     .map(grid -> new RentalPace(venue.programs().pace(), grid));
             try (TraderPage makerPage = makerPage(venue)) {
                 readTo(state(venue).lastEventSequence(), events);
-                Roles.of(venue.secrets(), serviceKey()).forEach(venue.programs().tour()::addRole);
+                Roles.of(venue.secrets(), keyFile(DemoKeys.OPERATOR_FILE))
+                        .forEach(venue.programs().tour()::addRole);
                 printBanner(venue, Optional.ofNullable(makerPage).map(TraderPage::link));
                 rentals.ifPresent(RentalPace::switchOn);
                 venue.startParticipants();
@@ -109,11 +110,12 @@ public final class DemoRun {
     }
 
     private void printBanner(DemoVenue venue, Optional<String> makerLink) {
-        new DemoBanner(venue.url(), secrets, settings, serviceKey(), tally.tradable(), makerLink).print(System.out);
+        new DemoBanner(venue.url(), secrets, settings, keyFile(DemoKeys.SERVICE_FILE), tally.tradable(), makerLink)
+                .print(System.out);
     }
 
-    private Path serviceKey() {
-        return DemoFolder.keysOf(settings.folder(), nodes).resolve(DemoKeys.SERVICE_FILE);
+    private Path keyFile(String name) {
+        return DemoFolder.keysOf(settings.folder(), nodes).resolve(name);
     }
 
     private void report(DemoVenue venue, EventFeed events, Path json) {

@@ -15,9 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class InformedMarketTest {
+    private static final DemoConfig INFORMED =
+            new DemoConfig(FlowTrial.DAY_NS, 1, DemoConfig.DEFAULT.commandsPerSecond(), true);
+
     @Test
     void ordersThatAreCancelledUnfilledEarnExactlyNothingFromAnArmedMaker() {
-        MakerSettings armed = FlowTrial.trained(FlowTrial.plain(), FlowTrial.DAY_NS);
+        MakerSettings armed = FlowTrial.trained(FlowTrial.plain(), INFORMED);
         FlowTrial control = FlowTrial.run(1, 1, armed, DecisionLog.NONE, Spoofing.NOWHERE);
         assertThat(control.spoofer().tradedLots()).isPositive();
         assertThat(FlowTrial.run(1, 1, armed, DecisionLog.NONE, Spoofing.FLASHED))
@@ -27,7 +30,7 @@ class InformedMarketTest {
     @Test
     void anArmedMakerReplaysFromItsRecordingAloneAndOnlyWithItsFlow(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("day.txt");
-        MakerSettings settings = FlowTrial.trained(FlowTrial.plain(), FlowTrial.DAY_NS);
+        MakerSettings settings = FlowTrial.trained(FlowTrial.plain(), INFORMED);
         try (Recording recording = Recording.create(file, settings)) {
             FlowTrial.run(1, 3, settings, recording, Spoofing.ABSENT);
         }

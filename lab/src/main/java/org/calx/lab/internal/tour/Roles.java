@@ -7,20 +7,23 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.calx.gateway.internal.demo.DemoTour.DemoRole;
 
 /** The demo's menu of roles. */
 public final class Roles {
-    private record Entry(String role, String keyId, boolean signs) {}
+    /** The key id of each role. */
+    private static final Map<String, String> KEY_IDS = Map.of(
+            "trader", "trader-1",
+            "provider", "provider-1",
+            "maker", "trader-1",
+            "broker", "trader-1",
+            "risk", "trader-1",
+            "compliance", "officer-1",
+            "approver", "officer-2",
+            "operator", "trader-1");
 
-    private static final List<Entry> MENU = List.of(
-            new Entry("trader", "trader-1", false),
-            new Entry("provider", "provider-1", false),
-            new Entry("maker", "trader-1", false),
-            new Entry("broker", "trader-1", false),
-            new Entry("risk", "trader-1", true),
-            new Entry("compliance", "officer-1", false),
-            new Entry("operator", "trader-1", true));
+    private static final Set<String> SIGNING_ROLES = Set.of("risk", "operator");
 
     private Roles() {}
 
@@ -28,18 +31,21 @@ public final class Roles {
      * Returns the roles whose API keys exist.
      *
      * @param secrets the secrets of the demo's API keys, by key id
-     * @param signingKey the PEM file with which staff sign commands
+     * @param operatorKey the PEM file with which staff sign commands
      */
-    public static List<DemoRole> of(Map<String, String> secrets, Path signingKey) {
+    public static List<DemoRole> of(Map<String, String> secrets, Path operatorKey) {
         try {
-            Optional<String> pem = Optional.of(Files.readString(signingKey));
-            return MENU.stream()
-                    .filter(entry -> secrets.containsKey(entry.keyId()))
-                    .map(entry -> new DemoRole(
-                            entry.role(), entry.keyId(), secrets.get(entry.keyId()), pem.filter(_ -> entry.signs())))
+            Optional<String> pem = Optional.of(Files.readString(operatorKey));
+            return KEY_IDS.entrySet().stream()
+                    .filter(role -> secrets.containsKey(role.getValue()))
+                    .map(role -> new DemoRole(
+                            role.getKey(),
+                            role.getValue(),
+                            secrets.get(role.getValue()),
+                            pem.filter(_ -> SIGNING_ROLES.contains(role.getKey()))))
                     .toList();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + signingKey, e);
+            throw new UncheckedIOException("cannot read " + operatorKey, e);
         }
     }
 }

@@ -26,6 +26,7 @@ import tools.jackson.databind.JsonNode;
  * @param key a trader's key as the demo prints it: name, id and secret
  */
 record DemoRenting(String url, String key, Api api) {
+    static final String README_COMMAND = "instance start box --template pytorch --gpus H100:1";
 
     void usesAnInstanceOfEachTemplate() throws IOException {
         awaitOffers();
@@ -35,8 +36,7 @@ record DemoRenting(String url, String key, Api api) {
         api.result("private/calx.set_demo_clock?day_ms=86400000");
         try {
             pricesFollowTheIndex();
-            assertThat(calx("instance start box --template pytorch --gpus H100:1 --yes"))
-                    .contains("running", "(simulated)");
+            assertThat(calx(README_COMMAND + " --yes")).contains("running", "(simulated)");
             saysThatItIsSimulated(instance("box"));
             api.result("private/calx.set_allowance?agent_id=72&currency=USD&amount=100000");
             api.result("private/grid.stop_instance?name=box");

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Launcher;
@@ -76,6 +78,18 @@ class DemoTourTest {
                     "a figure for " + part, () -> tour().at("/figures/" + part).asDouble(0) > 0);
         }
         Poll.slowlyUntil("a count of alerts", () -> tour().get("figures").has("supervision"));
+    }
+
+    /** This class runs the demo and starts the machine, and is itself run by the test command. */
+    @Test
+    void bothReadmesNameOnlyCommandsThatAreRun() throws IOException {
+        for (String readme : List.of("README.md", "README.zh.md")) {
+            assertThat(Pattern.compile("\\bcalx ([^#`\\n]+)")
+                            .matcher(Files.readString(Launcher.root().resolve(readme)))
+                            .results()
+                            .map(command -> command.group(1).strip()))
+                    .containsExactly("demo", "test", DemoRenting.README_COMMAND);
+        }
     }
 
     @Test

@@ -90,6 +90,10 @@ class InstalledTest {
         try (Running demo = calx("demo", "--for", "10s", "--http", "0");
                 HttpClient http = HttpClient.newHttpClient()) {
             String url = demo.awaitLine("listening ");
+            URI tour = URI.create(url + "/api/v2/public/calx.get_demo_tour");
+            assertThat(http.send(HttpRequest.newBuilder(tour).build(), BodyHandlers.ofString())
+                            .body())
+                    .contains("index_jump", "member_default");
             if (Files.exists(home.resolve("page"))) {
                 HttpRequest page = HttpRequest.newBuilder(URI.create(url + "/")).build();
                 assertThat(http.send(page, BodyHandlers.ofString()).body()).contains("<html");
