@@ -48,7 +48,8 @@ public final class DefaultDemo {
         try (Reader reader = Files.newBufferedReader(keys)) {
             String address = ConfigFile.readWithAnyKeys(folder.resolve(VenueFolder.CONFIG))
                     .text("http", "");
-            if (!url.equals("http://" + address) || !isDemo(url)) {
+            String demoUrl = "http://" + address;
+            if (!demoUrl.equals(url) || !isDemo(url)) {
                 return Optional.empty();
             }
             Properties secrets = new Properties();
