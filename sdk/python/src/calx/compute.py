@@ -91,7 +91,7 @@ def _print_jobs(runs: list[grid.JobRun], as_json: bool) -> None:
 
 
 def _whoami(client: Client, options: argparse.Namespace) -> None:
-    account_id = client.send(exchange.get_account_summaries())["id"]
+    account_id = client.send(exchange.get_account_summaries()).get("id")
     client_id, _ = login.key(options.url)
     if options.json:
         show({"url": options.url, "account_id": account_id, "client_id": client_id}, True)
