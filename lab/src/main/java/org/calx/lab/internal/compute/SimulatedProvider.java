@@ -11,6 +11,7 @@ import org.calx.grid.api.internal.Batching;
 import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.client.RpcException;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.client.Tunnel;
 import org.calx.grid.protocol.Enrolment.Price;
@@ -108,8 +109,21 @@ public final class SimulatedProvider implements AutoCloseable {
             Price price = site.price(model, indexByModel.get(model));
             joined.offer(site.nodes(model), site.grade(), site.standardUnits(model), price);
         }
+        requireAllNodes();
         joined.heartbeat();
         return joined;
+    }
+
+    /**
+     * A change of pace can set the demo's clock back by minutes. The venue then rejects the nodes whose grades lie in its future, and
+     * the provider must join again.
+     */
+    private void requireAllNodes() {
+        int nodes = site.models().stream().mapToInt(site::nodes).sum();
+        Fleet fleet = rpc.call("private/grid.get_fleet", new NoParams(), Fleet.class);
+        if (fleet.clusters().stream().noneMatch(own -> own.nodes() >= nodes)) {
+            throw new RpcException("incomplete", "the venue has rejected nodes of " + site.name());
+        }
     }
 
     /** Reports usage and health, and follows the venue's plan. It does nothing until the provider has joined. */
