@@ -274,17 +274,6 @@ train_for_tests() {
   ! has_system_tests || [ ! -f "$app_jar" ] || measure aot-cache build_cache
 }
 
-# Runs the tests tagged "alone" before the busy lanes start, and excludes them from those. They need a core to keep up with a clock.
-test_alone() {
-  case $suite in
-    all | system) excluded=long,alone ;;
-    long) excluded=alone ;;
-    *) return 0 ;;
-  esac
-  (options="$options -Dgroups=alone -Dsurefire.forks=1" && test_modules alone "$(tagged alone $selected | sed 's:/src/test/.*::' | sort -u)")
-  options="$options -DexcludedGroups=$excluded"
-}
-
 # The page is tested while Java compiles. Then three lanes keep two cores busy: the modules that run venues as processes, the
 # others that wait in real time, and at low priority the checks and the computing modules.
 run_everything() {
@@ -310,14 +299,13 @@ run_everything() {
   ) &
   computing_lane=$!
   wait "$page_lane"
-  train_for_tests
-  test_alone
   (
     test_modules waiting "$waiting"
     priority=$low_priority
     [ "$ui" = no ] || run_page_checks
   ) &
   waiting_lane=$!
+  train_for_tests
   test_modules processes "$processes"
   wait "$computing_lane" "$waiting_lane"
 }

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A visitor's first minutes on the plain demo. All methods share one demo, as a visitor's clicks do. */
-@Tag("system")
-@Tag("alone")
+@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DemoTourTest {
     private static final BigDecimal LOT_HOURS = BigDecimal.valueOf(730);
