@@ -193,7 +193,9 @@ public final class PeopleArea implements Area {
                 methods(
                         "",
                         "private/identity.store_name private/identity.open_account private/calx.create_account_key private/calx.revoke_account_key public/calx.operate public/calx.sign_in_operator"));
-        list.accept("only the demo has it", methods("private/calx.", "set_demo_clock set_demo_maker"));
+        list.accept(
+                "only the demo has it",
+                methods("private/calx.", "set_demo_clock set_demo_maker start_demo_scene call_demo_broker"));
         list.accept("it ends a token, and customers send their key with each call", methods("private/", "logout"));
         list.accept(
                 "customers order over HTTP, and keep no connection",
