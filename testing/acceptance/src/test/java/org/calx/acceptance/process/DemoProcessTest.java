@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.calx.testkit.client.Api;
@@ -33,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class DemoProcessTest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final String SLOW_START_NOTICE = "calx: waiting for ";
     private static final String SHORT_DAY = "2s";
 
     @TempDir
@@ -81,6 +83,7 @@ class DemoProcessTest {
             assertThat(demo.output().getLast()).startsWith("Ended: ");
             // The file has July alone, and the demo says so when August begins.
             assertThat(demo.errors())
+                    .filteredOn(line -> !line.startsWith(SLOW_START_NOTICE))
                     .allMatch(line -> line.matches(".*(the reference prices start over|is halted|halt is lifted).*"));
         }
         reportsTheRunAndTheDigestOfTheFolder(JSON.readTree(json.toFile()), data);
@@ -99,7 +102,14 @@ class DemoProcessTest {
     }
 
     private void obeysTheOperatorsCommands(String data, Api api) {
-        assertThat(Calx.output("status", data))
+        // The simulated participants start after the link, and a service that is busy with them counts as starting.
+        AtomicReference<Calx.Result> status = new AtomicReference<>();
+        Poll.slowlyUntil("the end of the start", () -> {
+            status.set(Calx.run("status", data));
+            return !status.get().out().contains(" starting ");
+        });
+        assertThat(status.get().exitCode()).as("%s", status.get()).isZero();
+        assertThat(status.get().out())
                 .containsPattern("days-0 +ready")
                 .containsPattern("index +ready")
                 .containsPattern("publisher-0 +ready")
