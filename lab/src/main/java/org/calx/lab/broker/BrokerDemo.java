@@ -33,6 +33,7 @@ import org.calx.sdk.CalxException;
 
 /** A broker that trades the demo's perpetual at the exchange and at a simulated venue, which follows its price. */
 public final class BrokerDemo implements DemoService {
+    private static final String MODEL = "H100";
     private static final String ACCOUNT = "demo-broker";
     private static final List<String> CLIENTS = List.of("ai-lab", "gpu-cloud");
     private static final long FUNDS_MICROS = 1_000_000 * Amounts.MILLION;
@@ -101,6 +102,10 @@ public final class BrokerDemo implements DemoService {
 
     @Override
     public AutoCloseable startParticipants(Context context, Tour tour) {
+        // A user's own prices may lack the broker's model. Only a broker that was asked for then starts, and warns.
+        if (!printsLink && !context.settings().prices().get().models().contains(MODEL)) {
+            return () -> {};
+        }
         Map<String, String> secrets = KeyFile.open(
                 context.folder().resolve("clients.properties"),
                 Stream.concat(Stream.of(BrokerConfig.OPERATOR), CLIENTS.stream())
