@@ -15,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.calx.testkit.client.Api;
@@ -102,14 +101,7 @@ class DemoProcessTest {
     }
 
     private void obeysTheOperatorsCommands(String data, Api api) {
-        // The simulated participants start after the link, and a service that is busy with them counts as starting.
-        AtomicReference<Calx.Result> status = new AtomicReference<>();
-        Poll.slowlyUntil("the end of the start", () -> {
-            status.set(Calx.run("status", data));
-            return !status.get().out().contains(" starting ");
-        });
-        assertThat(status.get().exitCode()).as("%s", status.get()).isZero();
-        assertThat(status.get().out())
+        assertThat(DemoStatus.afterStart(data))
                 .containsPattern("days-0 +ready")
                 .containsPattern("index +ready")
                 .containsPattern("publisher-0 +ready")

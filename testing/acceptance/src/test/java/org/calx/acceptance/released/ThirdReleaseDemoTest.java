@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
+import org.calx.acceptance.process.DemoStatus;
 import org.calx.app.InProcess;
 import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Poll;
@@ -48,7 +49,7 @@ class ThirdReleaseDemoTest {
                 assertThat(api.result("public/finance.get_funds").findValuesAsString("symbol"))
                         .containsExactly("H100-1X", "H100-2X", "H100-INV");
             }
-            assertThat(Calx.output("status", folder).lines().filter(line -> line.startsWith("service-")))
+            assertThat(DemoStatus.afterStart(folder).lines().filter(line -> line.startsWith("service-")))
                     .hasSize(7)
                     .allMatch(line -> line.contains(" ready "));
             assertThat(folder.resolve("run/service-finance.conf")).content().contains("services/finance/finance.db");
