@@ -50,7 +50,7 @@ class ThirdReleaseDemoTest {
                         .containsExactly("H100-1X", "H100-2X", "H100-INV");
             }
             assertThat(DemoStatus.afterStart(folder).lines().filter(line -> line.startsWith("service-")))
-                    .hasSize(7)
+                    .hasSize(8)
                     .allMatch(line -> line.contains(" ready "));
             assertThat(folder.resolve("run/service-finance.conf")).content().contains("services/finance/finance.db");
         } finally {
