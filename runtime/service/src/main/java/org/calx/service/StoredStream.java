@@ -22,6 +22,7 @@ import org.calx.service.internal.Gaps;
 import org.calx.service.internal.NettedService;
 import org.calx.service.internal.PaymentLinks;
 import org.calx.service.internal.StoreMark;
+import org.calx.service.internal.journal.JournalStore;
 import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
@@ -55,7 +56,8 @@ final class StoredStream implements AutoCloseable {
             Makers.MIGRATION,
             LostCommits.MIGRATION,
             Gaps.MIGRATION,
-            Recovery.MIGRATION);
+            Recovery.MIGRATION,
+            JournalStore.MIGRATION);
 
     private final Store store;
     private final Connection connection;

@@ -1,0 +1,160 @@
+package org.calx.service.internal.journal;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.calx.model.Currency;
+import org.calx.service.store.Transaction;
+
+/** The tables of a service's journals: entries, their legs, and the balance of each pocket that holds cash. */
+public record JournalStore(Transaction sql) {
+    /** One of the runtime's migrations. */
+    public static final String MIGRATION = """
+        CREATE TABLE calx_entry (id BIGINT PRIMARY KEY, deal_kind TEXT NOT NULL, deal_number BIGINT NOT NULL, type TEXT NOT NULL,
+            time_s BIGINT NOT NULL, from_s BIGINT NOT NULL, to_s BIGINT NOT NULL, quantity BIGINT NOT NULL, currency TEXT NOT NULL);
+        CREATE TABLE calx_leg (entry BIGINT NOT NULL, line INTEGER NOT NULL, purpose TEXT NOT NULL, micros BIGINT NOT NULL,
+            from_account INTEGER NOT NULL, from_pocket TEXT NOT NULL, from_kind TEXT, from_number BIGINT,
+            to_account INTEGER NOT NULL, to_pocket TEXT NOT NULL, to_kind TEXT, to_number BIGINT, PRIMARY KEY (entry, line));
+        CREATE TABLE calx_deal_entry (deal_kind TEXT NOT NULL, deal_number BIGINT NOT NULL, entry BIGINT NOT NULL,
+            PRIMARY KEY (deal_kind, deal_number, entry));
+        CREATE TABLE calx_pocket (deal_kind TEXT NOT NULL, deal_number BIGINT NOT NULL, name TEXT NOT NULL, account INTEGER NOT NULL,
+            currency TEXT NOT NULL, micros BIGINT NOT NULL, PRIMARY KEY (deal_kind, deal_number, name, account, currency));
+        CREATE INDEX calx_pocket_account ON calx_pocket (account);
+        """;
+
+    private static final String OF_DEAL = "deal_kind = ? AND deal_number = ?";
+
+    /** Returns whether the service has posted no entry yet. */
+    public boolean isEmpty() {
+        return sql.number("SELECT MAX(id) FROM calx_entry") == 0;
+    }
+
+    /** Returns the next entries of all deals after an id, oldest first. */
+    public List<PostedEntry> after(long entryId, int maxCount) {
+        return select("id > ? ORDER BY id LIMIT ?", entryId, maxCount);
+    }
+
+    /** Returns a deal's next entries after an id, oldest first, with those of other deals that move its held cash. */
+    public List<PostedEntry> of(DealId deal, long afterId, int maxCount) {
+        return select(
+                "id IN (SELECT entry FROM calx_deal_entry WHERE " + OF_DEAL
+                        + " AND entry > ? ORDER BY entry LIMIT ?) ORDER BY id",
+                deal.kind(),
+                deal.number(),
+                afterId,
+                maxCount);
+    }
+
+    /** Returns the micros in each pocket of a deal that is not empty. */
+    public Map<Pocket, Long> heldMicros(DealId deal, Currency currency) {
+        Map<Pocket, Long> held = new LinkedHashMap<>();
+        sql.query(
+                        "SELECT name, account, micros FROM calx_pocket WHERE " + OF_DEAL
+                                + " AND currency = ? ORDER BY name, account",
+                        row -> Map.entry(Pocket.held(deal, row.getString(1), row.getInt(2)), row.getLong(3)),
+                        deal.kind(),
+                        deal.number(),
+                        currency.name())
+                .forEach(balance -> held.put(balance.getKey(), balance.getValue()));
+        return held;
+    }
+
+    /** Stores an entry, and changes the balances of its pockets. */
+    PostedEntry append(Entry entry, long timeS) {
+        long id = sql.nextId("calx_entry");
+        Period period = entry.period();
+        sql.update(
+                "INSERT INTO calx_entry VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                id,
+                entry.deal().kind(),
+                entry.deal().number(),
+                entry.type(),
+                timeS,
+                period.fromS(),
+                period.toS(),
+                period.quantity(),
+                entry.currency().name());
+        addToDeal(entry.deal(), id);
+        Map<Pocket, Long> changesMicros = new LinkedHashMap<>();
+        for (int line = 0; line < entry.legs().size(); line++) {
+            Leg leg = entry.legs().get(line);
+            insertLeg(id, line, leg);
+            changesMicros.merge(leg.from(), -leg.micros(), Math::addExact);
+            changesMicros.merge(leg.to(), leg.micros(), Math::addExact);
+        }
+        changesMicros.keySet().removeIf(pocket -> !pocket.isHeld());
+        changesMicros.forEach((pocket, micros) -> {
+            changeBalance(pocket, entry.currency(), micros);
+            if (!pocket.deal().equals(entry.deal())) {
+                addToDeal(pocket.deal(), id);
+            }
+        });
+        return new PostedEntry(id, timeS, entry);
+    }
+
+    private void addToDeal(DealId deal, long entryId) {
+        sql.update(
+                "INSERT INTO calx_deal_entry VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                deal.kind(),
+                deal.number(),
+                entryId);
+    }
+
+    private void insertLeg(long entryId, int line, Leg leg) {
+        List<Object> values = new ArrayList<>(List.of(entryId, line, leg.purpose(), leg.micros()));
+        for (Pocket pocket : List.of(leg.from(), leg.to())) {
+            values.add(pocket.accountId());
+            values.add(pocket.name());
+            values.add(pocket.isHeld() ? pocket.deal().kind() : null);
+            values.add(pocket.isHeld() ? pocket.deal().number() : null);
+        }
+        sql.update("INSERT INTO calx_leg VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", values.toArray());
+    }
+
+    private void changeBalance(Pocket pocket, Currency currency, long micros) {
+        DealId deal = pocket.deal();
+        long balanceMicros = sql.number(
+                "INSERT INTO calx_pocket VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT (deal_kind, deal_number, name, account, currency)"
+                        + " DO UPDATE SET micros = calx_pocket.micros + excluded.micros RETURNING micros",
+                deal.kind(),
+                deal.number(),
+                pocket.name(),
+                pocket.accountId(),
+                currency.name(),
+                micros);
+        if (balanceMicros == 0) {
+            sql.update("DELETE FROM calx_pocket WHERE " + OF_DEAL + " AND micros = 0", deal.kind(), deal.number());
+        }
+    }
+
+    private List<PostedEntry> select(String condition, Object... arguments) {
+        return sql.query("SELECT * FROM calx_entry WHERE " + condition, this::readEntry, arguments);
+    }
+
+    private PostedEntry readEntry(ResultSet row) throws SQLException {
+        long id = row.getLong("id");
+        Entry entry = new Entry(
+                new DealId(row.getString("deal_kind"), row.getLong("deal_number")),
+                row.getString("type"),
+                new Period(row.getLong("from_s"), row.getLong("to_s"), row.getLong("quantity")),
+                Currency.valueOf(row.getString("currency")),
+                sql.query("SELECT * FROM calx_leg WHERE entry = ? ORDER BY line", JournalStore::readLeg, id));
+        return new PostedEntry(id, row.getLong("time_s"), entry);
+    }
+
+    private static Leg readLeg(ResultSet row) throws SQLException {
+        return new Leg(
+                row.getString("purpose"), readPocket(row, "from_"), readPocket(row, "to_"), row.getLong("micros"));
+    }
+
+    private static Pocket readPocket(ResultSet row, String side) throws SQLException {
+        String kind = row.getString(side + "kind");
+        return new Pocket(
+                row.getInt(side + "account"),
+                row.getString(side + "pocket"),
+                kind == null ? null : new DealId(kind, row.getLong(side + "number")));
+    }
+}
