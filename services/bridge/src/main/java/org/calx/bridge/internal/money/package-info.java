@@ -1,0 +1,2 @@
+/** The types of the bridge's entries. */
+package org.calx.bridge.internal.money;
