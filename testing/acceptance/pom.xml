@@ -16,6 +16,7 @@
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>app</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit-service</artifactId></dependency>
+    <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
     <dependency><groupId>org.knowm.xchange</groupId><artifactId>xchange-deribit</artifactId><version>5.2.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.knowm.xchange</groupId><artifactId>xchange-binance</artifactId><version>5.2.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.knowm.xchange</groupId><artifactId>xchange-bybit</artifactId><version>5.2.1</version><scope>test</scope></dependency>

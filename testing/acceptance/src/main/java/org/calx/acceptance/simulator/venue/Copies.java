@@ -6,9 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,12 +21,15 @@ import org.calx.model.GapKind;
 import org.calx.service.ServiceProvider;
 import org.calx.service.internal.Losses;
 import org.calx.service.store.Store;
+import org.calx.service.store.Transaction;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.internal.AbandonedTail;
 
 /** Copies a venue's state as a snapshot of its disk would, and puts it back. Copies are kept in memory. */
 public final class Copies {
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
+
     /** The state at one moment. */
     @FunctionalInterface
     public interface Copy {
@@ -36,6 +43,7 @@ public final class Copies {
     private final VenueFolder folder;
     private final Parts parts;
     private final SimulatedNode node;
+    private final Map<String, Store> openStores = new HashMap<>();
 
     Copies(VenueFolder folder, Parts parts, SimulatedNode node) {
         this.folder = folder;
@@ -72,6 +80,17 @@ public final class Copies {
                 }
             }
         }
+    }
+
+    <T> T readStore(String service, Function<Transaction, T> query) {
+        return openStores
+                .computeIfAbsent(service, _ -> Store.sqlite(store(service)))
+                .read(READ_TIMEOUT, query);
+    }
+
+    void closeStores() {
+        openStores.values().forEach(Store::close);
+        openStores.clear();
     }
 
     private Path store(String service) {
@@ -119,6 +138,7 @@ public final class Copies {
 
     /** Writes in place, because a venue recognises its own folder by inode. */
     private void replace(Predicate<Path> selection, List<Saved> files) {
+        closeStores();
         Set<Path> kept = files.stream().map(Saved::path).collect(Collectors.toSet());
         try {
             for (Path path : list(selection.and(each -> !kept.contains(each))).reversed()) {

@@ -16,6 +16,7 @@ final class Machine {
     final Scheduler scheduler;
     final Faults faults;
     final Path folder;
+    final Commits commits = new Commits();
     final Map<Class<?>, Object> transports = new HashMap<>();
     final FastSignatures.Known signatures = new FastSignatures.Known();
     private long stampNs;

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.calx.api.internal.env.Simulation;
+import org.sqlite.SQLiteConnection;
 
 /** One life of a simulated process. A crash abandons its threads where they stand, so no finally block runs. */
 final class Part implements Simulation, Executor {
@@ -39,6 +40,11 @@ final class Part implements Simulation, Executor {
 
     String name() {
         return name;
+    }
+
+    /** Whether its running thread is lent to a watcher of commits. */
+    boolean isWatched() {
+        return machine.commits.isWatching();
     }
 
     boolean isAlive() {
@@ -168,10 +174,16 @@ final class Part implements Simulation, Executor {
     @Override
     public void closeOnCrash(AutoCloseable resource) {
         resources.add(resource);
+        if (resource instanceof SQLiteConnection connection) {
+            machine.commits.onOpened(name, connection);
+        }
     }
 
     @Override
     public void faultPoint(String point) {
+        if ("committed".equals(point)) {
+            machine.commits.onCommitted(name);
+        }
         if (machine.faults.crashesAt(name, point)) {
             crash();
         }

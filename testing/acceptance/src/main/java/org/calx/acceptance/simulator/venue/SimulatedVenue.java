@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ import org.calx.app.operate.internal.KeptViews;
 import org.calx.gateway.internal.port.GatewayPort;
 import org.calx.operations.day.VenueTime;
 import org.calx.service.method.ApiJson;
+import org.calx.service.store.Transaction;
 import org.calx.support.internal.transport.HttpTransport;
 import org.calx.venue.Deployment;
 import org.calx.venue.ProcessFiles;
@@ -60,9 +62,7 @@ public final class SimulatedVenue implements AutoCloseable {
     private static final int HTTP_PORT = 14_400;
     private static final int KILLED = 137;
     private static final long MAX_CALL_NS = TimeUnit.MINUTES.toNanos(10);
-    private static final long MAX_BUSY_NS = TimeUnit.MINUTES.toNanos(1);
-    /** Longer than the one-second rounds by which parts pass work on. */
-    private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(1_700);
+
     /** Longer than the gateway's pause between attempts to reach a service. */
     private static final Duration READY_CHECK = Duration.ofMillis(300);
 
@@ -88,15 +88,14 @@ public final class SimulatedVenue implements AutoCloseable {
     private final VenueFolder folder;
     private final Machine machine;
     private final Scheduler scheduler;
-    private final MemoryNetwork network;
+    private final Skips skips;
     private final SimulatedNode node;
     private final Parts parts;
+    private final Copies copies;
     private final Part customers;
     private final List<Part> commands = new ArrayList<>();
-    private final List<LongSupplier> alarms = new ArrayList<>();
     private KeptViews views;
     private long viewsTerm = -1;
-    private long strideNs = TimeUnit.HOURS.toNanos(4);
 
     private SimulatedVenue(long seed, Path path, Instant start) {
         try {
@@ -107,9 +106,11 @@ public final class SimulatedVenue implements AutoCloseable {
         }
         machine = new Machine(seed, start, folder.path());
         scheduler = machine.scheduler;
-        network = new MemoryNetwork(machine.faults);
+        MemoryNetwork network = new MemoryNetwork(machine.faults);
         node = new SimulatedNode(machine, digest);
+        skips = new Skips(scheduler, node, network);
         parts = new Parts(machine, node);
+        copies = new Copies(folder, parts, node);
         customers = new Part(CUSTOMERS, machine);
         GatewayPort.Transport ports =
                 (host, port, entrance, services) -> new SimulatedPort(host, port, entrance, services, this::onAnswer);
@@ -186,9 +187,19 @@ public final class SimulatedVenue implements AutoCloseable {
         return machine.faults;
     }
 
+    /** The commits of the stores. */
+    public Commits commits() {
+        return machine.commits;
+    }
+
     /** Copies of stores and log. */
     public Copies copies() {
-        return new Copies(folder, parts, node);
+        return copies;
+    }
+
+    /** Queries the committed state of a service's store, also while the service is down. No time passes. */
+    public <T> T readStore(String service, Function<Transaction, T> query) {
+        return copies.readStore(service, query);
     }
 
     /** A client with this key, or an anonymous one if both are null. */
@@ -291,12 +302,12 @@ public final class SimulatedVenue implements AutoCloseable {
         if (!stride.isPositive()) {
             throw new IllegalArgumentException("a stride must be positive, not " + stride);
         }
-        strideNs = stride.toNanos();
+        skips.setStrideNs(stride.toNanos());
     }
 
     /** Adds a limit to each skip: the Unix second that the alarm returns just before it. A past one delays the skip. */
     public void addAlarm(LongSupplier alarm) {
-        alarms.add(alarm);
+        skips.addAlarm(alarm);
     }
 
     /** Sets what {@link Environment#transport} returns for a type. */
@@ -309,27 +320,7 @@ public final class SimulatedVenue implements AutoCloseable {
      * end. Each time it runs until the log is quiet, so it ends some seconds after the given time.
      */
     public void advanceTo(Instant time) {
-        long endNs = VenueTime.epochNs(time);
-        runUntilQuiet();
-        for (long nowNs = scheduler.epochNs(); nowNs < endNs; nowNs = scheduler.epochNs()) {
-            long stopNs = alarms.stream()
-                    .mapToLong(alarm -> TimeUnit.SECONDS.toNanos(alarm.getAsLong()))
-                    .reduce(endNs, Math::min);
-            long maxNs = Math.min(scheduler.untilDueNs(), strideNs - nowNs % strideNs);
-            scheduler.skip(node.beforeSkip(Math.clamp(stopNs - nowNs, 0, maxNs)));
-            runUntilQuiet();
-        }
-    }
-
-    private void runUntilQuiet() {
-        long startNs = scheduler.nowNs();
-        long leftNs = QUIET_NS;
-        while (leftNs > 0 && scheduler.nowNs() - startNs < MAX_BUSY_NS) {
-            scheduler.runUntil(() -> false, leftNs);
-            leftNs = node.changedNs() + QUIET_NS - scheduler.nowNs();
-        }
-        // A skip would make any call in flight time out.
-        scheduler.runUntil(() -> scheduler.isIdle() && !node.hasCommands() && !network.isBusy(), MAX_BUSY_NS);
+        skips.advanceTo(VenueTime.epochNs(time));
     }
 
     /**
@@ -338,7 +329,7 @@ public final class SimulatedVenue implements AutoCloseable {
      * @throws IllegalStateException if a part is down, stays behind for a minute, or cannot take a step
      */
     public void settle() {
-        long deadlineNs = scheduler.nowNs() + MAX_BUSY_NS;
+        long deadlineNs = scheduler.nowNs() + Skips.MAX_BUSY_NS;
         do {
             runFor(READY_CHECK);
         } while (!run(parts::unready).isEmpty() && scheduler.nowNs() < deadlineNs);
@@ -382,6 +373,7 @@ public final class SimulatedVenue implements AutoCloseable {
     @Override
     public void close() {
         parts.close();
+        copies.closeStores();
         commands.forEach(Part::crash);
         customers.crash();
     }

@@ -41,7 +41,9 @@ final class VirtualThreads {
     /** The calling thread's part; null outside a simulation. */
     static Part currentPart() {
         Thread thread = Thread.currentThread();
-        return thread.isVirtual() && UnsafeApi.getReference(thread, THREAD_SCHEDULER) instanceof Part part
+        return thread.isVirtual()
+                        && UnsafeApi.getReference(thread, THREAD_SCHEDULER) instanceof Part part
+                        && !part.isWatched()
                 ? part
                 : null;
     }

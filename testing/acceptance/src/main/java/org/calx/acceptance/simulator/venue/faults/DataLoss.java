@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.calx.acceptance.simulator.venue.Copies;
 import org.calx.acceptance.simulator.venue.story.Incident;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.venue.internal.AbandonedTail;
@@ -30,7 +31,7 @@ final class DataLoss {
     }
 
     void turnStoreBack(Turn turn) {
-        String service = turn.pick(SERVICES);
+        String service = turn.pick(world.setup().isSmall() ? JournalFeed.SERVICES : SERVICES);
         lose(turn, Incident.Kind.STORE_TURNED_BACK, "service-" + service, copies -> copies.ofStore(service), _ -> {
             repairs.restart();
             operator.settle(turn);
@@ -71,6 +72,9 @@ final class DataLoss {
                         .skip(keptEvents)
                         .forEach(lost -> tail.onEvent(lost.timestampNs(), lost.event()));
                 copy.putBack();
+                JournalFeed.SERVICES.stream()
+                        .filter(service -> incident.erased("service-" + service, taken))
+                        .forEach(world.entries()::onStoreBack);
                 world.guard("repair", () -> repair.accept(incident));
                 world.incidents().end(incident);
             });

@@ -30,13 +30,16 @@ public final class FaultsArea implements Area {
                             disruptions.cutOffGateway(turn);
                             answers.callCutOffGateway(turn);
                         })
-                        .fault(),
+                        .fault()
+                        .whole(),
                 Action.of("fault.outage", 0.04, turn -> disruptions.stopVenue(turn))
                         .fault(),
                 Action.of("fault.store", 0.06, turn -> losses.turnStoreBack(turn))
                         .fault(),
                 Action.of("fault.restore", 0.03, turn -> losses.restore(turn)).fault(),
-                Action.of("answers.repeat", 1, turn -> answers.repeat(turn)).basic());
+                Action.of("answers.repeat", 1, turn -> answers.repeat(turn))
+                        .basic()
+                        .whole());
     }
 
     @Override
@@ -47,7 +50,8 @@ public final class FaultsArea implements Area {
         ItemOperator operator = new ItemOperator(world);
         losses = new DataLoss(world, repairs, operator);
         answers = new FinalAnswers(world);
-        return List.of(answers, operator, status);
+        // Only the records show whether an order was executed late.
+        return world.setup().isSmall() ? List.of(operator, status) : List.of(answers, operator, status);
     }
 
     @Override

@@ -176,7 +176,9 @@ final class History implements Check {
     }
 
     private boolean hasHeard(Customer customer, long sinceS, Predicate<JsonNode> isWanted) {
-        return world.incidents().since(Instant.ofEpochSecond(sinceS)).stream().anyMatch(Incident::losesData)
+        return world.setup().isSmall()
+                || world.incidents().since(Instant.ofEpochSecond(sinceS)).stream()
+                        .anyMatch(Incident::losesData)
                 || customer.api()
                         .read("private/home.get_notifications", "'count': 200")
                         .get("notifications")

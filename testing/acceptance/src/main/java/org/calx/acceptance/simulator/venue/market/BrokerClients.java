@@ -55,10 +55,11 @@ final class BrokerClients {
 
     List<Action> actions() {
         return List.of(board.inSession("market.broker", 0.12, turn -> turn.any(turn.world().customers().stream()
-                        .filter(each -> each.isPresent() && !Speculators.isCareless(each))
-                        .toList())
-                .map(turn::as)
-                .ifPresent(this::trade)));
+                                .filter(each -> each.isPresent() && !Speculators.isCareless(each))
+                                .toList())
+                        .map(turn::as)
+                        .ifPresent(this::trade))
+                .whole());
     }
 
     private void trade(Turn dealer) {

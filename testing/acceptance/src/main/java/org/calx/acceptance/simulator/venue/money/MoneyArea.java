@@ -75,7 +75,7 @@ public final class MoneyArea implements Area {
                 new DealCheck(world, activity, differences),
                 new StatementCheck(world, ledger, differences)));
         cards.open(world, ledger, differences).ifPresent(checks::add);
-        return checks;
+        return world.setup().isSmall() ? List.of(ledger) : checks;
     }
 
     /** Keeps all but a little of the free cash, so that the customer's other plans go on, and ends the schedule after one payout. */

@@ -67,7 +67,7 @@ public final class TaxArea implements Area {
     @Override
     public List<Check> open(World world) {
         world.note("the venue's tax role is '" + role(world.setup()) + "'");
-        return List.of(new TaxCheck(world, new Differences(world)));
+        return world.setup().isSmall() ? List.of() : List.of(new TaxCheck(world, new Differences(world)));
     }
 
     @Override

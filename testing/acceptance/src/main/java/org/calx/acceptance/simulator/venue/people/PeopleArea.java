@@ -25,7 +25,6 @@ public final class PeopleArea implements Area {
 
     @Override
     public void configure(Setup setup) {
-        setup.addSetting("page-url = \"https://venue.example/\"");
         setup.addSetting("mail { server = \"127.0.0.1:11025\", from = \"noreply@venue.example\" }");
         setup.addSetting(
                 "services.identity.sign-up { terms-url = \"https://venue.example/terms\", terms-version = \"1\" }");

@@ -30,6 +30,13 @@ public final class Areas {
                 new TaxArea());
     }
 
+    /** Returns new areas for one run. A small venue knows accounts and keys, but no people. */
+    static List<Area> create(boolean isSmall) {
+        return create().stream()
+                .filter(area -> !(isSmall && area instanceof PeopleArea))
+                .toList();
+    }
+
     static List<Action> actions(List<Area> areas) {
         return areas.stream().flatMap(area -> area.actions().stream()).toList();
     }

@@ -40,7 +40,9 @@ record Mix(List<String> only, List<String> without, boolean hasFaults, double pa
             int[] fitting = IntStream.range(0, cast.size())
                     .filter(index -> cast.get(index).containsAll(action.traits()))
                     .toArray();
-            if (!includes(action, random.nextDouble()) || fitting.length == 0) {
+            if (!includes(action, random.nextDouble())
+                    || fitting.length == 0
+                    || setup.isSmall() && action.needsWholeVenue()) {
                 continue;
             }
             double perDay = action.perDay() * pace * EMPHASES.get(random.nextInt(EMPHASES.size()));

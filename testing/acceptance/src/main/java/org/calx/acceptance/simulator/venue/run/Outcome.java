@@ -1,7 +1,9 @@
 package org.calx.acceptance.simulator.venue.run;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.calx.acceptance.simulator.venue.story.Tally;
 
 /**
  * How one story ended.
@@ -10,6 +12,7 @@ import java.util.Set;
  * @param errors the failures of the simulator itself
  * @param knownFailures the descriptions of those that it met
  * @param succeeded the methods that succeeded
+ * @param tally the cases of each check
  */
 record Outcome(
         long seed,
@@ -18,4 +21,5 @@ record Outcome(
         List<String> broken,
         List<String> errors,
         List<String> knownFailures,
-        Set<String> succeeded) {}
+        Set<String> succeeded,
+        Map<String, Tally.Count> tally) {}

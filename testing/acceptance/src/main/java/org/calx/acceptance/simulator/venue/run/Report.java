@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.calx.acceptance.simulator.venue.story.Journal;
 import org.calx.acceptance.simulator.venue.story.KnownFailure;
 import org.calx.acceptance.simulator.venue.story.Setup;
+import org.calx.acceptance.simulator.venue.story.Tally;
 import org.calx.acceptance.simulator.venue.story.Violation;
 
 /** What all stories of a run have met and missed. */
@@ -20,6 +21,7 @@ final class Report {
     private final Map<String, Set<Long>> seedsByFailure = new TreeMap<>();
     private final Set<String> missedMethods = Areas.calledMethods();
     private final Set<Long> brokenSeeds = new TreeSet<>();
+    private final Map<String, Tally.Count> tally = new TreeMap<>();
     private int stories;
     private int failed;
     private int days;
@@ -48,7 +50,8 @@ final class Report {
                         .filter(each -> journal.violations().stream().anyMatch(each::matches))
                         .map(KnownFailure::description)
                         .toList(),
-                journal.succeeded());
+                journal.succeeded(),
+                journal.tally().counts());
     }
 
     /** Counts and prints a story's end. Any thread may call it. */
@@ -59,6 +62,7 @@ final class Report {
         if (!outcome.broken().isEmpty()) {
             brokenSeeds.add(outcome.seed());
         }
+        outcome.tally().forEach((check, count) -> tally.merge(check, count, Tally.Count::plus));
         missedMethods.removeAll(outcome.succeeded());
         outcome.knownFailures().forEach(each -> seedsByFailure
                 .computeIfAbsent(each, _ -> new TreeSet<>())
@@ -73,7 +77,7 @@ final class Report {
     }
 
     boolean hasFailed() {
-        return failed > 0;
+        return failed > 0 || tally.values().stream().anyMatch(Tally.Count::hardlyJudged);
     }
 
     void print(PrintStream out) {
@@ -89,6 +93,10 @@ final class Report {
                         Collectors.mapping(
                                 method -> method.replaceFirst(".*\\W", ""), Collectors.joining(", ", "{", "}"))))
                 .forEach((prefix, names) -> out.println("  " + prefix + names));
+        out.printf("%-40s %9s %9s%n", "Check", "judged", "skipped");
+        tally.forEach((check, count) -> out.printf(
+                "  %-38s %9d %9d%s%n",
+                check, count.judged(), count.skipped(), count.hardlyJudged() ? "  FAILED: it hardly judged" : ""));
         out.println("Stories: " + stories + ", failed: " + failed + ", simulated days: " + days);
     }
 }

@@ -23,7 +23,6 @@ import org.calx.acceptance.simulator.venue.story.Journal;
 import org.calx.acceptance.simulator.venue.story.KnownFailure;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.Violation;
-import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -82,6 +81,11 @@ public final class SimulateVenue implements Callable<Integer> {
 
     @Option(names = "--without", paramLabel = "PREFIX", split = ",", description = "Omit these actions.")
     private List<String> without = new ArrayList<>();
+
+    @Option(
+            names = "--small",
+            description = "Run only the core, grid, finance and what they need, which is much faster.")
+    private boolean isSmall;
 
     @Option(names = "--no-faults", description = "Omit all faults.")
     private boolean omitsFaults;
@@ -200,7 +204,7 @@ public final class SimulateVenue implements Callable<Integer> {
         return Story.draw(
                 seed,
                 days,
-                new Setup.Choices(isChina, hasMaker, firstDate, contracts),
+                new Setup.Choices(isChina, hasMaker, firstDate, contracts, isSmall),
                 new Mix(only, without, !omitsFaults, pace));
     }
 
@@ -223,7 +227,7 @@ public final class SimulateVenue implements Callable<Integer> {
         // A simulated part has a standard output of its own, so its lines wait for this thread.
         List<String> waiting = new ArrayList<>();
         Journal journal = new Journal(line -> {
-            if (traces && waiting.add(line) && !Environment.isSimulated()) {
+            if (traces && waiting.add(line) && !Thread.currentThread().isVirtual()) {
                 waiting.forEach(System.out::println);
                 waiting.clear();
             }
@@ -303,6 +307,7 @@ public final class SimulateVenue implements Callable<Integer> {
         require(
                 Stream.of(seeds, minutes, stepNumbers).filter(Objects::nonNull).count() <= 1,
                 "give only one of --seeds, --minutes and --steps");
+        require(!isSmall || !Boolean.TRUE.equals(hasMaker), "a small venue has no house maker");
         require(contracts == null || contracts.matches("short|long"), "--contracts must be short or long");
         require(
                 firstDate == null || firstDate.getYear() == Setup.EARLIEST_START.getYear(),

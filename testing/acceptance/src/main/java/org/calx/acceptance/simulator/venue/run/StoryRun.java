@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
@@ -53,7 +54,7 @@ final class StoryRun {
             throw new UncheckedIOException(e);
         }
         Setup setup = new Setup(story.seed(), story.days(), story.choices(), scratch);
-        List<Area> areas = Areas.create();
+        List<Area> areas = Areas.create(setup.isSmall());
         areas.forEach(area -> area.configure(setup));
         try (SimulatedVenue venue = setup.create()) {
             new StoryRun(story, new World(setup, venue, journal, areas)).play(stops);
@@ -74,6 +75,7 @@ final class StoryRun {
             world.bank().deposit(customer, customer.is(Trait.SHORT_OF_CASH) ? SMALL_DEPOSIT : FIRST_DEPOSIT);
         }
         world.areas().forEach(area -> world.watch(area.open(world)));
+        world.entries().start();
         int days = world.setup().days();
         for (int day = 0; day < days + Setup.SETTLING_DAYS; day++) {
             if (day == days) {
@@ -85,7 +87,9 @@ final class StoryRun {
                 return;
             }
         }
-        world.check(Check::atEnd);
+        check(Check::atEnd);
+
+        world.entries().finish();
     }
 
     private void playDay(int day) {
@@ -94,14 +98,20 @@ final class StoryRun {
             world.advanceTo(rounds.firstKey());
             rounds.pollFirstEntry().getValue().forEach(this::take);
             if (world.incidents().isHealthy()) {
-                world.check(Check::afterRound);
+                check(Check::afterRound);
             }
         }
         world.advanceTo(end);
         if (world.incidents().isHealthy()) {
             world.venue().runFor(REST);
-            world.check(Check::daily);
+            check(Check::daily);
         }
+    }
+
+    private void check(Consumer<Check> callback) {
+
+        world.check(callback);
+        world.entries().judgePostponed();
     }
 
     private void take(Step step) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
 import tools.jackson.databind.json.JsonMapper;
@@ -61,7 +62,7 @@ final class Worker implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         close();
-        return new Outcome(seed, 0, "none", List.of(), List.of("its JVM has died"), List.of(), Set.of());
+        return new Outcome(seed, 0, "none", List.of(), List.of("its JVM has died"), List.of(), Set.of(), Map.of());
     }
 
     @Override

@@ -11,11 +11,18 @@ import org.calx.grid.client.RpcException;
  *
  * @param name the area and a verb, such as {@code market.buy}
  * @param perDay the mean number of steps a day, over all customers
+ * @param needsWholeVenue whether a small venue lacks a part that it uses
  * @param traits what the customer must have
  * @param methods the state-changing methods that it calls, such as {@code private/buy}
  */
 public record Action(
-        String name, double perDay, Kind kind, Set<Trait> traits, List<String> methods, Consumer<Turn> body) {
+        String name,
+        double perDay,
+        Kind kind,
+        boolean needsWholeVenue,
+        Set<Trait> traits,
+        List<String> methods,
+        Consumer<Turn> body) {
     /** Which stories have an action. */
     public enum Kind {
         /** All, because other actions build on it. */
@@ -28,21 +35,26 @@ public record Action(
 
     /** An optional action of any customer. */
     public static Action of(String name, double perDay, Consumer<Turn> body, String... methods) {
-        return new Action(name, perDay, Kind.OPTIONAL, Set.of(), List.of(methods), body);
+        return new Action(name, perDay, Kind.OPTIONAL, false, Set.of(), List.of(methods), body);
     }
 
     /** The same in every story. */
     public Action basic() {
-        return new Action(name, perDay, Kind.BASIC, traits, methods, body);
+        return new Action(name, perDay, Kind.BASIC, needsWholeVenue, traits, methods, body);
     }
 
     /** The same as a fault. Its body records it in {@link World#incidents}. */
     public Action fault() {
-        return new Action(name, perDay, Kind.FAULT, traits, methods, body);
+        return new Action(name, perDay, Kind.FAULT, needsWholeVenue, traits, methods, body);
+    }
+
+    /** Returns this action, left out of the stories of a small venue. */
+    public Action whole() {
+        return new Action(name, perDay, kind, true, traits, methods, body);
     }
 
     /** The same for customers with all these traits. */
     public Action by(Trait... needed) {
-        return new Action(name, perDay, kind, Set.of(needed), methods, body);
+        return new Action(name, perDay, kind, needsWholeVenue, Set.of(needed), methods, body);
     }
 }

@@ -1,5 +1,8 @@
 package org.calx.acceptance.simulator.venue.story;
 
+import java.util.List;
+import org.calx.service.internal.journal.PostedEntry;
+import org.calx.service.store.Transaction;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -12,6 +15,18 @@ public interface Check {
 
     /** After each call of an actor, whatever its answer. */
     default void onCall(Call call) {}
+
+    /**
+     * After each commit of {@code grid} or {@code finance} that wrote an entry or one of the service's own tables, before its entries are
+     * judged. It may query the store, but cannot call the venue.
+     */
+    default void onCommit(String service, Transaction sql, List<PostedEntry> entries) {}
+
+    /** For each new journal entry of {@code grid} or {@code finance}, after its {@link AmountCheck}. It cannot call the venue. */
+    default void onEntry(String service, PostedEntry posted) {}
+
+    /** When a service's store has gone back and lost these entries, before the service starts again. */
+    default void onStoreBack(String service, List<PostedEntry> lost) {}
 
     /** When a fault begins. */
     default void onIncident(Incident incident) {}

@@ -43,6 +43,9 @@ public final class Customer {
     }
 
     void registerBankAccount() {
+        if (world.setup().isSmall()) {
+            return;
+        }
         world.staff()
                 .call(
                         "private/identity.set_bank_account",

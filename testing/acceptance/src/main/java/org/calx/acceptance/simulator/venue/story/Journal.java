@@ -14,6 +14,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.client.RpcException;
+import org.calx.service.internal.journal.Entry;
+import org.calx.service.internal.journal.Pocket;
+import org.calx.service.internal.journal.PostedEntry;
 
 /** What happened in one run. */
 public final class Journal {
@@ -21,6 +24,7 @@ public final class Journal {
     private static final int SHOWN_FRAMES = 4;
 
     private final Consumer<String> trace;
+    private final Tally tally = new Tally();
     private final List<String> lines = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private final List<Integer> lineCounts = new ArrayList<>();
@@ -46,6 +50,11 @@ public final class Journal {
     /** The failures of actors and checks themselves. */
     public List<String> errors() {
         return List.copyOf(errors);
+    }
+
+    /** How often each check has judged and skipped. */
+    public Tally tally() {
+        return tally;
     }
 
     /** The methods that have succeeded. */
@@ -78,6 +87,21 @@ public final class Journal {
                         .limit(SHOWN_FRAMES)
                         .map(frame -> " < " + frame.getFileName() + ":" + frame.getLineNumber())
                         .collect(Collectors.joining()));
+    }
+
+    void onEntry(Instant time, String service, PostedEntry posted) {
+        Entry entry = posted.entry();
+        String legs = entry.legs().stream()
+                .map(leg -> leg.purpose() + " " + leg.micros() + " " + name(leg.from()) + " > " + name(leg.to()))
+                .collect(Collectors.joining(", "));
+        note(
+                time,
+                "entry %s.%s of %s at %d, %s: %s"
+                        .formatted(service, entry.type(), entry.deal(), posted.timeS(), entry.period(), legs));
+    }
+
+    private static String name(Pocket pocket) {
+        return pocket.accountId() + "/" + pocket.name();
     }
 
     void onRejection(String method, RpcException error) {

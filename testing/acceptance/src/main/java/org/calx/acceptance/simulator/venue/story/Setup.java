@@ -36,14 +36,12 @@ public final class Setup {
     private static final int MAX_CUSTOMERS = 7;
 
     /** What the command line fixes. The seed draws what is null. */
-    public record Choices(Boolean isChina, Boolean hasMaker, LocalDate firstDate, String contracts) {
-        /** Leaves everything to the seed. */
-        public static final Choices NONE = new Choices(null, null, null, null);
-    }
+    public record Choices(Boolean isChina, Boolean hasMaker, LocalDate firstDate, String contracts, boolean isSmall) {}
 
     private final long seed;
     private final int days;
     private final Path scratch;
+    private final boolean isSmall;
     private final boolean isChina;
     private final boolean hasMaker;
     private final LocalDate firstDate;
@@ -56,16 +54,21 @@ public final class Setup {
         this.seed = seed;
         this.days = days;
         this.scratch = scratch;
+        isSmall = choices.isSmall;
         RandomGenerator random = random("venue");
         isChina = Objects.requireNonNullElse(choices.isChina, random.nextInt(4) == 0);
-        hasMaker = Objects.requireNonNullElse(choices.hasMaker, random.nextBoolean());
+        hasMaker = Objects.requireNonNullElse(choices.hasMaker, random.nextBoolean()) && !isSmall;
         firstDate = Objects.requireNonNullElse(
                 choices.firstDate, EARLIEST_START.plusDays(random.nextInt(START_RANGE_DAYS)));
         addInitOptions(
                 "--contracts",
-                Objects.requireNonNullElse(choices.contracts, random.nextInt(4) == 0 ? "long" : "short"));
+                Objects.requireNonNullElse(choices.contracts, random.nextInt(4) == 0 && !isSmall ? "long" : "short"));
+        addSetting("page-url = \"https://venue.example/\"");
         if (isChina) {
             addInitOptions("--preset", "china");
+        }
+        if (isSmall) {
+            addInitOptions("--with", "compute,finance,risk");
         }
         if (hasMaker) {
             addInitOptions("--maker", MAKER_CAPITAL);
@@ -109,6 +112,11 @@ public final class Setup {
 
     public boolean isChina() {
         return isChina;
+    }
+
+    /** Whether the venue has only grid, finance and the parts that they need. */
+    public boolean isSmall() {
+        return isSmall;
     }
 
     /** Whether the house maker runs. */

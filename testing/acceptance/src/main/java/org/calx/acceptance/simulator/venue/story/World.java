@@ -29,6 +29,7 @@ public final class World {
     private final Journal journal;
     private final List<Area> areas;
     private final Incidents incidents = new Incidents(this);
+    private final JournalFeed entries = new JournalFeed(this);
     private final Bank bank = new Bank(this);
     private final List<Customer> customers = new ArrayList<>();
     private final List<Check> checks = new ArrayList<>();
@@ -64,6 +65,16 @@ public final class World {
 
     public Incidents incidents() {
         return incidents;
+    }
+
+    /** The journal entries of grid and finance. */
+    public JournalFeed entries() {
+        return entries;
+    }
+
+    /** How often each check has judged and skipped. */
+    public Tally tally() {
+        return journal.tally();
     }
 
     /** The only way by which actors bring money in. */

@@ -207,7 +207,7 @@ class RisingRentsTest {
     }
 
     private void open(String setting) {
-        Setup setup = new Setup(1, 35, new Setup.Choices(false, false, FIRST, "short"), folder);
+        Setup setup = new Setup(1, 35, new Setup.Choices(false, false, FIRST, "short", false), folder);
         StringBuilder csv = new StringBuilder(ObservationCsv.HEADER + "\n");
         for (int day = -3; day < setup.days(); day++) {
             for (int cloud = 0; cloud < 7; cloud++) {
